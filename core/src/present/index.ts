@@ -4,7 +4,7 @@ export { type Baseline, baselineOf, readBaseline, withoutKnown } from './baselin
 export { changeDocument, changeWords, linksMost, stepFacts } from './change-document';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
-export { type DesignSummaryOptions, designSummary, machineText } from './summaries/design';
+export { type DesignSummaryOptions, designSummary, machineSize } from './summaries/design';
 export { designNames, designTitle, factsOf } from './summaries/design-comparison';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';

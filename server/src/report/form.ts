@@ -5,12 +5,13 @@ import { html, type Markup, prose } from './markup';
 
 export const formStyle = `
 .live { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: 0 24px; align-items: start; }
-.inputs { display: grid; gap: 10px 14px; align-items: start; margin-top: 24px; font-size: 13px; }
+.inputs { display: grid; gap: 7px 14px; align-items: start; margin-top: 24px; font-size: 13px; }
 .inputs h2 { grid-column: 1 / -1; margin: 0; font-size: 13px; }
 .inputs label { display: block; font-size: 12.5px; }
 .inputs :is(input[type=text], select) { width: 100%; height: 28px; margin-top: 2px; padding: 0 7px; font: inherit; border-radius: 4px;
   border: 1px solid var(--vscode-checkbox-border, var(--faint)); background: var(--vscode-input-background, var(--bg)); color: var(--vscode-input-foreground, var(--fg)); }
 .inputs [aria-invalid=true]:is(input[type=text], select) { border-color: var(--red); outline-color: var(--red); }
+.inputs [data-part] { margin-top: 3px; }
 .inputs small { display: block; font-size: 12px; line-height: 1.35; }
 .inputs .value { font-size: 12px; line-height: 1.35; }
 .inputs .switch { display: flex; gap: 8px; align-items: center; min-height: 24px; font-size: 13px; font-weight: 600; cursor: pointer; }
@@ -23,6 +24,7 @@ export const formStyle = `
 .live [role=status]:has(+ [inert]) span { position: relative; top: 12px; display: inline-block; padding: 8px 16px; border: 1px solid var(--line); border-radius: 8px; background: var(--raised); }
 [data-part][inert] { opacity: .3; filter: grayscale(1); }
 @media (forced-colors: active) { .switch input { appearance: auto; } }
+@media (min-width: 861px) and (min-height: 640px) { .inputs { position: sticky; top: 12px; } }
 @media (max-width: 860px) {
   .live { grid-template-columns: minmax(0, 1fr); }
   .inputs { grid-template-columns: repeat(auto-fill, minmax(150px, 1fr)); margin-bottom: 12px; }

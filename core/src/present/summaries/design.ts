@@ -207,8 +207,15 @@ function machineCount({ nodes }: Design): number {
 }
 
 /** `tikv-16c: 16 cores, 64 GiB, 2 TB`. */
-export function machineText(
-  { machine, machines, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
+function machineText(nodes: DesignNodes, format: Format): string {
+  const { machine, machines } = nodes;
+  const size = machineSize(nodes, format);
+  return machines === 0 ? size : `${machines === undefined ? '' : `${machines} × `}${machine}: ${size}`;
+}
+
+/** `16 cores, 64 GiB, 2 TB`. */
+export function machineSize(
+  { machines, each: { cores, memoryBytes, diskBytes } }: DesignNodes,
   format: Format,
 ): string {
   if (machines === 0) return format(messages.besideTidb);
@@ -218,7 +225,7 @@ export function machineText(
     size(memoryBytes),
     ...(diskBytes > 0 ? [size(diskBytes)] : []),
   ];
-  return `${machines === undefined ? '' : `${machines} × `}${machine}: ${parts.join(', ')}`;
+  return parts.join(', ');
 }
 
 function simulatedRemark({ simulated }: Design, language: Language): string[] {

@@ -18,7 +18,7 @@ export interface DesignAsked extends Asked {
 }
 
 const nextStep: Template = {
-  en: 'Next: replace the example addresses and names with yours. The comment at the top of the topology has the command that deploys it.',
+  en: 'Next: replace the example addresses and names. Then deploy with the command at the top of the topology.',
   'zh-cn': '下一步：将示例地址和名称改为实际值。部署命令见拓扑文件开头的注释。',
 };
 

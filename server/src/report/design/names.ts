@@ -14,7 +14,7 @@ export function designWords(
   language: Language,
 ): Record<'name' | 'cost' | 'survives' | 'holds', string> {
   const format = formatIn(language);
-  const { survives, holds } = factsOf(design, format);
+  const { survives, holds } = factsOf(design, format, result.horizon);
   return {
     name: designTitle(design, result, format),
     cost:

@@ -4,7 +4,7 @@ import { formatIn, type Language, printShare, type Template } from '#core/base';
 import { analyse } from '#core/check';
 import { type AnswerField, type Designed, relativeCosts } from '#core/generate';
 import { componentNames, type Design, shownDesigns, topologyOf } from '#core/model';
-import { type DesignSummaryOptions, designSummary, factsOf, machineText } from '#core/present';
+import { type DesignSummaryOptions, designSummary, factsOf, machineSize } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { drawing } from '../drawing';
 import { formStyle, liveParts } from '../form';
@@ -38,16 +38,16 @@ main { max-width: 1440px; }
 .design { display: grid; grid-row: span 6; grid-template-rows: subgrid; grid-template-columns: minmax(0, 1fr); gap: 10px; padding: 12px 14px;
   border: 1px solid var(--line); border-top: 3px solid var(--design); border-radius: 8px; font-size: 13px; }
 .design h3 { margin: 0; }
-.design .cost { font-size: 20px; font-weight: 650; line-height: 1.3; }
-.design dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 12px; align-content: start; align-items: baseline; }
+.design .cost { font-size: 18px; font-weight: 650; line-height: 1.3; }
+.design :is(dt, dd) { display: inline; }
+.design dd { font-weight: 600; }
 .design table { align-self: start; }
 .design :is(th, td) { padding: 4px 10px 4px 0; }
 .design th { font-weight: 600; white-space: nowrap; }
 .design td { color: var(--faint); font-size: 12px; }
-.design h4, .design .topology figcaption { margin: 4px 0; }
+.design h4, .design .topology figcaption, .design .card > small { display: none; }
 .design .cards { gap: 6px; }
 .design .card { flex-basis: 68px; padding: 4px 6px 6px; }
-.design .card > small { line-height: 1.3; }
 .design .store { width: 16px; height: 16px; }
 .design .chip { height: 16px; padding: 0 3px; font-size: 10px; line-height: 14px; }
 .design .row > .name { display: none; }
@@ -140,7 +140,7 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const plot = designPlot(result, language);
   // Where the answer is in doubt, the notes say why, and come before the buttons.
   return result.outcome.status === 'ok'
-    ? html`${heading}${summaryBlock(shown, view, plot, html`${cards}${order}`)}`
+    ? html`${heading}${summaryBlock(shown, view, html`${order}${plot}`, cards)}`
     : html`${heading}${summaryBlock(shown, view, html`${cards}${order}${plot}`)}`;
 }
 
@@ -158,10 +158,11 @@ function card(design: Design, at: number, { result, files }: Designed, view: Vie
       : html`<small>${format(more > 0 ? messages.more : messages.less, { share: printShare(Math.abs(more)) })}</small>`;
   const nodes = design.nodes.map(
     (one) =>
-      html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${prose(machineText(one, format))}</td></tr>`,
+      html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${one.machines ? `${one.machines} × ` : ''}${prose(machineSize(one, format))}</td></tr>`,
   );
-  const facts = Object.values(factsOf(design, format)).map(
-    ({ label, text }) => html`<dt>${label}</dt><dd>${prose(text)}</dd>`,
+  const { holds, survives, limit } = factsOf(design, format, result.horizon);
+  const facts = [holds, survives, limit].map(
+    ({ label, text }) => html`<div><dt>${label}</dt> <dd>${prose(text)}</dd></div>`,
   );
   const risks = design.risks.map(
     (risk) => html`<li>${statusSign('warning')}<span>${prose(risk)}</span></li>`,
