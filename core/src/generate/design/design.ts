@@ -173,7 +173,7 @@ function* answer(task: Task): Steps<Designed> {
     result: {
       ...first,
       designs,
-      notes: [...first.notes, ...offers.map(text)],
+      notes: [...offers.map(text), ...first.notes],
       objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
       rejected,
       instead: instead.map(text),

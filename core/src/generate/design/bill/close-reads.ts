@@ -9,9 +9,8 @@ import { costIn } from './bill';
 
 const messages = {
   offer: {
-    en: 'With `replicaRead: closest-replicas`, reads stay in their zone. The cheapest design then costs {cost}, and saves {saved}.',
-    'zh-cn':
-      '设置 `replicaRead: closest-replicas` 后读请求不再跨可用区，成本最低的方案为{cost}，节省{saved}。',
+    en: '`replicaRead: closest-replicas` saves {saved}: the cheapest design then costs {cost}.',
+    'zh-cn': '`replicaRead: closest-replicas` 可节省{saved}，成本最低的方案降至{cost}。',
   },
   set: {
     en: "Once the cluster is up, run SET GLOBAL tidb_replica_read = '{mode}'.",
