@@ -10,6 +10,8 @@ export interface Sampling {
   readonly seed: number;
   /** Names that keep their middle value, as if they had been measured. */
   readonly pinned: ReadonlySet<string>;
+  /** Names that take their high end for certain, to see what that would change. */
+  readonly raised?: ReadonlySet<string>;
 }
 
 /** Enough samples that another seed moves the ends of a range by less than 2 %. */

@@ -163,7 +163,8 @@ export class Sheet {
     if (unit === undefined) return undefined;
     if (!this.entries.has(name)) {
       const given = this.given.get(name)?.value;
-      return given && { ...(this.sampling.pinned.has(name) ? exactly(given.mid) : given), unit };
+      const end = this.settledEnd(name);
+      return given && { ...(end === undefined ? given : exactly(given[end])), unit };
     }
     const { factor } = unitOf(unit);
     const mid = Number(this.column(name, 'middle'));
@@ -193,10 +194,15 @@ export class Sheet {
     this.columns[of].set(name, Number.NaN);
     const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
     const [low = Number.NaN, mid = low, high = low] = unit === undefined ? [] : this.ends(name, unit, of);
-    const isCertain = of === 'middle' || Object.is(low, high) || this.sampling.pinned.has(name);
-    const column = isCertain ? mid : drawn({ name, unit, low, mid, high }, this.sampling);
+    const end = this.settledEnd(name) ?? (of === 'middle' || Object.is(low, high) ? 'mid' : undefined);
+    const column = end === undefined ? drawn({ name, unit, low, mid, high }, this.sampling) : end === 'mid' ? mid : high;
     this.columns[of].set(name, column);
     return column;
+  }
+
+  private settledEnd(name: string): 'mid' | 'high' | undefined {
+    if (this.sampling.raised?.has(name)) return 'high';
+    return this.sampling.pinned.has(name) ? 'mid' : undefined;
   }
 
   private ends(name: string, unit: string, of: 'middle' | 'samples'): Column[] {
@@ -211,7 +217,7 @@ export class Sheet {
     const { factor } = unitOf(unit);
     if (given === undefined) return [];
     // The ends of a given range may be sampled only when they are read.
-    return of === 'middle'
+    return of === 'middle' && !this.sampling.raised?.has(name)
       ? [given.mid * factor]
       : [given.low * factor, given.mid * factor, given.high * factor];
   }

@@ -25,6 +25,7 @@ import { relativeCosts } from './catalogue';
 import { futureCount, holdsOf, runsOutOf, shortagesOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { insteadOf, soundInstead } from './instead';
+import { guessesOf } from './guesses/guesses';
 import { leaderNotes } from './leaders';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
@@ -223,6 +224,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
     rejected,
     instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
     notes: [],
+    guesses: [],
     assumptions: [],
   };
 }
@@ -256,13 +258,14 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
           ...doubtsOf(found),
           ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
           ...found.notes,
-          ...leaderNotes(design),
+          ...leaderNotes(design, cluster),
           ...closeReadsNotes(wish, found),
           ...catalogueNotes(wish, design),
           ...findings.filter(isIdle).map((finding) => finding.message),
         ].map(text),
       ),
     ],
+    guesses: onlyCheapest ? [] : yield* guessesOf(found, horizon, language),
     assumptions: [
       ...billAssumptions(found).map(text),
       ...new Set(sizeAssumptions(cluster, horizon).map(text)),

@@ -7,9 +7,10 @@ import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
-import { flowText } from '../../base/text/edit/render';
+import { flowText, stringText } from '../../base/text/edit/render';
 import { printNumber } from '../../base/units/print';
 import { replicas } from '../new/wishes';
+import { exampleZones } from './application-zone';
 import { domainsOf } from './arrangements';
 import { type Attempt, costMessage, type Found, type Rejection, type Search } from './attempt';
 import { paysOff, withCloseReads } from './bill/close-reads';
@@ -31,6 +32,10 @@ const messages = {
   zone: { en: 'three zones in `sites`', 'zh-cn': '在 `sites` 中提供三个可用区' },
   region: { en: 'three regions in `sites`', 'zh-cn': '在 `sites` 中提供三个地域' },
   p99: { en: 'a p99 latency of {ms} ms', 'zh-cn': '将 p99 延迟放宽到 {ms} ms' },
+  near: {
+    en: 'the application and the leaders in one zone (`workload.zone: {zone}`)',
+    'zh-cn': '将应用和 leader 放在同一可用区（`workload.zone: {zone}`）',
+  },
   rto: { en: 'an rto of {seconds} s', 'zh-cn': '将 rto 放宽到 {seconds} s' },
   stock: { en: '{count} machines {machine} available', 'zh-cn': '将 {machine} 的可用台数增加到 {count}' },
   generic: { en: '`catalogue: generic` and no budget', 'zh-cn': '改用 `catalogue: generic` 且不设预算' },
@@ -52,6 +57,7 @@ export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<
   const lower = lowerLevel(wish);
   const found = lower && (yield* search(lower.wish)).found;
   const changes = [
+    ...(yield* withNearLeaders(wish, attempt, search)),
     ...(yield* withLowestLatency(wish, attempt, search)),
     ...(yield* withLessTraffic(wish, attempt, search)),
     ...(yield* loosen(wish, attempt, search, [], messages.works)),
@@ -89,6 +95,17 @@ function* withFewerQueries(wish: Wish, { rejected: [first] }: Attempt, search: S
   const less = steps === undefined ? undefined : lowered(steps);
   const found = less && (yield* search(less.wish)).found;
   return less && found ? [sentence(found, [less])] : [];
+}
+
+/** Leaders in the application's zone save most round trips, so the plan may keep its p99. */
+function* withNearLeaders(wish: Wish, { rejected: [first] }: Attempt, search: Search): Steps<Message[]> {
+  const { workload, sites } = wish.plan;
+  // `--from` writes no placement rules.
+  if (first?.cause !== 'p99' || workload.zone !== undefined || wish.options.from) return [];
+  const zone = sites[0]?.zone ?? exampleZones(wish, 1).join();
+  const near = changed(wish, { 'workload.zone': stringText(zone) });
+  const { found } = yield* search(near);
+  return found ? [sentence(found, [{ wish: near, changes: () => [message(messages.near, { zone })] }])] : [];
 }
 
 /** The least change of `objectives.p99`. It may take many more nodes than the latency of the cheapest design. */

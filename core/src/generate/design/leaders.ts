@@ -7,6 +7,7 @@ import { type Message, message, render, type Template } from '../../base/message
 import { printDuration } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
+import { widestLevel } from '../../model/sizing/round-trips';
 import type { InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
 import { storeLabel } from '../new/kubernetes-file';
@@ -30,6 +31,14 @@ const messages = {
   kept: {
     en: 'Run {script} to keep the leaders in {zone}, and connect the application to the TiDB servers there.',
     'zh-cn': '请执行 {script} 将 leader 固定在 {zone}，并让应用连接该可用区的 TiDB。',
+  },
+  far: {
+    en: 'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
+    'zh-cn': '跨地域部署时 p99 约为 {p99}。如果应用只在一个可用区运行，可在 workload.zone 中填写该可用区，将 leader 固定在那里。',
+  },
+  trip: {
+    en: 'Every write waits for another region, at least {trip} (network.region).',
+    'zh-cn': '每次写入都要等待另一个地域，至少 {trip}（network.region）。',
   },
   gain: {
     en: 'The p99 is then about {near}. With leaders in every zone it is about {spread}.',
@@ -114,9 +123,9 @@ function p99Of(cluster: Description): number | null {
   return p99 === undefined || use === undefined ? null : Number(p99.mid.toPrecision(3));
 }
 
-/** What to do with the files, and what it gains. */
-export function leaderNotes({ leaders }: Pick<Design, 'leaders'>): Message[] {
-  if (!leaders) return [];
+/** What to do with the files, and what it gains. Without them, the latency of a cluster over regions. */
+export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
+  if (!leaders) return widestLevel(cluster.demand.subject) === 'region' ? [farNote(cluster)] : [];
   const { zone, p99Ms, spreadP99Ms } = leaders;
   return [
     message(messages.kept, { script: names.script, zone }),
@@ -124,4 +133,11 @@ export function leaderNotes({ leaders }: Pick<Design, 'leaders'>): Message[] {
       ? []
       : [message(messages.gain, { near: printDuration(p99Ms), spread: printDuration(spreadP99Ms) })]),
   ];
+}
+
+function farNote(cluster: Description): Message {
+  const p99 = p99Of(cluster);
+  return p99 === null
+    ? message(messages.trip, { trip: printDuration(cluster.demand.sheet.value('widest_trip')?.mid ?? 0) })
+    : message(messages.far, { p99: printDuration(p99) });
 }

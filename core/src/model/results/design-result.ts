@@ -29,7 +29,17 @@ export interface DesignResult extends Warned {
   readonly instead: readonly string[];
   /** What qualifies the answer: keys of the plan that were not used, and what is not known. */
   readonly notes: readonly string[];
+  /** What the recommended design assumes where the plan gives a range or nothing. The one that costs most if it is wrong comes first. */
+  readonly guesses: readonly Guess[];
   readonly assumptions: readonly string[];
+}
+
+export interface Guess {
+  /** The key of the plan that settles it. */
+  readonly key: string;
+  /** What the needed nodes and the traffic cost more at its high end, in the `costUnit` of the designs. */
+  readonly costPerMonth: number;
+  readonly sentence: string;
 }
 
 export interface Design {

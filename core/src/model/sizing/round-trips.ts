@@ -29,7 +29,7 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
 }
 
 /** The widest level of which the stores are in more than one place. */
-function widestLevel({ cluster }: Subject): Level | undefined {
+export function widestLevel({ cluster }: Subject): Level | undefined {
   const where = standings(cluster);
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const isSpread = (index: number) =>

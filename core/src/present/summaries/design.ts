@@ -17,6 +17,7 @@ import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
 import { comparisonOf, designTitle, factsOf } from './design-comparison';
+import { largestGuesses, smallerGuesses } from './design/guesses';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
 /** A `PriceSource` in one line. */
@@ -128,6 +129,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
               : []),
             ...first.risks,
             ...result.instead,
+            ...largestGuesses(result, format),
             ...billNotes(first, language),
             ...result.notes.filter((note) => !first.risks.includes(note)),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
@@ -138,7 +140,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [nextStep(result, options, format)]
             : [],
-          sections: [...others.map((one) => otherSection(one, result, language)), rejected],
+          sections: [...others.map((one) => otherSection(one, result, language)), smallerGuesses(result, format), rejected],
         };
   // The last part of the subject is the path of other answers.
   return summaryOf({ ...result, path: horizon }, options, parts);

@@ -41,8 +41,15 @@ describe('design keeps the leaders in the zone of the application', () => {
       );
     });
 
-  it('misses that p99 where the plan names no zone', () => {
-    assert.equal(designed(planOf('', 'survive: region, p99: 80 ms')).result.ok, false);
+  it('prints the p99 over regions where the plan names no zone', () => {
+    const { notes } = designed(planOf('', 'survive: region')).result;
+    assert.match(notes.join('\n'), /Across regions, the p99 is about 1\d\d ms/);
+  });
+
+  it('misses that p99 where the plan names no zone, and offers to name one', () => {
+    const { ok, instead } = designed(planOf('', 'survive: region, p99: 80 ms')).result;
+    assert.equal(ok, false);
+    assert.match(instead[0] ?? '', /`workload\.zone: e`/);
   });
 
   it('writes no rules for a cluster in one zone', () => {

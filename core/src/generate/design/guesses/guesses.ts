@@ -1,0 +1,91 @@
+/** Ranks the guesses of a design by what each would add to its bill. The search and the judge are those of `size`. */
+
+import { countersOf } from '../../../answers/size/count-nodes';
+import { sum } from '../../../base/collections/sum';
+import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import { joinList } from '../../../base/messages/punctuation';
+import type { Steps } from '../../../base/steps';
+import { printNumber } from '../../../base/units/print';
+import { placedFleetOf } from '../../../model/capacity/assumed-domains';
+import { judgedUsages } from '../../../model/capacity/judge';
+import type { Description } from '../../../model/description/describe';
+import type { Design, Guess } from '../../../model/results/design-result';
+import { billedMonthInputs } from '../../../model/sizing/billed-month';
+import { componentNames } from '../../../model/sizing/components';
+import type { Demand } from '../../../model/sizing/demand';
+import { cents } from '../bill/bill';
+import { openGuesses } from './open-guesses';
+
+const messages = {
+  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
+  more: { en: 'it takes {nodes}', 'zh-cn': '则需要 {nodes}' },
+  traffic: { en: 'traffic costs {usd} USD a month more', 'zh-cn': '流量费每月增加 {usd} 美元' },
+  both: {
+    en: 'it takes {nodes}, and traffic costs {usd} USD a month more',
+    'zh-cn': '则需要 {nodes}，且流量费每月增加 {usd} 美元',
+  },
+  none: { en: 'it takes no more nodes', 'zh-cn': '也无需增加节点' },
+} satisfies Record<string, Template>;
+
+interface Judged {
+  readonly cluster: Description;
+  readonly design: Pick<Design, 'nodes'>;
+}
+
+/**
+ * The guesses that change anything, the one that adds most to the bill first. Small clusters need no node more for most of them.
+ * Those are ranked by the room that they take.
+ */
+export function* guessesOf(judged: Judged, horizon: number, language: Language): Steps<Guess[]> {
+  const before = needsOf(judged, judged.cluster.demand, horizon);
+  const ranked: { guess: Guess; room: number }[] = [];
+  for (const { key, demand, template, args } of openGuesses(judged.cluster.demand)) {
+    const after = needsOf(judged, demand, horizon);
+    const [traffic, room] = [after.traffic - before.traffic, after.busy - before.busy];
+    const costPerMonth = cents(Math.max(0, after.machines - before.machines) + traffic);
+    const effect = effectOf(after.lacking, traffic, language);
+    const sentence = render(message(template, { ...args, key, effect }), language);
+    if (costPerMonth > 0 || room > 1e-9) ranked.push({ guess: { key, costPerMonth, sentence }, room });
+    yield;
+  }
+  return ranked
+    .sort((a, b) => b.guess.costPerMonth - a.guess.costPerMonth || b.room - a.room)
+    .map(({ guess }) => guess);
+}
+
+/** What a demand takes at the horizon, at the prices of the design. */
+function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
+  const outlook = { month, end: 'mid' } as const;
+  // Caches fill the memory under any load.
+  const usages = judgedUsages(placedFleetOf(cluster), demand, outlook).filter(
+    ({ resource }) => resource !== 'memory',
+  );
+  const components = countersOf(cluster, demand).map(({ component, count }) => {
+    const nodes = design.nodes.filter((one) => one.component === component);
+    const uses = usages.filter((one) => one.component === component).map(({ use, limit }) => use / limit);
+    return {
+      name: componentNames[component],
+      needed: count(outlook),
+      present: sum(nodes.map((one) => one.count)),
+      cost: sum(nodes.map((one) => one.costPerMonth)),
+      use: uses.reduce((a, b) => Math.max(a, b), 0),
+    };
+  });
+  return {
+    machines: sum(components.map(({ needed, present, cost }) => (cost * needed) / Math.max(1, present))),
+    busy: sum(components.map(({ use, cost }) => use * cost)),
+    traffic: demand.sheet.with(billedMonthInputs(demand, month)).value('traffic_cost')?.mid ?? 0,
+    lacking: components
+      .filter(({ needed, present }) => needed > present)
+      .map(({ name, needed }) => message(messages.nodes, { count: needed, name })),
+  };
+}
+
+function effectOf(lacking: readonly Message[], traffic: number, language: Language): Message {
+  const nodes = joinList(
+    lacking.map((one) => render(one, language)),
+    language,
+  );
+  const [withNodes, without] = traffic >= 1 ? [messages.both, messages.traffic] : [messages.more, messages.none];
+  return message(lacking.length > 0 ? withNodes : without, { nodes, usd: printNumber(Math.round(traffic)) });
+}

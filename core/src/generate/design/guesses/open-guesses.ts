@@ -1,0 +1,164 @@
+/** What a plan may leave open, each with the demand that follows if it turns out badly. */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { printBytes, printNumber, printShare } from '../../../base/units/print';
+import { exactly } from '../../../base/units/quantity';
+import { usualSampling } from '../../../engines/formula/sampling';
+import { type Demand, demandOf } from '../../../model/sizing/demand';
+import type { Growth } from '../../../model/sizing/months';
+
+export interface OpenGuess {
+  /** The key of the plan that settles it. */
+  readonly key: string;
+  readonly demand: Demand;
+  /** A sentence with `{key}` and `{effect}`. */
+  readonly template: Template;
+  readonly args: Message['args'];
+}
+
+interface Range {
+  readonly key: string;
+  /** The formulas or inputs that go to their high ends. The sentence has the figures of the first. */
+  readonly names: readonly [string, ...string[]];
+  readonly print: (value: number) => string;
+  readonly template: Template;
+}
+
+const bytes = (value: number) => printBytes(value, 'decimal');
+
+const ranges: readonly Range[] = [
+  {
+    key: 'workload.data',
+    names: ['data'],
+    print: bytes,
+    template: {
+      en: 'The data is {mid} ({key}). With {high}, {effect}.',
+      'zh-cn': '数据量按 {mid} 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+  {
+    key: 'workload.qps',
+    names: ['qps'],
+    print: printNumber,
+    template: {
+      en: 'The peak is {mid} QPS ({key}). With {high}, {effect}.',
+      'zh-cn': '峰值按 {mid} QPS 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+  {
+    key: 'workload.costPerQuery',
+    names: ['tidb_query_factor', 'tikv_query_factor'],
+    print: printNumber,
+    template: {
+      en: 'A query costs {mid} × sysbench’s ({key}). At {high} ×, {effect}.',
+      'zh-cn': '查询开销按 sysbench 的 {mid} 倍计（{key}）。若为 {high} 倍，{effect}。',
+    },
+  },
+  {
+    key: 'formulas.compression_ratio',
+    names: ['compression_ratio'],
+    print: printShare,
+    template: {
+      en: 'Data shrinks to {mid} ({key}). At {high}, {effect}.',
+      'zh-cn': '数据按压缩到 {mid} 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+  {
+    key: 'workload.autocommit',
+    names: ['autocommit_share'],
+    print: printShare,
+    template: {
+      en: '{mid} of the writes use autocommit ({key}). At {high}, {effect}.',
+      'zh-cn': '自动提交的写语句按 {mid} 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+  {
+    key: 'workload.reads',
+    names: ['write_share'],
+    print: (writes) => printShare(1 - writes),
+    template: {
+      en: '{mid} of the queries read ({key}). At {high}, {effect}.',
+      'zh-cn': '读占比按 {mid} 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+  {
+    key: 'workload.tables[].row',
+    names: ['row_bytes', 'indexed_row_bytes'],
+    print: bytes,
+    template: {
+      en: 'A row has {mid} ({key}). With {high}, {effect}.',
+      'zh-cn': '行大小按 {mid} 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+  {
+    key: 'workload.statements',
+    names: ['rows_read'],
+    print: (rows) => printNumber(Math.round(rows)),
+    template: {
+      en: 'A read takes {mid} rows ({key}). With {high}, {effect}.',
+      'zh-cn': '每次读取按 {mid} 行计（{key}）。若为 {high} 行，{effect}。',
+    },
+  },
+  {
+    key: 'formulas.cold_share',
+    names: ['cold_share'],
+    print: printShare,
+    template: {
+      en: '{mid} of the reads go to cold data ({key}). At {high}, {effect}.',
+      'zh-cn': '读取冷数据的比例按 {mid} 计（{key}）。若为 {high}，{effect}。',
+    },
+  },
+];
+
+const withoutGrowth = {
+  growth: {
+    en: 'The data does not grow ({key}). With {rate} a year, {effect}.',
+    'zh-cn': '假定数据量不增长（{key}）。若每年增长 {rate}，{effect}。',
+  },
+  qpsGrowth: {
+    en: 'The QPS does not grow ({key}). With {rate} a year, {effect}.',
+    'zh-cn': '假定 QPS 不增长（{key}）。若每年增长 {rate}，{effect}。',
+  },
+} satisfies Record<string, Template>;
+
+/** A plan without growth has no range for it, so this example stands in. A share a year. */
+const exampleGrowth = 0.3;
+
+const textbook: Template = {
+  en: 'TiKV’s disks hold {ours} today. TiDB’s capacity-planning text assumes no compression and counts {theirs}. Set `profile: textbook` to design for that.',
+  'zh-cn':
+    'TiKV 当前的磁盘占用按 {ours} 计。TiDB 的容量规划教材不考虑压缩，按 {theirs} 计。如需按教材设计，请设置 `profile: textbook`。',
+};
+
+/** Each range at its high end with all else in the middle, and each growth that the plan leaves out. */
+export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
+  const { plan, workload } = subject;
+  if (plan === undefined) return [];
+  const profile = plan.profile?.value ?? 'physical';
+  const ofRanges = ranges.flatMap(({ key, names, print, template }) => {
+    const demand = demandOf(subject, profile, { ...usualSampling, raised: new Set(names) });
+    const [mid = 0, high = 0] = [sheet, demand.sheet].map((own) => own.value(names[0])?.mid);
+    return high > mid ? { key, demand, template, args: { mid: print(mid), high: print(high) } } : [];
+  });
+  const rate: Growth = { origin: 'default', value: { dimension: 'growth', ...exactly(exampleGrowth) } };
+  const ofGrowth = (['growth', 'qpsGrowth'] as const).flatMap((name) => {
+    if (plan.workload[name] !== undefined || (name === 'qpsGrowth' && !workload.knowsQueries)) return [];
+    const grown = { ...plan, workload: { ...plan.workload, [name]: rate } };
+    return {
+      key: `workload.${name}`,
+      demand: demandOf({ ...subject, plan: grown }, profile),
+      template: withoutGrowth[name],
+      args: { rate: printShare(exampleGrowth) },
+    };
+  });
+  return [...ofRanges, ...ofGrowth];
+}
+
+/** The space by the capacity-planning text beside ours. Nothing where the plan uses the text, or the space is measured. */
+export function textbookSpace({ subject, sheet }: Demand): Message[] {
+  if (subject.plan?.profile?.value === 'textbook' || subject.measured.usedBytes !== undefined) return [];
+  const [ours, theirs] = [sheet, demandOf(subject, 'textbook').sheet].map(
+    (own) => own.value('storage_provisioned')?.mid,
+  );
+  return ours && theirs ? [message(textbook, { ours: bytes(ours), theirs: bytes(theirs) })] : [];
+}

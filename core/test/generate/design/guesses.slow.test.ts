@@ -1,0 +1,57 @@
+import { strict as assert } from 'node:assert';
+import { toEnd } from '#core/base/steps';
+import { guessesOf } from '#core/generate/design/guesses/guesses';
+import { describeCluster } from '#core/model/description/describe';
+import { designSummary } from '#core/present/summaries/design';
+import { openWorkspace } from '#core/workspace/workspace';
+import { catalogue, designed } from './wishes';
+
+const planOf = (workload: string, more = '') =>
+  `workload: { ${workload} }\nobjectives: { survive: zone }\n${catalogue}${more}`;
+
+/** Those of the cheapest design. */
+function guesses(plan: string) {
+  const { result, files } = designed(plan);
+  const { clusters, plans } = openWorkspace(files);
+  const [[own], [design]] = [clusters, result.designs];
+  assert.ok(own && design);
+  return toEnd(guessesOf({ cluster: describeCluster(own, plans.get(own)), design }, 12, 'en'));
+}
+
+describe('the guesses of a design', () => {
+  const rows = [
+    ['data: 20 TB', '', 'workload.growth'],
+    ['data: 20 TB, growth: 0', '', 'formulas.compression_ratio'],
+    ['data: 100 GB, qps: 100k, reads: 95 %', '', 'workload.costPerQuery'],
+    ['data: 100 GB, qps: 60k, reads: 0 %, costPerQuery: simple', '', 'workload.autocommit'],
+    ['data: 100 GB, qps: 10k', 'prices: { traffic: 0.02 USD/GB }', 'workload.tables[].row'],
+  ] as const;
+  for (const [workload, more, key] of rows)
+    it(`the largest is ${key} for ${workload} ${more}`, () =>
+      assert.equal(guesses(planOf(workload, more))[0]?.key, key));
+
+  it('leave out what the plan settles, and what changes nothing', () => {
+    assert.deepEqual(
+      guesses(planOf('data: 20 TB, growth: 0')).map(({ key }) => key),
+      ['formulas.compression_ratio'],
+    );
+  });
+
+  it('name the count that a design for the other value has', () => {
+    const [grown] = designed(planOf('data: 20 TB, growth: 30 %/year')).result.designs;
+    const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
+    assert.equal(
+      guesses(planOf('data: 20 TB'))[0]?.sentence,
+      `The data does not grow (workload.growth). With 30 % a year, it takes ${stores} TiKV.`,
+    );
+  });
+
+  it('fill three lines of the first screen, and the textbook’s disks stand beside ours', () => {
+    const { result } = designed(planOf('data: 500 GB, qps: 5k'), { onlyCheapest: false });
+    const { notes, sections } = designSummary(result, { language: 'en', input: [] });
+    assert.equal(notes.filter(({ text }) => text.startsWith('Guess')).length, 3);
+    assert.equal(sections.find(({ id }) => id === 'guesses')?.items?.length, result.guesses.length - 3);
+    // 500 GB × 3 replicas × 1.8.
+    assert.match(result.assumptions.join('\n'), /counts 2\.7 TB\. Set `profile: textbook`/);
+  });
+});
