@@ -12,7 +12,7 @@ import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
-import { countersOf } from './count-nodes';
+import { type Counter, countersOf } from './count-nodes';
 
 /** Keys of the plan, each with the formula or input that it settles. Of two that help alike, the earlier is easier to get. */
 const settledBy: Readonly<Record<string, string>> = {
@@ -34,6 +34,8 @@ const narrowsCounts: Template = {
 };
 
 interface Asked {
+  /** Those of the cluster's own demand. */
+  readonly counters: readonly Counter[];
   readonly profile: Profile;
   readonly horizon: number;
   readonly language: Language;
@@ -43,10 +45,15 @@ interface Asked {
 export function measureNext(cluster: Description, needs: readonly Need[], asked: Asked): Measurement[] {
   const { subject, sheet } = cluster.demand;
   if (needs.every(({ count }) => widthOf(count) === 0)) return [];
-  const { profile, horizon, language } = asked;
+  const { counters, profile, horizon: month, language } = asked;
   const tried = (key: string, of: Subject, pinned: readonly string[]) => {
     const sampling = { ...usualSampling, pinned: new Set(pinned) };
-    const counts = countersOf(cluster, demandOf(of, profile, sampling)).map(({ range }) => range(horizon));
+    const counts = countersOf(cluster, demandOf(of, profile, sampling)).map(({ count }, at) => {
+      // A value that is held at its middle moves only the ends, so the middle needs no new search.
+      const mid = counters[at]?.count({ month, end: 'mid' }) ?? 0;
+      const [low, high] = [count({ month, end: 'low' }), count({ month, end: 'high' })];
+      return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
+    });
     return narrowed(key, needs, counts, language);
   };
   const measured = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));

@@ -85,7 +85,10 @@ export class Search {
    * that gets none gives up its spare ones. Machines are never moved.
    */
   smallest(demand: Demand, outlook: Outlook): Smallest {
-    const accepts = (counts: Counts) => this.lacks(counts, demand, outlook).length === 0;
+    // Trimming and trading come back to the same counts again and again.
+    const judged = new Map<Fleet, boolean>();
+    const accepts = (counts: Counts) =>
+      cached(judged, this.fleetWith(counts), () => this.lacks(counts, demand, outlook).length === 0);
     const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {

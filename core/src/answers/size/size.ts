@@ -116,7 +116,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
         }),
     needs,
     additions,
-    measureNext: measureNext(described, needs, { profile, horizon, language }),
+    measureNext: measureNext(described, needs, { counters, profile, horizon, language }),
     bottleneck: bottleneckOf(uses, needs, language, today),
     uses,
     latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
