@@ -7,6 +7,7 @@ import { type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
   judgeCapacity,
   judgedUsages,
+  lacksNodes,
   needsNodes,
   type Shortfall,
   type TooFew,
@@ -87,8 +88,9 @@ export class Search {
   smallest(demand: Demand, outlook: Outlook): Smallest {
     // Trimming and trading come back to the same counts again and again.
     const judged = new Map<Fleet, boolean>();
+    const own = this.partOf(demand);
     const accepts = (counts: Counts) =>
-      cached(judged, this.fleetWith(counts), () => this.lacks(counts, demand, outlook).length === 0);
+      cached(judged, this.fleetWith(counts), (fleet) => !lacksNodes(fleet, own, outlook, this.components));
     const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {

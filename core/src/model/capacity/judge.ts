@@ -12,7 +12,7 @@ import type { CopyRule } from './copy-rules';
 import { type SingleFailure, singleFailures } from './failures';
 import { type Fleet, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
-import { situationOf } from './shares';
+import { type Situation, situationOf } from './shares';
 import { isBeyond, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /** A resource beyond its limit. */
@@ -70,6 +70,24 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
     shortfalls: shortfalls.sort((a, b) => b.use / b.limit - a.use / a.limit),
     tooFew: tooFewOf(coarsened(fleet), demand, failures),
   };
+}
+
+/** Whether `judgeCapacity` finds a lack that more nodes of these components would mend. It stops at the first. */
+export function lacksNodes(
+  fleet: Fleet,
+  demand: Demand,
+  outlook: Outlook,
+  components: readonly Component[],
+): boolean {
+  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
+  const isAsked = ({ component }: Usage | TooFew) => components.includes(component);
+  const isShort = (situation: Situation) => usagesBeyond(situation, loads).filter(isAsked).some(needsNodes);
+  if (isShort(allUp(fleet))) return true;
+  const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  return (
+    failures.some(({ situation }) => isShort(situation)) ||
+    tooFewOf(coarsened(fleet), demand, failures).some(isAsked)
+  );
 }
 
 /** What `judgeCapacity` compares with the limits, also where it stays below them. Those with all nodes up come first. */

@@ -46,12 +46,10 @@ describe('the guesses of a design', () => {
     );
   });
 
-  it('fill three lines of the first screen, and the textbook’s disks stand beside ours', () => {
+  it('fill three lines of the first screen', () => {
     const { result } = designed(planOf('data: 500 GB, qps: 5k'), { onlyCheapest: false });
     const { notes, sections } = designSummary(result, { language: 'en', input: [] });
     assert.equal(notes.filter(({ text }) => text.startsWith('Guess')).length, 3);
     assert.equal(sections.find(({ id }) => id === 'guesses')?.items?.length, result.guesses.length - 3);
-    // 500 GB × 3 replicas × 1.8.
-    assert.match(result.assumptions.join('\n'), /counts 2\.7 TB\. Set `profile: textbook`/);
   });
 });

@@ -1,6 +1,6 @@
 /** What a plan may leave open, each with the demand that follows if it turns out badly. */
 
-import { type Message, message, type Template } from '../../../base/messages/message';
+import type { Message, Template } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
 import { usualSampling } from '../../../engines/formula/sampling';
@@ -124,12 +124,6 @@ const withoutGrowth = {
 /** A plan without growth has no range for it, so this example stands in. A share a year. */
 const exampleGrowth = 0.3;
 
-const textbook: Template = {
-  en: 'TiKV’s disks hold {ours} today. TiDB’s capacity-planning text assumes no compression and counts {theirs}. Set `profile: textbook` to design for that.',
-  'zh-cn':
-    'TiKV 当前的磁盘占用按 {ours} 计。TiDB 的容量规划教材不考虑压缩，按 {theirs} 计。如需按教材设计，请设置 `profile: textbook`。',
-};
-
 /** Each range at its high end with all else in the middle, and each growth that the plan leaves out. */
 export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
   const { plan, workload } = subject;
@@ -152,13 +146,4 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
     };
   });
   return [...ofRanges, ...ofGrowth];
-}
-
-/** The space by the capacity-planning text beside ours. Nothing where the plan uses the text, or the space is measured. */
-export function textbookSpace({ subject, sheet }: Demand): Message[] {
-  if (subject.plan?.profile?.value === 'textbook' || subject.measured.usedBytes !== undefined) return [];
-  const [ours, theirs] = [sheet, demandOf(subject, 'textbook').sheet].map(
-    (own) => own.value('storage_provisioned')?.mid,
-  );
-  return ours && theirs ? [message(textbook, { ours: bytes(ours), theirs: bytes(theirs) })] : [];
 }
