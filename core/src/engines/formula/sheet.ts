@@ -195,7 +195,8 @@ export class Sheet {
     const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
     const [low = Number.NaN, mid = low, high = low] = unit === undefined ? [] : this.ends(name, unit, of);
     const end = this.settledEnd(name) ?? (of === 'middle' || Object.is(low, high) ? 'mid' : undefined);
-    const column = end === undefined ? drawn({ name, unit, low, mid, high }, this.sampling) : end === 'mid' ? mid : high;
+    const column =
+      end === undefined ? drawn({ name, unit, low, mid, high }, this.sampling) : end === 'mid' ? mid : high;
     this.columns[of].set(name, column);
     return column;
   }

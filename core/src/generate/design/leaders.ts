@@ -34,7 +34,8 @@ const messages = {
   },
   far: {
     en: 'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
-    'zh-cn': '跨地域部署时 p99 约为 {p99}。如果应用只在一个可用区运行，可在 workload.zone 中填写该可用区，将 leader 固定在那里。',
+    'zh-cn':
+      '跨地域部署时 p99 约为 {p99}。如果应用只在一个可用区运行，可在 workload.zone 中填写该可用区，将 leader 固定在那里。',
   },
   trip: {
     en: 'Every write waits for another region, at least {trip} (network.region).',

@@ -37,7 +37,7 @@ export interface DesignResult extends Warned {
 export interface Guess {
   /** The key of the plan that settles it. */
   readonly key: string;
-  /** What the needed nodes and the traffic cost more at its high end, in the `costUnit` of the designs. */
+  /** What more nodes and more traffic add to the bill at its high end, in the `costUnit` of the designs. */
   readonly costPerMonth: number;
   readonly sentence: string;
 }

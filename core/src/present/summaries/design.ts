@@ -16,8 +16,8 @@ import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
-import { comparisonOf, designTitle, factsOf } from './design-comparison';
 import { largestGuesses, smallerGuesses } from './design/guesses';
+import { comparisonOf, designTitle, factsOf } from './design-comparison';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
 /** A `PriceSource` in one line. */
@@ -140,7 +140,11 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [nextStep(result, options, format)]
             : [],
-          sections: [...others.map((one) => otherSection(one, result, language)), smallerGuesses(result, format), rejected],
+          sections: [
+            ...others.map((one) => otherSection(one, result, language)),
+            smallerGuesses(result, format),
+            rejected,
+          ],
         };
   // The last part of the subject is the path of other answers.
   return summaryOf({ ...result, path: horizon }, options, parts);

@@ -20,8 +20,8 @@ function guesses(plan: string) {
 
 describe('the guesses of a design', () => {
   const rows = [
-    ['data: 20 TB', '', 'workload.growth'],
-    ['data: 20 TB, growth: 0', '', 'formulas.compression_ratio'],
+    ['data: 5 TB', 'formulas: { compression_ratio: 0.4 }', 'workload.growth'],
+    ['data: 5 TB, growth: 0', '', 'formulas.compression_ratio'],
     ['data: 100 GB, qps: 100k, reads: 95 %', '', 'workload.costPerQuery'],
     ['data: 100 GB, qps: 60k, reads: 0 %, costPerQuery: simple', '', 'workload.autocommit'],
     ['data: 100 GB, qps: 10k', 'prices: { traffic: 0.02 USD/GB }', 'workload.tables[].row'],
@@ -32,16 +32,16 @@ describe('the guesses of a design', () => {
 
   it('leave out what the plan settles, and what changes nothing', () => {
     assert.deepEqual(
-      guesses(planOf('data: 20 TB, growth: 0')).map(({ key }) => key),
+      guesses(planOf('data: 5 TB, growth: 0')).map(({ key }) => key),
       ['formulas.compression_ratio'],
     );
   });
 
   it('name the count that a design for the other value has', () => {
-    const [grown] = designed(planOf('data: 20 TB, growth: 30 %/year')).result.designs;
+    const [grown] = designed(planOf('data: 5 TB, growth: 30 %/year')).result.designs;
     const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
     assert.equal(
-      guesses(planOf('data: 20 TB'))[0]?.sentence,
+      guesses(planOf('data: 5 TB', 'formulas: { compression_ratio: 0.4 }'))[0]?.sentence,
       `The data does not grow (workload.growth). With 30 % a year, it takes ${stores} TiKV.`,
     );
   });

@@ -33,8 +33,8 @@ interface Judged {
 }
 
 /**
- * The guesses that change anything, the one that adds most to the bill first. Small clusters need no node more for most of them.
- * Those are ranked by the room that they take.
+ * The guesses that change anything, the one that adds most to the bill first. Those that the design has room for follow, by the
+ * room that they take.
  */
 export function* guessesOf(judged: Judged, horizon: number, language: Language): Steps<Guess[]> {
   const before = needsOf(judged, judged.cluster.demand, horizon);
@@ -72,7 +72,7 @@ function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
     };
   });
   return {
-    machines: sum(components.map(({ needed, present, cost }) => (cost * needed) / Math.max(1, present))),
+    machines: sum(components.map(({ needed, present, cost }) => (cost * Math.max(needed, present)) / Math.max(1, present))),
     busy: sum(components.map(({ use, cost }) => use * cost)),
     traffic: demand.sheet.with(billedMonthInputs(demand, month)).value('traffic_cost')?.mid ?? 0,
     lacking: components
@@ -86,6 +86,7 @@ function effectOf(lacking: readonly Message[], traffic: number, language: Langua
     lacking.map((one) => render(one, language)),
     language,
   );
-  const [withNodes, without] = traffic >= 1 ? [messages.both, messages.traffic] : [messages.more, messages.none];
+  const [withNodes, without] =
+    traffic >= 1 ? [messages.both, messages.traffic] : [messages.more, messages.none];
   return message(lacking.length > 0 ? withNodes : without, { nodes, usd: printNumber(Math.round(traffic)) });
 }

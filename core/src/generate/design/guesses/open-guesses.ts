@@ -4,6 +4,7 @@ import type { Message, Template } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
 import { usualSampling } from '../../../engines/formula/sampling';
+import type { Workload } from '../../../input/formats/plan/plan';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
 import type { Growth } from '../../../model/sizing/months';
 
@@ -21,6 +22,7 @@ interface Range {
   /** The formulas or inputs that go to their high ends. The sentence has the figures of the first. */
   readonly names: readonly [string, ...string[]];
   readonly print: (value: number) => string;
+  readonly applies?: (workload: Workload) => boolean;
   readonly template: Template;
 }
 
@@ -49,8 +51,19 @@ const ranges: readonly Range[] = [
     key: 'workload.costPerQuery',
     names: ['tidb_query_factor', 'tikv_query_factor'],
     print: printNumber,
+    applies: ({ costPerQuery }) => costPerQuery === undefined,
     template: {
-      en: 'A query costs {mid} × sysbench’s ({key}). At {high} ×, {effect}.',
+      en: 'Queries cost as little as in sysbench ({key}). At {high} times that, {effect}.',
+      'zh-cn': '假定查询开销与 sysbench 相当（{key}）。若为其 {high} 倍，{effect}。',
+    },
+  },
+  {
+    key: 'observed.tidbCpu',
+    names: ['tidb_query_factor'],
+    print: printNumber,
+    applies: ({ costPerQuery }) => costPerQuery !== undefined,
+    template: {
+      en: 'Queries cost {mid} times as much as in sysbench ({key}). At {high} times, {effect}.',
       'zh-cn': '查询开销按 sysbench 的 {mid} 倍计（{key}）。若为 {high} 倍，{effect}。',
     },
   },
@@ -129,7 +142,8 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
   const { plan, workload } = subject;
   if (plan === undefined) return [];
   const profile = plan.profile?.value ?? 'physical';
-  const ofRanges = ranges.flatMap(({ key, names, print, template }) => {
+  const ofRanges = ranges.flatMap(({ key, names, print, applies, template }) => {
+    if (applies?.(plan.workload) === false) return [];
     const demand = demandOf(subject, profile, { ...usualSampling, raised: new Set(names) });
     const [mid = 0, high = 0] = [sheet, demand.sheet].map((own) => own.value(names[0])?.mid);
     return high > mid ? { key, demand, template, args: { mid: print(mid), high: print(high) } } : [];

@@ -13,7 +13,9 @@ const messages = {
 const shownFirst = 3;
 
 export function largestGuesses({ guesses }: DesignResult, format: Format): string[] {
-  return guesses.slice(0, shownFirst).map(({ sentence }, at) => format(messages.guess, { rank: at + 1, sentence }));
+  return guesses
+    .slice(0, shownFirst)
+    .map(({ sentence }, at) => format(messages.guess, { rank: at + 1, sentence }));
 }
 
 export function smallerGuesses({ guesses }: DesignResult, format: Format): Section {
