@@ -72,7 +72,11 @@ function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
     };
   });
   return {
-    machines: sum(components.map(({ needed, present, cost }) => (cost * Math.max(needed, present)) / Math.max(1, present))),
+    machines: sum(
+      components.map(
+        ({ needed, present, cost }) => (cost * Math.max(needed, present)) / Math.max(1, present),
+      ),
+    ),
     busy: sum(components.map(({ use, cost }) => use * cost)),
     traffic: demand.sheet.with(billedMonthInputs(demand, month)).value('traffic_cost')?.mid ?? 0,
     lacking: components
