@@ -79,10 +79,10 @@ export function* accept(
     return { cause: 'machine', reason: ordered, role: 'pd' };
   const slow = tooSlow(cluster);
   if (slow !== undefined) return { cause: 'p99', reason: slow };
-  // `check` holds the objectives against a whole year. `size` has judged them for the months of a step.
+  // `check` holds the objectives against a whole year. `size` has judged them for a shorter horizon.
   const findings = [...analysis.byFile.values()]
     .flat()
-    .filter(({ code }) => !wish.isStep || code !== 'plan/objective-missed');
+    .filter(({ code }) => horizon >= usualHorizon || code !== 'plan/objective-missed');
   const finding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );

@@ -67,8 +67,6 @@ export interface Wish {
   readonly grade?: Grade;
   /** The design is only compared with others, so its failures are neither examined nor simulated. */
   readonly isTrial?: boolean;
-  /** The cluster is a step on the way to a design: nodes are added after its horizon. */
-  readonly isStep?: boolean;
   /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
   readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];
   /** Where a key of the user's own file is wrong: the message with its line, or alone where a flag gave the key. */

@@ -45,7 +45,6 @@ export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Pu
       const trial: Wish = {
         ...wish,
         isTrial: true,
-        isStep: true,
         options: { ...wish.options, horizon: untilMonth },
         reserve:
           share === undefined
