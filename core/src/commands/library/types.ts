@@ -107,6 +107,8 @@ export interface DesignOptions extends Pick<CommonOptions, 'language'>, Progress
   readonly survive?: string | undefined;
   /** The name of a built-in catalogue. It overrides that of the plan. */
   readonly catalogue?: string | undefined;
+  /** `production` or `test`. It overrides that of the plan. */
+  readonly environment?: string | undefined;
   /** Default: `tiup`. Not with `from`. */
   readonly platform?: 'tiup' | 'kubernetes' | undefined;
   /** Whole months to look ahead, at most 240. Default: 12. */

@@ -102,6 +102,7 @@ const calls = {
     qps: text,
     survive: text,
     catalogue: text,
+    environment: text,
     platform: oneOf(platforms),
     horizon,
     from: kind('an array of { path, text }', '由 { path, text } 组成的数组', isFileList),

@@ -31,7 +31,7 @@ import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { designOutcome, doubtsOf, isAboutLoad, risksOf, sentenceOf } from './outcome';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
-import { flawsOf } from './recommend/grades';
+import {unwantedFlaws, wantedGrade, flawsOf } from './recommend/grades';
 import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recommend';
 import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
 
@@ -132,7 +132,7 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
 function* saferDesign(wish: Wish, cheapest: Found, best: Found): Steps<Found | undefined> {
   const { horizon = usualHorizon } = wish.options;
   const share = Math.max(holdsOf(cheapest.cluster, horizon), holdsOf(best.cluster, horizon));
-  const grade = flawsOf(wish, best).length === 0 ? 'production' : 'tests';
+  const grade = flawsOf(wish, best).length === 0 ? wantedGrade(wish) : 'tests';
   function* withCopies(own: Wish, copies: number): Steps<Found | undefined> {
     return (yield* lasting({ ...own, grade }, cheapest, share, (one) => designNewCluster(one, [copies])))
       .found;
@@ -186,7 +186,7 @@ function* answer(task: Task): Steps<Designed> {
 /** Changes of the wish with which a sound design is found. `attempt` is the search for one without them. */
 function waysToSound({ wish, search }: Task, cheapest: Found, attempt: Attempt): Steps<Message[]> {
   const strict = (own: Wish, tried: Attempt): Attempt => {
-    const [flaw] = tried.found ? flawsOf(own, tried.found) : [];
+    const [flaw] = tried.found ? unwantedFlaws(own, tried.found) : [];
     return flaw ? { rejected: [{ cause: 'machine', what: flaw.reason, reason: flaw.reason }] } : tried;
   };
   return soundInstead(wish, strict(wish, attempt), function* (own) {

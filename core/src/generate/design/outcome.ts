@@ -1,5 +1,6 @@
 /** The verdict on the recommended design, and what a design risks. */
 
+import { isCompanion } from '../../base/facts/hardware';
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -13,7 +14,7 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { costMessage, type Found } from './attempt';
 import { holdsOf, shortagesOf } from './futures';
-import { flawsOf } from './recommend/grades';
+import { flawsOf, unwantedFlaws } from './recommend/grades';
 import type { Wish } from './wish';
 
 const messages = {
@@ -35,6 +36,8 @@ const messages = {
     en: 'The best design has machines that are not for production',
     'zh-cn': '最佳方案的机型不适合生产环境',
   },
+  forTests: { en: 'For tests, not for production: {headline}', 'zh-cn': '仅用于测试，不适合生产环境：{headline}' },
+  testMachines: { en: 'A cluster for tests, not for production', 'zh-cn': '测试集群，不适合生产环境' },
   short: {
     en: 'It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.',
     'zh-cn': '够用 {horizon} 个月的概率只有 {share}，主要风险是 {name} {resource}不足。',
@@ -60,7 +63,7 @@ export function risksOf(wish: Wish, found: Found): Message[] {
   const holds = holdsOf(found.cluster, horizon);
   const shortages = holds < recommendedShare ? shortagesOf(found.cluster, horizon).slice(0, 1) : [];
   return [
-    ...flawsOf(wish, found).map(({ reason }) => reason),
+    ...unwantedFlaws(wish, found).map(({ reason }) => reason),
     ...shortages.map(({ component, resource }) =>
       message(messages.short, {
         share: printLikelihood(holds),
@@ -105,8 +108,12 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
     isTrue ? trouble('warning', ...(own.length > 0 ? own : headlines)) : undefined;
   const holds = holdsOf(cluster, horizon);
   const tight = message(messages.tight, { share: printLikelihood(holds), horizon });
+  const unfit =
+    unwantedFlaws(wish, found).length > 0
+      ? [message(messages.unfit)]
+      : [...headlines.map((headline) => message(messages.forTests, { headline })), message(messages.testMachines)];
   const soundness = [
-    { what: 'production', trouble: warning(flawsOf(wish, found).length > 0, message(messages.unfit)) },
+    { what: 'production', trouble: warning(flawsOf(wish, found).length > 0, ...unfit) },
     { what: 'lasts', trouble: warning(holds < recommendedShare, tight) },
   ];
   const checks = [
@@ -129,7 +136,8 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
 
 function headlineOf({ nodes: all, survives: level }: Found['design'], { options }: Wish): Message {
   const isGrown = options.from !== undefined;
-  const added = all.filter((one) => one.added > 0);
+  // The table has the companions. Monitoring survives no failure.
+  const added = all.filter((one) => one.added > 0 && (isGrown || !isCompanion(one.component)));
   const nodes = localized((language) =>
     joinList(
       [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(

@@ -8,7 +8,7 @@ import type { Arrangement } from '../arrangements';
 import type { Found } from '../attempt';
 import type { Hardware, Role } from '../catalogue';
 import { nodesOn } from '../sharing';
-import type { Wish } from '../wish';
+import { isForTests, type Wish } from '../wish';
 
 /** The best first. */
 export const grades = ['production', 'tests', 'any'] as const;
@@ -89,4 +89,14 @@ export function flawsOf(wish: Wish, { candidate, design }: Found): Flaw[] {
     const flaw = sizeFlaw(role, { cpuCores: cores, memoryBytes }, component !== role);
     return flaw?.grade === 'any' ? flaw : [];
   });
+}
+
+/** The grade of the machines that a recommended design has. */
+export function wantedGrade(wish: Wish): Grade {
+  return isForTests(wish) ? 'tests' : 'production';
+}
+
+/** The flaws that the wish does not accept. A test cluster accepts machines for tests. */
+export function unwantedFlaws(wish: Wish, found: Found): Flaw[] {
+  return flawsOf(wish, found).filter(({ grade }) => grade !== wantedGrade(wish));
 }

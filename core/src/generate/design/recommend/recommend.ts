@@ -7,7 +7,7 @@ import { recommendedShare } from '../../../model/results/design-result';
 import type { Attempt, Found, Search } from '../attempt';
 import { futureCount, holdsOf, missesFor } from '../futures';
 import type { Wish } from '../wish';
-import { flawsOf, grades } from './grades';
+import {unwantedFlaws, wantedGrade, flawsOf, grades } from './grades';
 import { Room } from './room';
 
 /** Where no design reaches `recommendedShare`, it is lowered by so much at a time. */
@@ -33,13 +33,13 @@ export function* lasting(wish: Wish, cheapest: Found, share: number, search: Sea
 /** Whether a design has all that is asked of a recommended one. */
 export function isSound(wish: Wish, found: Found): boolean {
   const { horizon = usualHorizon } = wish.options;
-  return flawsOf(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare;
+  return unwantedFlaws(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare;
 }
 
 /** The cheapest sound design, or what stands in its way. */
 export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps<Attempt> {
   if (isSound(wish, cheapest)) return { found: cheapest, rejected: [] };
-  return yield* lasting({ ...wish, grade: 'production' }, cheapest, recommendedShare, search);
+  return yield* lasting({ ...wish, grade: wantedGrade(wish) }, cheapest, recommendedShare, search);
 }
 
 /**

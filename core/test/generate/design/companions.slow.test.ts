@@ -1,0 +1,67 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/commands/size';
+import { catalogue, designed, type Options } from './wishes';
+
+function order(plan: string, options?: Options) {
+  const { result, files } = designed(plan, options);
+  const nodes = result.designs[0]?.nodes ?? [];
+  const of = (component: string) => nodes.find((one) => one.component === component);
+  return { result, files, nodes, of };
+}
+
+describe('design of the whole order', () => {
+  const small = 'workload: { data: 100 GB, qps: 1000 }\n';
+
+  for (const platform of ['tiup', 'kubernetes'] as const)
+    it(`writes TiProxy and TiCDC for ${platform} as size counts them`, () => {
+      const plan = 'workload: { data: 100 GB, qps: 1000, cdc: 100k }\nproxy: tiproxy\nobjectives: { survive: zone }\n';
+      const { files, of } = order(plan, { platform });
+      // Four TiCDC must be left in two zones.
+      assert.deepEqual([of('tiproxy')?.count, of('ticdc')?.count, of('monitoring')?.count], [2, 6, 1]);
+      const sized = size(files, { language: 'en' });
+      assert.ok(sized.ok);
+      const own = sized.result.needs.filter(({ component }) => ['tiproxy', 'ticdc'].includes(component));
+      assert.deepEqual(
+        own.map(({ present, count }) => [present, count.mid]),
+        [[2, 2], [6, 6]],
+      );
+    });
+
+  it('gives monitoring a disk for all the nodes', () => {
+    const { files, of } = order('workload: { data: 200 TB, qps: 1000 }\n');
+    assert.ok((of('monitoring')?.each.diskBytes ?? 0) > 500e9);
+    const sized = size(files, { language: 'en' });
+    assert.ok(sized.ok);
+    const own = sized.result.budgets.filter(({ components }) => components.includes('monitoring'));
+    assert.deepEqual(own.map(({ status }) => status), ['ok', 'ok']);
+  });
+
+  it('buys monitoring no machine that is not listed for it', () => {
+    const { of, result } = order(`${small}${catalogue}  - { name: any, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`);
+    assert.equal(of('monitoring'), undefined);
+    assert.ok(result.notes.some((note) => note.startsWith('Monitoring shares')));
+  });
+
+  it('passes over a TiDB whose disk cannot sort an index', () => {
+    const machines = `${catalogue.replace('48 GiB,', '48 GiB, disk: 50 GB,')}  - { name: roomy, cpu: 16, memory: 48 GiB, disk: 200 GB, price: 450 USD/month, for: [tidb] }\n`;
+    assert.equal(order(small + machines).of('tidb')?.machine, 'front');
+    assert.equal(order(`workload: { data: 900 GB, qps: 1000 }\n${machines}`).of('tidb')?.machine, 'roomy');
+  });
+
+  it('gives TiDB the memory for its connections after a failure', () => {
+    const { count = 0, each } = order('workload: { data: 100 GB, qps: 1000, connections: 400000 }\n').of('tidb') ?? {};
+    assert.ok((count - 1) * (each?.memoryBytes ?? 0) > 60 * 1024 ** 3);
+  });
+
+  it('recommends small machines only for tests, and says so', () => {
+    const { result, nodes } = order(small, { onlyCheapest: false, flags: { environment: 'test' } });
+    assert.deepEqual(nodes.map(({ component, each }) => `${component} ${each.cores}`), ['tikv 8', 'tidb 8', 'pd 4']);
+    assert.deepEqual([result.recommended, result.outcome.status], ['cheapest', 'warning']);
+    assert.match(result.outcome.headline, /not for production/);
+    assert.equal(order(small).of('tikv')?.each.cores, 16);
+  });
+
+  it('refuses TiProxy before v6.5', () => {
+    assert.throws(() => order(`${small}version: v6.1.7\nproxy: tiproxy\n`), /TiProxy needs TiDB v6.5/);
+  });
+});
