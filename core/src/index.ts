@@ -95,8 +95,8 @@ export function design(
   files: readonly InputFile[],
   options: DesignOptions = {},
 ): Outcome<DesignResult & { readonly files: readonly (readonly InputFile[])[] }> {
-  return call('design', [files], options, ({ data, qps, survive, catalogue, from, onStep, ...given }) => {
-    const flags = { data, qps, survive, catalogue };
+  return call('design', [files], options, ({ data, qps, survive, catalogue, environment, from, onStep, ...given }) => {
+    const flags = { data, qps, survive, catalogue, environment };
     const answer = toEnd(designing(files[0], { ...given, flags, from: from && linkFiles(from) }), onStep);
     return answer.ok ? { ok: true, result: { ...answer.result.result, files: answer.result.files } } : answer;
   });

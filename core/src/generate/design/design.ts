@@ -31,7 +31,7 @@ import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { designOutcome, doubtsOf, isAboutLoad, risksOf, sentenceOf } from './outcome';
 import { catalogueNotes, priceSourcesOf } from './price-notes';
-import {unwantedFlaws, wantedGrade, flawsOf } from './recommend/grades';
+import { flawsOf, unwantedFlaws, wantedGrade } from './recommend/grades';
 import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recommend';
 import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
 

@@ -1,9 +1,9 @@
 /** The verdict on the recommended design, and what a design risks. */
 
-import { isCompanion } from '../../base/facts/hardware';
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { isCompanion } from '../../base/facts/hardware';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
@@ -36,7 +36,10 @@ const messages = {
     en: 'The best design has machines that are not for production',
     'zh-cn': '最佳方案的机型不适合生产环境',
   },
-  forTests: { en: 'For tests, not for production: {headline}', 'zh-cn': '仅用于测试，不适合生产环境：{headline}' },
+  forTests: {
+    en: 'For tests, not for production: {headline}',
+    'zh-cn': '仅用于测试，不适合生产环境：{headline}',
+  },
   testMachines: { en: 'A cluster for tests, not for production', 'zh-cn': '测试集群，不适合生产环境' },
   short: {
     en: 'It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.',
@@ -111,7 +114,10 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   const unfit =
     unwantedFlaws(wish, found).length > 0
       ? [message(messages.unfit)]
-      : [...headlines.map((headline) => message(messages.forTests, { headline })), message(messages.testMachines)];
+      : [
+          ...headlines.map((headline) => message(messages.forTests, { headline })),
+          message(messages.testMachines),
+        ];
   const soundness = [
     { what: 'production', trouble: warning(flawsOf(wish, found).length > 0, ...unfit) },
     { what: 'lasts', trouble: warning(holds < recommendedShare, tight) },

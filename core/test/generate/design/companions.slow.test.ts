@@ -14,7 +14,8 @@ describe('design of the whole order', () => {
 
   for (const platform of ['tiup', 'kubernetes'] as const)
     it(`writes TiProxy and TiCDC for ${platform} as size counts them`, () => {
-      const plan = 'workload: { data: 100 GB, qps: 1000, cdc: 100k }\nproxy: tiproxy\nobjectives: { survive: zone }\n';
+      const plan =
+        'workload: { data: 100 GB, qps: 1000, cdc: 100k }\nproxy: tiproxy\nobjectives: { survive: zone }\n';
       const { files, of } = order(plan, { platform });
       // Four TiCDC must be left in two zones.
       assert.deepEqual([of('tiproxy')?.count, of('ticdc')?.count, of('monitoring')?.count], [2, 6, 1]);
@@ -23,7 +24,10 @@ describe('design of the whole order', () => {
       const own = sized.result.needs.filter(({ component }) => ['tiproxy', 'ticdc'].includes(component));
       assert.deepEqual(
         own.map(({ present, count }) => [present, count.mid]),
-        [[2, 2], [6, 6]],
+        [
+          [2, 2],
+          [6, 6],
+        ],
       );
     });
 
@@ -33,11 +37,16 @@ describe('design of the whole order', () => {
     const sized = size(files, { language: 'en' });
     assert.ok(sized.ok);
     const own = sized.result.budgets.filter(({ components }) => components.includes('monitoring'));
-    assert.deepEqual(own.map(({ status }) => status), ['ok', 'ok']);
+    assert.deepEqual(
+      own.map(({ status }) => status),
+      ['ok', 'ok'],
+    );
   });
 
   it('buys monitoring no machine that is not listed for it', () => {
-    const { of, result } = order(`${small}${catalogue}  - { name: any, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`);
+    const { of, result } = order(
+      `${small}${catalogue}  - { name: any, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`,
+    );
     assert.equal(of('monitoring'), undefined);
     assert.ok(result.notes.some((note) => note.startsWith('Monitoring shares')));
   });
@@ -49,13 +58,17 @@ describe('design of the whole order', () => {
   });
 
   it('gives TiDB the memory for its connections after a failure', () => {
-    const { count = 0, each } = order('workload: { data: 100 GB, qps: 1000, connections: 400000 }\n').of('tidb') ?? {};
+    const { count = 0, each } =
+      order('workload: { data: 100 GB, qps: 1000, connections: 400000 }\n').of('tidb') ?? {};
     assert.ok((count - 1) * (each?.memoryBytes ?? 0) > 60 * 1024 ** 3);
   });
 
   it('recommends small machines only for tests, and says so', () => {
     const { result, nodes } = order(small, { onlyCheapest: false, flags: { environment: 'test' } });
-    assert.deepEqual(nodes.map(({ component, each }) => `${component} ${each.cores}`), ['tikv 8', 'tidb 8', 'pd 4']);
+    assert.deepEqual(
+      nodes.map(({ component, each }) => `${component} ${each.cores}`),
+      ['tikv 8', 'tidb 8', 'pd 4'],
+    );
     assert.deepEqual([result.recommended, result.outcome.status], ['cheapest', 'warning']);
     assert.match(result.outcome.headline, /not for production/);
     assert.equal(order(small).of('tikv')?.each.cores, 16);
