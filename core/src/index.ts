@@ -87,19 +87,26 @@ export function why(files: readonly InputFile[], options: WhyOptions = {}): Outc
 }
 
 /**
- * Finds the cheapest cluster for a plan, the one to order, and a safer one. `files` holds the plan; it may be empty if the options
- * state the requirements. The result's `files` holds the files of each design. A plan that no design meets gives a
+ * Finds the cheapest cluster for a plan, the one to order, and a safer one. `files` holds the plan; it may be empty if the
+ * options state the requirements. The result's `files` holds the files of each design. A plan that no design meets gives a
  * result, not a `problem`.
  */
 export function design(
   files: readonly InputFile[],
   options: DesignOptions = {},
 ): Outcome<DesignResult & { readonly files: readonly (readonly InputFile[])[] }> {
-  return call('design', [files], options, ({ data, qps, survive, catalogue, environment, from, onStep, ...given }) => {
-    const flags = { data, qps, survive, catalogue, environment };
-    const answer = toEnd(designing(files[0], { ...given, flags, from: from && linkFiles(from) }), onStep);
-    return answer.ok ? { ok: true, result: { ...answer.result.result, files: answer.result.files } } : answer;
-  });
+  return call(
+    'design',
+    [files],
+    options,
+    ({ data, qps, survive, catalogue, environment, from, onStep, ...given }) => {
+      const flags = { data, qps, survive, catalogue, environment };
+      const answer = toEnd(designing(files[0], { ...given, flags, from: from && linkFiles(from) }), onStep);
+      return answer.ok
+        ? { ok: true, result: { ...answer.result.result, files: answer.result.files } }
+        : answer;
+    },
+  );
 }
 
 /** Plans the steps from today's cluster to the wanted one. A refused change gives a result, not a `problem`. */

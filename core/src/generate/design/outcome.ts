@@ -14,6 +14,7 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { costMessage, type Found } from './attempt';
 import { holdsOf, shortagesOf } from './futures';
+import { largerRegions } from './pd-limit';
 import { flawsOf, unwantedFlaws } from './recommend/grades';
 import type { Wish } from './wish';
 
@@ -84,7 +85,7 @@ export function doubtsOf({ size: { outcome }, cluster, findings }: Found): Messa
     ...(outcome.status === 'ok'
       ? []
       : [localized((language) => outcome.headline + (language === 'en' ? '.' : '。'))]),
-    ...findings.filter(isAboutLoad).map((finding) => finding.message),
+    ...findings.filter(isAboutLoad).flatMap((finding) => [finding.message, ...largerRegions(cluster.demand)]),
     ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
     ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),
   ];

@@ -1,18 +1,39 @@
-/** The load that one PD leader cannot carry, however large its machine is. */
+/** What one PD leader cannot carry, however large its machine is. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
+import { printBytes, printShare } from '../../base/units/print';
+import { exactly } from '../../base/units/quantity';
 import { isBeyond } from '../../model/capacity/usage';
+import { sources } from '../../model/sizing/assumptions';
 import type { Demand } from '../../model/sizing/demand';
+import { regionsMax } from '../../rules/resources/region-heartbeats';
 
-const timestamps: Template = {
-  en: 'The load needs {use} of the timestamps that one PD leader gives',
-  'zh-cn': '该负载需要的时间戳为单个 PD leader 上限的 {use}',
-};
+const messages = {
+  timestamps: {
+    en: 'The load needs {use} of the timestamps that one PD leader gives',
+    'zh-cn': '该负载需要的时间戳为单个 PD leader 上限的 {use}',
+  },
+  regionSize: {
+    en: 'With `coprocessor.region-split-size` at {size}, the Regions stay below a million.',
+    'zh-cn': '将 `coprocessor.region-split-size` 设为 {size}，Region 数即可低于一百万。',
+  },
+} satisfies Record<string, Template>;
+
+/** Bytes. TiDB's documentation (tune-region-performance) advises against Regions of more than 10 GiB. */
+const regionSizes = [0.25, 0.5, 1, 2, 4, 8].map((gib) => gib * 1024 ** 3);
+
+/** The smallest Regions that are few enough for PD. Empty where no size gives that. */
+export function largerRegions({ sheet }: Demand): Message[] {
+  const size = regionSizes.find((bytes) => {
+    const tried = sheet.with([['region_size', { value: exactly(bytes), source: sources.assumption }]]);
+    return (tried.value('regions_count')?.mid ?? 0) <= regionsMax;
+  });
+  return size === undefined ? [] : [message(messages.regionSize, { size: printBytes(size, 'binary') })];
+}
 
 /** Undefined where PD gives enough timestamps in that month, by the middle figures. */
 export function beyondPd({ works, subject }: Demand, month: number): Message | undefined {
   const work = works.find(({ resource }) => resource === 'timestamps');
   const use = work === undefined ? 0 : work.amount({ month, end: 'mid' }, subject.stores) / work.limit;
-  return isBeyond(use, 1) ? message(timestamps, { use: printShare(use) }) : undefined;
+  return isBeyond(use, 1) ? message(messages.timestamps, { use: printShare(use) }) : undefined;
 }

@@ -1,6 +1,5 @@
 /** The designs of `design` side by side. */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
 import type { Format, Template } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import {
@@ -119,7 +118,7 @@ function differenceOf(
 export function factsOf(
   design: Design,
   format: Format,
-  horizon = usualHorizon,
+  horizon: number,
 ): Record<'survives' | 'limit' | 'holds', SummaryFigure> {
   const { survives: level, replicas, holds } = design;
   const survives = level === 'none' ? messages.none : replicas === 5 ? messages.five : messages.level;

@@ -5,7 +5,7 @@ import { planned, storesIn } from './example';
 import { dataRelated, sizedOf } from './sized';
 
 /** PD carries half a million with ease; from a million on users report slow leaders and late operators. */
-const regionsMax = 1_000_000;
+export const regionsMax = 1_000_000;
 
 export const regionHeartbeats: Rule = {
   code: 'resources/region-heartbeats',

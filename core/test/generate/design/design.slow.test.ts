@@ -31,7 +31,7 @@ describe('design', function () {
   it('warns on the first screen where PD falls behind with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
     const { notes } = designSummary(result, { language: 'en', input: [] });
-    assert.match(JSON.stringify(notes), /PD falls behind/);
+    assert.match(JSON.stringify(notes), /PD falls behind.*region-split-size` at 512 MiB/);
     assert.equal(result.outcome.status, 'warning');
   });
 
@@ -139,6 +139,11 @@ describe('design', function () {
         assert.ok(designed(workload + plan.replace(wrong, right.replace('$', value))).result.ok);
       });
     }
+
+    it('gives the usual recovery beside the slowest', () => {
+      const { summary } = designed(workload + objectives('rto: 1 s')).result;
+      assert.match(summary, /takes up to \d+ s .* It usually takes \d+ s/);
+    });
 
     it('joins changes that help only together', () => {
       const { instead } = designed(

@@ -1,0 +1,129 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { Preview, toEnd } from '#core/base/steps';
+import { designing } from '#core/generate/design/design';
+import { describeCandidate } from '#core/generate/design/files';
+import { holdsOf } from '#core/generate/design/futures';
+import { designNewCluster } from '#core/generate/design/new-cluster';
+import { nearestDesign, soundDesign } from '#core/generate/design/recommend/recommend';
+import { readWish, type Wish } from '#core/generate/design/wish';
+import { type DesignResult, shownDesigns } from '#core/model/results/design-result';
+import { runs } from '../../../../tools/mocha/runs';
+import { catalogue, designed } from './wishes';
+
+const search = (wish: Wish) => designNewCluster({ ...wish, isTrial: true }, [3]);
+
+/** The cheapest and the recommended design, not simulated. */
+function searched(text: string) {
+  const read = readWish({ path: 'shop.plan.yaml', text }, { language: 'en' });
+  assert.ok(read.ok);
+  const wish = read.result;
+  const cheapest = toEnd(search(wish)).found;
+  assert.ok(cheapest);
+  const best =
+    toEnd(soundDesign(wish, cheapest, search)).found ?? toEnd(nearestDesign(wish, cheapest, search));
+  return { wish, cheapest, best };
+}
+
+const unsure = 'workload: { data: { low: 2 TB, mid: 3 TB, high: 6 TB }, qps: 30k }\n';
+const store = (name: string, hardware: string, usd: number) =>
+  `  - { name: ${name}, ${hardware}, price: ${usd} USD/month, for: [tikv] }\n`;
+const withoutStores = catalogue.replace(/.*name: store.*\n/, '');
+const toy = store('toy', 'cpu: 4, memory: 16 GiB, disk: 1 TB', 50);
+
+describe('the recommended design', function () {
+  this.timeout(120_000);
+
+  it('holds in 80 % of the futures, and no cheaper counts of its machines do', () => {
+    const { wish, cheapest, best } = searched(unsure + catalogue);
+    assert.ok(holdsOf(cheapest.cluster, 12) < 0.8 && holdsOf(best.cluster, 12) >= 0.8);
+    assert.ok(best.candidate);
+    const { nodes } = best.candidate;
+    // A store costs 1,000 USD, and a TiDB server 400.
+    for (const [stores, servers] of [
+      [0, -1],
+      [-1, 2],
+      [1, -3],
+    ] as const) {
+      const tikv = { ...nodes.tikv, count: nodes.tikv.count + stores };
+      const tidb = { ...nodes.tidb, count: Math.max(1, nodes.tidb.count + servers) };
+      const cheaper = describeCandidate(wish, { ...best.candidate, nodes: { ...nodes, tikv, tidb } });
+      assert.ok(holdsOf(cheaper, 12) < 0.8, `${tikv.count} TiKV, ${tidb.count} TiDB`);
+    }
+  });
+
+  it('never gets cheaper where more is asked for, nor does the cheapest', () => {
+    const costs = (gigabytes: number, qps: number, level: string) => {
+      const plan = `workload: { data: ${gigabytes} GB, qps: ${qps}k }\nobjectives: { survive: ${level} }\n`;
+      const { cheapest, best } = searched(plan);
+      return [cheapest.design.costPerMonth, best.design.costPerMonth] as const;
+    };
+    const upTo = (max: number) => fc.integer({ min: 0, max });
+    const level = fc.constantFrom('host', 'zone');
+    fc.assert(
+      fc.property(upTo(12_000), upTo(120), upTo(600), upTo(6), level, (data, qps, moreData, moreQps, own) => {
+        const less = costs(100 + data, 1 + qps, own);
+        const more = costs(100 + data + moreData, 1 + qps + moreQps, own);
+        assert.ok(more[0] >= less[0] - 0.01 && more[1] >= less[1] - 0.01, `${less} ${more}`);
+      }),
+      runs(10),
+    );
+  });
+
+  const usual = store('usual', 'cpu: 16, memory: 64 GiB, disk: 1 TB', 900);
+  const half = store('half', 'cpu: 8, memory: 32 GiB, disk: 1 TB', 400);
+  const vast = store('vast', 'cpu: 16, memory: 64 GiB, disk: 20 TB', 800);
+  for (const [why, stores, machine] of [
+    ['one for production', toy + half + usual, 'usual'],
+    ['a store of at most 4 TB', vast + usual, 'usual'],
+    ['one for tests where there is no better', toy + half, 'half'],
+    [
+      'one for tests where the better is sold out',
+      toy + half + usual.replace(' }', ', available: 1 }'),
+      'half',
+    ],
+  ] as const) {
+    it(`takes ${why}`, () => {
+      const { best } = searched(`workload: { data: 300 GB, qps: 1k }\n${withoutStores}${stores}`);
+      assert.equal(best.candidate?.nodes.tikv.machine.name, machine);
+    });
+  }
+
+  it('has no tick on weak machines, and names better ones', () => {
+    const plan = `workload: { data: 300 GB, qps: 1k }\n${withoutStores}${toy}`;
+    const { outcome, notes, instead } = designed(plan, { onlyCheapest: false }).result;
+    assert.deepEqual(
+      [outcome.status, outcome.headline],
+      ['warning', 'The best design has machines that are not for production'],
+    );
+    assert.match(notes[0] ?? '', /^TiKV has 4 cores .* even for tests\. Production takes 16 cores/);
+    assert.match(instead.join(), /^With `catalogue: generic`/);
+  });
+
+  it('keeps the budget, has no tick below 80 %, and names the budget that would do', () => {
+    const enough = searched(unsure + catalogue).best.design.costPerMonth;
+    const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
+    const { result } = designed(plan, { onlyCheapest: false });
+    const [best, cheapest] = shownDesigns(result);
+    assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
+    assert.match(result.outcome.headline, /^The best design is only [67]\d % likely to last 12 months$/);
+    assert.match(result.instead.join(), new RegExp(`^With a budget of ${Math.ceil(enough)} USD`));
+  });
+
+  it('comes before the safer design, which has at least as much room', () => {
+    const plan = { path: 'shop.plan.yaml', text: `${unsure}objectives: { survive: zone }\n${catalogue}` };
+    const [first, second] = [...designing(plan, { language: 'en' })].flatMap((step): DesignResult[] =>
+      step instanceof Preview ? [step.result] : [],
+    );
+    assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['recommended', 'cheapest']);
+    const [, recommended, safer] = second?.designs ?? [];
+    assert.ok(recommended && safer?.replicas === 5 && safer.holds >= recommended.holds);
+  });
+
+  it('does not exist beyond the timestamps of PD, but does for fewer queries', () => {
+    const { ok, summary, instead } = designed('workload: { data: 1 TB, qps: 3000k }\n').result;
+    assert.equal(ok, false);
+    assert.match(summary, /of the timestamps that one PD leader gives/);
+    assert.match(instead.join(), /^With at most [\d,]+ QPS on this cluster/);
+  });
+});
