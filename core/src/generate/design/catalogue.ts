@@ -16,12 +16,16 @@ export type Hardware = Pick<
 const gib = 1024 ** 3;
 
 export const relativeCosts: Template = {
-  en: 'Costs are relative, not prices: a core, 8 GiB of memory and 250 GB of disk count 1 point each. For prices, use --catalogue aws or list your machines in a plan.',
-  'zh-cn':
-    '成本为相对值，不是价格：1 核、8 GiB 内存、250 GB 磁盘各计 1 点。如需价格，请使用 --catalogue aws，或在规划文件中列出机型。',
+  en: 'Costs are relative, not prices. For prices, use --catalogue aws or list your machines in a plan.',
+  'zh-cn': '成本为相对值，不是价格。如需价格，请使用 --catalogue aws，或在规划文件中列出机型。',
 };
 
-/** USD a month, or the points of `relativeCosts` for a machine without a price. */
+export const costPoints: Template = {
+  en: 'A core, 8 GiB of memory and 250 GB of disk count 1 point each.',
+  'zh-cn': '1 核、8 GiB 内存、250 GB 磁盘各计 1 点。',
+};
+
+/** USD a month, or the `costPoints` for a machine without a price. */
 export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMachine): number {
   return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursOfMonth;
 }

@@ -21,7 +21,7 @@ import { cents } from './bill/bill';
 import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
 import { computeCacheOf } from './bill/compute-cache';
 import { purchasesOf } from './bill/purchases';
-import { relativeCosts } from './catalogue';
+import { costPoints, relativeCosts } from './catalogue';
 import { futureCount, holdsOf, runsOutOf, shortagesOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { guessesOf } from './guesses/guesses';
@@ -269,6 +269,7 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
     assumptions: [
       ...billAssumptions(found).map(text),
       ...new Set(sizeAssumptions(cluster, horizon).map(text)),
+      ...(design.costUnit === 'relative' ? [text(message(costPoints))] : []),
       text(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),
       ...new Set(
         findings.filter((one) => !isIdle(one) && !isAboutLoad(one)).map((finding) => text(finding.message)),

@@ -19,7 +19,7 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-/** Bytes. TiDB's documentation (tune-region-performance) advises against Regions of more than 10 GiB. */
+/** Bytes. Larger Regions take too long to move to be advised. */
 const regionSizes = [0.25, 0.5, 1, 2, 4, 8].map((gib) => gib * 1024 ** 3);
 
 /** The smallest Regions that are few enough for PD. Empty where no size gives that. */
