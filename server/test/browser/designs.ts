@@ -65,6 +65,7 @@ export async function designs(
       await page.emulateMedia({ colorScheme: 'light' });
       const wide = page.viewportSize();
       await page.setViewportSize({ width: 380, height: 800 });
+      await (await frame()).waitForFunction(() => innerWidth < 380);
       await screenshot('design-narrow');
       assert.ok(await (await frame()).evaluate(() => document.documentElement.scrollWidth <= innerWidth));
       if (wide !== null) await page.setViewportSize(wide);

@@ -58,6 +58,12 @@ export class Answers {
     void this.refresh();
   }
 
+  /** Another cluster is open. The report of the one before must not stand beside it. */
+  turn(): void {
+    this.frame.clear();
+    this.play(undefined);
+  }
+
   /** The server knows more of the cluster, such as another file of it: what it was asked before counts no more. */
   learned(): void {
     if (this.elements.region.ariaBusy === 'true') this.isStale = true;

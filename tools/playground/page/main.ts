@@ -119,7 +119,7 @@ async function turnTo(opened: Opened): Promise<void> {
   history.pushState(null, '');
   await keep(opened);
   open(opened);
-  answers.play(undefined);
+  answers.turn();
 }
 
 /** Pasted output of a cluster becomes its files. Any other text stays as it is. */
@@ -159,7 +159,7 @@ byId('paste').addEventListener('click', async () => {
 byId('begin').addEventListener('click', () => void newCluster.begin());
 window.addEventListener('popstate', async () => {
   await openAddress();
-  answers.play(undefined);
+  answers.turn();
 });
 byId('language').addEventListener('click', () => {
   language = language === 'en' ? 'zh-cn' : 'en';

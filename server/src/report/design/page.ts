@@ -53,6 +53,8 @@ main { max-width: 1440px; }
 .design .row > .name { display: none; }
 .design .named > .row { padding: 0; background: none; }
 .design .card > .rows { gap: 4px; }
+.doubt { margin: 6px 0 0 37px; }
+.designs + .notes { margin-top: 16px; padding-left: 18px; list-style: disc; }
 .design.leading { border-color: var(--design); }
 .design .risks { display: grid; gap: 4px; align-content: start; font-size: 12.5px; line-height: 1.4; }
 .design .risks li { display: flex; gap: 6px; }
@@ -120,14 +122,16 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   // The cards stand in for the comparison.
   const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
   const onCards = designs.flatMap(({ risks }) => risks);
+  // Where the answer is in doubt, the reason and the way out come before the buttons.
+  const isInDoubt = leading !== undefined && result.outcome.status !== 'ok';
+  const doubts = isInDoubt ? [...result.notes.slice(0, 1), ...result.instead] : [];
+  // The switch beside a live page stands in for the note on how to get prices.
+  const elsewhere = [...onCards, ...doubts, ...(isLive ? [relativeCosts[language]] : [])];
   const shown = {
     ...summary,
     // A page leaves out the first and the last part.
     subject: ['', ...summary.subject, ''],
-    notes: summary.notes.filter(
-      ({ text }) =>
-        !onCards.some((risk) => text.includes(risk)) && !(isLive && text === relativeCosts[language]),
-    ),
+    notes: summary.notes.filter(({ text }) => !elsewhere.includes(text)),
     next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
   };
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;
@@ -137,11 +141,8 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const order =
     table &&
     html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(table, view, 'answer')}`;
-  const plot = designPlot(result, language);
-  // Where the answer is in doubt, the notes say why, and come before the buttons.
-  return result.outcome.status === 'ok'
-    ? html`${heading}${summaryBlock(shown, view, html`${order}${plot}`, cards)}`
-    : html`${heading}${summaryBlock(shown, view, html`${cards}${order}${plot}`)}`;
+  const lead = html`${doubts.map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
+  return html`${heading}${summaryBlock(shown, view, html`${order}${designPlot(result, language)}`, lead)}`;
 }
 
 /** `at` is its place among the cards. Outside a live page, only an editor's script shows the button. */
