@@ -1,13 +1,12 @@
 /** The conditions of `simulate`'s verdict. */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
-import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
-import { printDuration } from '../../model/results/amounts';
+import { monthMs, printDuration } from '../../model/results/amounts';
 import { domainName, levelWord } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
@@ -25,6 +24,7 @@ import {
   roomAssumptions,
   tidbAssumptions,
 } from '../conditions/assumptions';
+import { limitChecks } from '../conditions/limits';
 import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement';
 import { type TiflashFailure, tiflashChecks } from '../conditions/tiflash';
 import { perhapsFailed } from '../survive/unknown-location';
@@ -39,6 +39,7 @@ const messages = {
     'zh-cn': '剩余节点无法承载负载',
     short: { en: 'The rest cannot carry the load', 'zh-cn': '剩余节点无法承载负载' },
   },
+  overloadedAllUp: { en: 'The nodes cannot carry the load', 'zh-cn': '现有节点无法承载负载' },
   open: { en: 'An operation does not end', 'zh-cn': '有操作未能完成' },
   unexpected: { en: 'An expectation is not met', 'zh-cn': '有期望未满足' },
   late: {
@@ -137,8 +138,9 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
   const checks: Check[] = [
     ...service,
     ...tiflashChecks(cluster, tiflashFailures(ending, good)),
-    loadCheck(cluster, load, good, language),
+    loadCheck(ending, load, good),
     ...writeChecks,
+    ...(script.writing?.isPlanned ? limitChecks(cluster, Math.floor(ending.horizonMs / monthMs)) : []),
     repairCheck(ending, result, good),
     ...(operations.length === 0
       ? []
@@ -248,15 +250,18 @@ function tiflashFailures({ stage }: Ending, headlines: readonly Message[]): Tifl
 }
 
 function loadCheck(
-  cluster: Description,
+  { script: { start: cluster }, stage, language }: Ending,
   load: Simulated['load'],
   good: readonly Message[],
-  language: Language,
 ): Check {
+  const isAllUp = stage.periods.every(({ serving }) => serving.length >= cluster.nodes.length);
   const [busy] = load.filter(({ peak }) => peak > busyShare).sort((a, b) => b.peak - a.peak);
   const check = { what: 'load', rests: loadAssumption(cluster) };
   if (busy !== undefined && busy.peak > 1)
-    return { ...check, trouble: trouble('failed', message(messages.overloaded)) };
+    return {
+      ...check,
+      trouble: trouble('failed', message(isAllUp ? messages.overloadedAllUp : messages.overloaded)),
+    };
   if (mayBeOverloaded(cluster))
     return {
       ...check,

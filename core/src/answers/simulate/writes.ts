@@ -1,19 +1,24 @@
 /** What came of the writes: the keys of the result, and its sentences. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template } from '../../base/messages/message';
 import { knowsFill } from '../../model/description/fill';
 import { printBytes, printLongDuration } from '../../model/results/amounts';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
-import type { WriteLimit, WritesResult, WrittenResult } from '../../model/results/writes-result';
+import type { WritesResult, WrittenResult } from '../../model/results/writes-result';
+import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit } from './growth';
+import { writeNotes } from './write-notes';
 
-const limits: Readonly<Record<WriteLimit, Template>> = {
+const limits: Readonly<Record<Cause, Template>> = {
   'hot-region': { en: 'one hot Region', 'zh-cn': '单个热点 Region' },
   'disk-bandwidth': { en: 'disk bandwidth', 'zh-cn': '磁盘带宽' },
   cpu: { en: 'TiKV’s CPU', 'zh-cn': 'TiKV 的 CPU' },
+  'tidb-cpu': { en: 'TiDB’s CPU', 'zh-cn': 'TiDB 的 CPU' },
+  network: { en: 'the network', 'zh-cn': '网络带宽' },
+  timestamps: { en: 'PD’s timestamps', 'zh-cn': 'PD 的时间戳分配' },
   'disk-space': { en: 'full disks', 'zh-cn': '磁盘空间' },
   unavailable: { en: 'the outage', 'zh-cn': '服务中断' },
 };
@@ -110,18 +115,20 @@ export function writtenOf(ending: Ending): WrittenResult | undefined {
     .map(({ place }) => stage.ledger.fullAtMs[place])
     .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
   const growth = growthLimit(ending);
+  const notes = writeNotes(ending).map((note) => render(note, ending.language));
   return {
     series: stage.writing.series(),
     writes: {
       offeredBytes: Math.round(record.offered),
       acceptedBytes: Math.round(record.accepted),
-      limit: record.limit,
+      ...(record.limit === 'tidb-cpu' ? { limit: 'cpu', component: 'tidb' } : { limit: record.limit }),
       lowSpaceMs: first(lowMs),
       fullMs: first(tikv.map(({ refusesAtMs }) => refusesAtMs)),
       hot:
         hot?.range.part.table === undefined
           ? null
           : { table: hot.range.part.table, store: cluster.stores[hot.place]?.node.id ?? '' },
+      ...(notes.length > 0 && { notes }),
       ...(growth && { growth }),
     },
     splits: Math.round(pieces.splits),
@@ -174,7 +181,7 @@ export function writeMessages(
       : [
           limit === null
             ? message(messages.all, bytes)
-            : message(messages.some, { ...bytes, limit: message(limits[limit]) }),
+            : message(messages.some, { ...bytes, limit: message(limits[record.limit ?? limit]) }),
         ]),
     ...(hot === null
       ? []
@@ -202,7 +209,7 @@ export function writesHeadline(
 ): { readonly status: OutcomeStatus; readonly headlines: readonly Message[] } | undefined {
   const { language, stage } = ending;
   if (writes === undefined || stage.writing === undefined) return undefined;
-  const { disks, garbage } = stage.writing.writes;
+  const { disks, garbage, record } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
   const answer = (status: OutcomeStatus, ...all: Message[]) => ({ status, headlines: all });
   const after = (template: Template, ms: number) =>
@@ -213,7 +220,7 @@ export function writesHeadline(
       'failed',
       message(headlines.limited, {
         share: percent(acceptedBytes / offeredBytes, language),
-        limit: message(limits[limit]),
+        limit: message(limits[record.limit ?? limit]),
       }),
     );
   if (offeredBytes > 0 && !knowsFill(ending)) return answer('unknown', message(headlines.room));

@@ -11,6 +11,7 @@ import type { SizeResult } from '../../model/results/size-result';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
+import { limitChecks } from '../conditions/limits';
 import { guessBehind } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import type { ObjectiveJudgement } from '../objectives/objectives';
@@ -134,6 +135,7 @@ export function sizeOutcome(
       ? [{ what: 'states', trouble: trouble('warning', message(messages.down)) }]
       : []),
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
+    ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
   ];
   const months = monthsAhead(cluster, horizon);
   const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
@@ -142,6 +144,12 @@ export function sizeOutcome(
 
 function isUnsizedChangefeed({ component, because }: Order): boolean {
   return component === 'ticdc' && because === null;
+}
+
+/** The speed of the disks is that of today's stores, so it is asked for only until more of them are due. */
+export function speedMonths(needs: readonly Order[], horizon: number): number {
+  const due = needs.find(({ component }) => component === 'tikv')?.short?.month;
+  return due === undefined ? horizon : Math.max(0, due - 1);
 }
 
 /** The months for which an answer holds. Undefined where the plan gives no growth: nothing is known of later months. */

@@ -12,6 +12,7 @@ import { formatOutcome } from '../../model/results/outcome';
 import type { Figure, SizeResult } from '../../model/results/size-result';
 import { demandOf } from '../../model/sizing/demand';
 import { machineCaches } from '../../model/sizing/memory/block-cache';
+import { speedNotes } from '../conditions/disk-speed';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
@@ -36,7 +37,7 @@ import { measureNext } from './measure-next';
 import { needOf } from './needs';
 import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
-import { monthsAhead, sizeOutcome } from './outcome';
+import { monthsAhead, sizeOutcome, speedMonths } from './outcome';
 import { smallFirstDiskNotes } from './small-first-disk';
 import { diskOrderMessages, unknownDiskNotes } from './verdict/disks';
 import type { Step } from './verdict/order-headline';
@@ -95,9 +96,11 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     additions,
   );
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
-  const notes = [...smallFirstDiskNotes(cluster), ...unknownDiskNotes(described, horizon)].map((note) =>
-    render(note, language),
-  );
+  const notes = [
+    ...smallFirstDiskNotes(cluster),
+    ...unknownDiskNotes(described, horizon),
+    ...speedNotes(described, speedMonths(needs, horizon)),
+  ].map((note) => render(note, language));
   const result: SizeResult = {
     schema: 'regionwise/size/1',
     outcome,

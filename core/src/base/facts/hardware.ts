@@ -64,6 +64,18 @@ export const testShapes: Readonly<Record<SizedRole, Omit<NodeShape, 'diskBytes'>
   monitoring: { cpuCores: 2, memoryBytes: 4 * gb },
 };
 
+/** Bytes and operations a second. */
+export interface DiskSpeed {
+  readonly bandwidth: number;
+  readonly iops: number;
+}
+
+/** The 400 MiB/s that "Deploy TiDB on AWS EKS" advises for TiKV, about a SATA SSD, and the IOPS of a large gp3 volume. */
+export const ordinarySsd: DiskSpeed = { bandwidth: 400 * 1024 ** 2, iops: 16_000 };
+
+/** What a gp3 volume has without any surcharge. */
+export const slowestSsd: DiskSpeed = { bandwidth: 125 * 1024 ** 2, iops: 3000 };
+
 /** The most for one store: 4 TB as the documentation writes it; what is sold as 4 TiB is still meant. */
 export const advisedStoreBytes = 4 * 1024 ** 4;
 

@@ -77,12 +77,17 @@ export function* accept(
   );
   if (isPdSmall || size.needs.some(({ larger }) => larger !== null))
     return { cause: 'machine', reason: ordered, role: 'pd' };
+  // No machine lifts these, so they are the reason whatever else is amiss.
+  const isStuck = outcome.conditions.some(({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what));
+  if (isStuck) return { cause: 'other', reason: ordered };
   const slow = tooSlow(cluster);
   if (slow !== undefined) return { cause: 'p99', reason: slow };
   // `check` holds the objectives against a whole year. `size` has judged them for a shorter horizon.
   const findings = [...analysis.byFile.values()]
     .flat()
-    .filter(({ code }) => horizon >= usualHorizon || code !== 'plan/objective-missed');
+    .filter(({ code }) => horizon >= usualHorizon || code !== 'plan/objective-missed')
+    // A small machine may be all that there is. The condition `least-machines` warns of it.
+    .filter(({ code }) => code !== 'resources/small-machine');
   const finding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );

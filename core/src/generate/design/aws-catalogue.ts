@@ -2,7 +2,7 @@
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { awsInstances, awsTrafficPerGib, gp3, s3PerGib } from './aws';
+import { awsInstances, awsTrafficPerGib, gp3, localDisks, s3PerGib } from './aws';
 import { tidbGigabytes } from './catalogue';
 
 type InstanceName = keyof typeof awsInstances;
@@ -30,7 +30,7 @@ export function awsCatalogue(): CatalogueMachine[] {
       ['m6i.4xlarge', 'r6i.4xlarge', 'c6i.8xlarge', 'm6i.8xlarge'],
       sizes.flatMap((gigabytes) => [4000, 16_000].map((iops) => ({ gigabytes, iops, mibps: tikvMibps }))),
     ),
-    ...(['m6id.4xlarge', 'm6id.8xlarge', 'i4i.4xlarge'] as const).map((name) => machineOf(name, 'tikv')),
+    ...(['m6id.4xlarge', 'm6id.8xlarge', 'i4i.4xlarge'] as const).map(withLocalDisk),
     ...withVolumes('tidb', ['m6i.4xlarge', 'c6i.8xlarge'], plain(tidbGigabytes)),
     ...withVolumes('pd', ['c6i.2xlarge', 'c6i.4xlarge', 'c6i.8xlarge', 'c6i.16xlarge'], plain(200)),
     ...withVolumes(
@@ -77,6 +77,12 @@ function machineOf(name: InstanceName, role: string): CatalogueMachine {
     price: hourly,
     for: [role],
   };
+}
+
+function withLocalDisk(name: keyof typeof localDisks): CatalogueMachine {
+  const { reads, writes } = localDisks[name];
+  const diskBytesPerSecond = Math.floor((writes * 4096) / mib) * mib;
+  return { ...machineOf(name, 'tikv'), diskIops: reads, diskBytesPerSecond };
 }
 
 function withVolume(machine: CatalogueMachine, { gigabytes, iops, mibps }: Volume): CatalogueMachine {

@@ -37,6 +37,16 @@ export const awsInstances = {
   'i4i.4xlarge': { cores: 16, memoryGib: 128, localGib: 3492, hourly: 1.373 },
 } as const;
 
+/**
+ * Operations of 4 KiB a second of the local disks, from the same profiles. They give no bandwidth, so that of these small
+ * writes stands for it: long writes are at least as fast.
+ */
+export const localDisks = {
+  'm6id.4xlarge': { reads: 268_332, writes: 134_168 },
+  'm6id.8xlarge': { reads: 536_664, writes: 268_336 },
+  'i4i.4xlarge': { reads: 400_000, writes: 220_000 },
+} as const;
+
 /** A month. IOPS and MiB/s are paid for above the free amounts. */
 export const gp3 = { perGib: 0.08, perIops: 0.005, freeIops: 3000, perMibps: 0.04, freeMibps: 125 } as const;
 

@@ -1,5 +1,6 @@
 /** `design`: from a workload and objectives to the cluster to buy, and its files. */
 
+import { speedNotes } from '../../answers/conditions/disk-speed';
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, type Template } from '../../base/messages/message';
@@ -257,6 +258,7 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
           ...(onlyCheapest ? [] : risksOf(wish, found)),
           ...doubtsOf(found),
           ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
+          ...speedNotes(cluster, horizon),
           ...found.notes,
           ...leaderNotes(design, cluster),
           ...closeReadsNotes(wish, found),

@@ -74,9 +74,9 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
           'hardware:',
           ...choices.map(({ role, machine }) => `  ${role}: ${hardwareText(machine, role)}`),
         ]
-      : nodes.tikv.machine.diskIops === undefined
+      : (nodes.tikv.machine.diskIops ?? nodes.tikv.machine.diskBytesPerSecond) === undefined
         ? []
-        : ['hardware:', `  tikv: { ${diskText(nodes.tikv.machine)} }`]),
+        : ['hardware:', `  tikv: { ${diskText(nodes.tikv.machine, 'tikv')} }`]),
   ];
   return [
     ...clusterFiles(layout, { platform, name, purpose, pods, planLines: plan }, language),
@@ -152,15 +152,23 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
   };
 }
 
-function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine): string {
+function diskText({ diskBytes, diskIops, diskBytesPerSecond }: CatalogueMachine, role: Role): string {
   const size = exactBytes(diskBytes, planUnits);
-  if (diskIops === undefined || diskBytesPerSecond === undefined) return `disk: ${size}`;
-  return `disks: [{ size: ${size}, iops: ${diskIops}, bandwidth: ${exactBytes(diskBytesPerSecond, planUnits)}/s }]`;
+  const speeds = [
+    ...(diskIops === undefined ? [] : [`iops: ${diskIops}`]),
+    ...(diskBytesPerSecond === undefined
+      ? []
+      : [`bandwidth: ${exactBytes(diskBytesPerSecond, planUnits)}/s`]),
+  ];
+  // Only the speed of TiKV's disks is judged.
+  return role === 'tikv' && speeds.length > 0
+    ? `disks: [{ size: ${size}, ${speeds.join(', ')} }]`
+    : `disk: ${size}`;
 }
 
 export function hardwareText(machine: CatalogueMachine, role: Role): string {
   const { cpuCores, memoryBytes } = machine;
-  const disk = role === 'tiproxy' || machine.diskBytes === 0 ? '' : `, ${diskText(machine)}`;
+  const disk = role === 'tiproxy' || machine.diskBytes === 0 ? '' : `, ${diskText(machine, role)}`;
   return `{ cpu: ${cpuCores}, memory: ${exactBytes(memoryBytes, planUnits)}${disk} }`;
 }
 

@@ -138,7 +138,7 @@ interface Sized {
 }
 
 function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness: number): Drawer {
-  const { component, resource, copied, copies, usual, place } = work;
+  const { component, resource, copied, copies, usual, place, costOn } = work;
   // A server with more memory gets no more connections, and one whose memory is unknown gets its part too.
   const isEven = resource === 'memory';
   const rows: Row[] = [];
@@ -173,7 +173,8 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
       resource === 'disk-space'
         ? share.room
         : share.whenEmpty + fullness * (share.whenFull - share.whenEmpty);
-    return perNode + amount * ((copied * held) / copies + (1 - copied) * queries);
+    const cost = costOn === undefined || sized === undefined ? 1 : costOn(sized.size);
+    return perNode + cost * amount * ((copied * held) / copies + (1 - copied) * queries);
   };
   let total = 0;
   for (const { share, count } of sizes.values()) total += count * drawn(share);

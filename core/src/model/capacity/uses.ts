@@ -9,6 +9,7 @@ import type { Demand } from '../sizing/demand';
 import { idleMemoryBudgets } from '../sizing/memory/machines';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
+import { hotLeaderUse } from './limit/hot-region';
 import { onStatedDisks } from './stated-disks';
 import { isBeyond, type Usage } from './usage';
 
@@ -60,12 +61,14 @@ function withLimits(usage: Usage, overcommitted: ReturnType<typeof overcommitted
 }
 
 /** The CPU of the store that leads the Region which takes all inserts; more stores take nothing off it. */
-function withHotRegion(usage: Usage, { sheet, subject, growing }: Demand, month: number): Usage {
+function withHotRegion(usage: Usage, demand: Demand, month: number): Usage {
   if (usage.component !== 'tikv' || usage.resource !== 'cpu') return usage;
-  const cores = (sheet.value('tikv_hot_cores')?.mid ?? 0) * usage.limit * growing.queries(month, 'mid');
-  const own = cores / (sheet.value('tikv_node_cores')?.mid ?? 1);
+  const own = hotLeaderUse(demand, month);
   // Its followers do the other half; the rest of the work is everybody's.
-  return { ...usage, use: Math.max(usage.use, own + Math.max(0, usage.use - (2 * own) / subject.stores)) };
+  return {
+    ...usage,
+    use: Math.max(usage.use, own + Math.max(0, usage.use - (2 * own) / demand.subject.stores)),
+  };
 }
 
 /** The use of the busiest CPU of TiDB and TiKV, against what the formulas give for equal machines of their own. */

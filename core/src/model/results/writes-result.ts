@@ -3,7 +3,14 @@
 import type { DecidingLimit } from './resource';
 
 /** What keeps the cluster from taking all writes. */
-export type WriteLimit = 'hot-region' | 'disk-bandwidth' | 'cpu' | 'disk-space' | 'unavailable';
+export type WriteLimit =
+  | 'hot-region'
+  | 'disk-bandwidth'
+  | 'cpu'
+  | 'network'
+  | 'timestamps'
+  | 'disk-space'
+  | 'unavailable';
 
 /** All of these keys are there, or none. */
 export interface WrittenResult {
@@ -36,11 +43,15 @@ export interface WritesResult {
   readonly acceptedBytes: number;
   /** What held most back; null where all was accepted. */
   readonly limit: WriteLimit | null;
+  /** Only where that is the CPU of TiDB, and not of TiKV. */
+  readonly component?: 'tidb';
   /** When the first store is low on space for PD, and when the first write is refused for lack of space. */
   readonly lowSpaceMs: number | null;
   readonly fullMs: number | null;
   /** The table with a Region that took more than a store's share of all writes for the longest time, and its last leader. */
   readonly hot: { readonly table: string; readonly store: string } | null;
+  /** What a reader needs to understand these figures, as sentences. Absent where there is nothing. */
+  readonly notes?: readonly string[];
   /** Only where the plan's growth is all that happens: the limit that `size` finds first. */
   readonly growth?: DecidingLimit;
 }

@@ -3,9 +3,10 @@
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import type { CompanionRole, SizedRole } from '../../base/facts/hardware';
+import type { CompanionRole, DiskSpeed, SizedRole } from '../../base/facts/hardware';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
+import { calibration } from '../../engines/formula/generated/calibration';
 import { drawn, type Sampling, usualSampling } from '../../engines/formula/sampling';
 import type { Sheet, Values } from '../../engines/formula/sheet';
 import type { Planned } from '../../input/formats/plan/plan';
@@ -47,6 +48,8 @@ export interface Work {
   readonly usual: number | undefined;
   /** Only the nodes in this place get queries, while any of them serves. */
   readonly place?: ReadonlyMap<string, string> | undefined;
+  /** The amount is that on nodes of the `usual` size. On a node of another size, its part is so many times larger. */
+  readonly costOn?: ((capacity: number) => number) | undefined;
   /** `usual` is a guess about hardware, and the use depends on it. */
   readonly isUsualAssumed?: boolean;
 }
@@ -180,6 +183,10 @@ function cpuWorks(source: Source): Work[] {
     limit: busy ?? busyShare,
     usual: mid(`${role}_node_cores`),
     isUsualAssumed: measured === undefined,
+    costOn:
+      busy === undefined || measured !== undefined
+        ? undefined
+        : costByCores(plan, role, mid(`${role}_node_cores`)),
   });
   const tidb = cpu('tidb', plan?.observed.tidbCpu);
   const writes = mid('write_share') * mid('tikv_write_cost');
@@ -199,20 +206,48 @@ function cpuWorks(source: Source): Work[] {
   ];
 }
 
+/**
+ * The formulas count the cost of a query on the middle node, and small nodes get less done with each core. Each node
+ * pays by its own cores, so that new machines do not change the cost on the others. A formula of the plan is taken as it is.
+ */
+function costByCores(plan: Subject['plan'], role: SizedRole, usual: number): Work['costOn'] {
+  const replaced = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
+    (name) => `${role}_${name}`,
+  );
+  if (role === 'pd' || plan?.formulas.some(({ name }) => replaced.includes(name))) return undefined;
+  const { idleCores } = calibration.coefficients;
+  return (cores) => (1 + idleCores / cores) / (1 + idleCores / usual);
+}
+
 function trafficWorks(source: Source): Work[] {
   const { sheet } = source;
   const limited = (component: Component, resource: Resource, total: string, ofNode: string) => {
     const usual = sheet.value(ofNode)?.mid;
     return usual === undefined ? [] : work(source, component, resource, sheet.value(total), { usual });
   };
-  const onDisks = (resource: Resource, total: string, ofNode: string, perRead: number) =>
-    limited('tikv', resource, total, ofNode).map((one) => diskWork(source, one, total, perRead));
   return [
     ...limited('tidb', 'network', 'tidb_traffic', 'machine_bandwidth'),
     ...limited('tidb', 'connections', 'connections', 'tidb_connection_limit'),
     ...limited('tikv', 'network', 'tikv_traffic', 'machine_bandwidth'),
-    ...onDisks('iops', 'disk_operations', 'tikv_disk_iops', 1),
-    ...onDisks('disk-bandwidth', 'disk_traffic', 'tikv_disk_bandwidth', blockBytes),
+    ...speedWorks(source, sheet.value('tikv_disk_iops')?.mid, sheet.value('tikv_disk_bandwidth')?.mid),
+  ];
+}
+
+/** What the load would ask of disks with this speed. */
+export function diskSpeedWorks(demand: Demand, { iops, bandwidth }: DiskSpeed): Work[] {
+  return speedWorks({ ...demand, whole: demand.sheet }, iops, bandwidth).reverse();
+}
+
+function speedWorks(source: Source, iops: number | undefined, bandwidth: number | undefined): Work[] {
+  const onDisks = (resource: Resource, total: string, usual: number | undefined, perRead: number) =>
+    usual === undefined
+      ? []
+      : work(source, 'tikv', resource, source.sheet.value(total), { usual }).map((one) =>
+          diskWork(source, one, total, perRead),
+        );
+  return [
+    ...onDisks('iops', 'disk_operations', iops, 1),
+    ...onDisks('disk-bandwidth', 'disk_traffic', bandwidth, blockBytes),
   ];
 }
 

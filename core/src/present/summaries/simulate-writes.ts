@@ -42,6 +42,8 @@ const limits: Readonly<Record<WriteLimit, Template>> = {
   'hot-region': { en: 'limited by a hot Region', 'zh-cn': '受限于热点 Region' },
   'disk-bandwidth': { en: 'limited by disk bandwidth', 'zh-cn': '受限于磁盘带宽' },
   cpu: { en: 'limited by CPU', 'zh-cn': '受限于 CPU' },
+  network: { en: 'limited by the network', 'zh-cn': '受限于网络带宽' },
+  timestamps: { en: 'limited by PD’s timestamps', 'zh-cn': '受限于 PD 的时间戳分配' },
   'disk-space': { en: 'limited by disk space', 'zh-cn': '受限于磁盘空间' },
   unavailable: { en: 'the rest came during downtime', 'zh-cn': '其余写入发生在服务中断期间' },
 };

@@ -153,6 +153,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     figures: all.filter((one) => !rest.includes(one)),
     notes: [
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
+      ...(writes?.notes ?? []).map((text) => ({ text })),
       ...notesOf(result, language),
       ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
@@ -181,8 +182,10 @@ function figuresWithWrites(
   const loads = result.load.filter(({ scope, resource }) => resource !== 'disk-space' || !ofTikv.has(scope));
   const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
   const isDisturbed = hasFailure || operations.length > 0;
+  // Full disks refuse only writes, and may do so on and off. The figure of the accepted writes counts that.
+  const hasDowntime = hasFailure || (isDisturbed && writes.fullMs === null);
   return [
-    figure(messages.downtime, isDisturbed ? downtimeValue(result, language) : undefined),
+    figure(messages.downtime, hasDowntime ? downtimeValue(result, language) : undefined),
     figure(messages.dataLost, loss.status || result.recovery ? loss : undefined),
     writes.growth && disk,
     accepted,

@@ -8,6 +8,7 @@ import { lowSpaceAhead } from './low-space-ahead';
 import { noRoomAfterLoss } from './no-room-after-loss';
 import { regionHeartbeats } from './region-heartbeats';
 import { regionsPerStore } from './regions-per-store';
+import { smallMachine } from './small-machine';
 import { storeTooLarge } from './store-too-large';
 import { unequalDisks } from './unequal-disks';
 import { usageLimit } from './usage-limit';
@@ -22,6 +23,7 @@ export const resourceRules: readonly Rule[] = [
   noRoomAfterLoss,
   regionHeartbeats,
   regionsPerStore,
+  smallMachine,
   storeTooLarge,
   unequalDisks,
 ];

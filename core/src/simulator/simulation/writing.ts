@@ -25,7 +25,7 @@ interface Surroundings {
   readonly faults: Faults;
   readonly replication: Replication | undefined;
   readonly before: readonly Moment[];
-  readonly periods: readonly { readonly service: Service; readonly cutOff: number }[];
+  readonly periods: readonly { readonly service: Service; readonly cutOff: number; readonly serving: readonly Node[] }[];
   readonly nowMs: number;
   storesOf(nodes: Iterable<Node>): { readonly place: number }[];
   update(): void;
@@ -178,6 +178,7 @@ export class WriteSteps {
     return {
       cluster: pd.cluster,
       served: scene === undefined ? 1 : stopsService(scene.service) ? 0 : 1 - scene.cutOff,
+      serving: stage.periods.at(-1)?.serving ?? stage.script.start.nodes,
       isPdWorking: pd.hasMajority && !pd.cluster.view.config.schedule.haltScheduling,
       hindered,
       blocks: replication && ((region, writing) => replication.blocks(region, writing)),

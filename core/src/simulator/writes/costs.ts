@@ -2,6 +2,7 @@
 
 import { cached } from '../../base/collections/maps';
 import type { Sheet } from '../../engines/formula/sheet';
+import { regionCeiling } from '../../model/capacity/limit/hot-region';
 import type { Description } from '../../model/description/describe';
 import { fillSheet } from '../../model/sizing/sheet';
 import { storageInputs } from '../../model/sizing/storage-inputs';
@@ -84,6 +85,6 @@ export class Costs {
 
   /** Bytes a second that one Region takes in entries of this size. */
   regionCeiling(entryBytes: number): number {
-    return Math.min(this.figure('hot_region_bytes'), this.figure('hot_region_rows') * entryBytes);
+    return regionCeiling(this.sheet, entryBytes);
   }
 }

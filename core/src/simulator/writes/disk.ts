@@ -1,5 +1,6 @@
 /** The disk of one store under writes: its Raft log, its memtables, its reserve, and its bandwidth. */
 
+import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
@@ -13,8 +14,8 @@ const roomToResume = 0.005;
 /** A fifth of the reserve is a file. Source: tikv/tikv components/server/src/common.rs. */
 const placeholderShare = 0.2;
 
-/** Half the cores that TiDB's documentation asks of a test machine, and the bandwidth of a cloud's basic SSD. */
-const smallMachine = { cores: 4, bandwidth: 125e6 };
+/** Half the cores that TiDB's documentation asks of a test machine. */
+const fewCores = 4;
 
 export class Disk {
   readonly compaction: Compaction;
@@ -28,10 +29,12 @@ export class Disk {
   snapshotRate = 0;
   /** Bytes of inserts and updates that the store has taken, before compression. */
   writtenBytes = 0;
-  /** No file gives its cores or its bandwidth, and the writes were too many for a small machine. */
+  /** No file gives its cores or its bandwidth, and the writes were too many for a small machine with an ordinary SSD. */
   mayBeTooSlow = false;
   /** Its part of the machine's; infinite where no file tells. */
   readonly cores: number;
+  /** The stores on its machine, itself included. */
+  readonly neighbours: number;
   traffic: DiskTraffic = { capacity: Number.POSITIVE_INFINITY, work: 1, promptWork: 1 };
   /** Bytes a second; infinite where no file tells. */
   private readonly bandwidth: number;
@@ -59,6 +62,7 @@ export class Disk {
     };
     this.isTikv = node?.role === 'tikv';
     this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
+    this.neighbours = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
     // Clouds count 256 KiB of a long write as one operation.
     const speed = Math.min(diskBytesPerSecond ?? Number.POSITIVE_INFINITY, iops * 256 * 1024);
@@ -140,9 +144,9 @@ export class Disk {
 
   /** The store writes `rate` bytes a second, which takes so many cores. */
   carry(rate: number, cores: number): void {
-    const lacksCores = !Number.isFinite(this.cores) && cores > smallMachine.cores;
+    const lacksCores = !Number.isFinite(this.cores) && cores > fewCores;
     const lacksBandwidth =
-      !Number.isFinite(this.bandwidth) && rate * this.costs.figure('disk_work') > smallMachine.bandwidth;
+      !Number.isFinite(this.bandwidth) && rate * this.costs.figure('disk_work') > ordinarySsd.bandwidth;
     this.mayBeTooSlow ||= this.isTikv && (lacksCores || lacksBandwidth);
   }
 

@@ -8,15 +8,19 @@ import { sum } from '../../base/collections/sum';
 import type { WriteLimit } from '../../model/results/writes-result';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
+import type { Gates } from './gates';
 import type { Piece, Range } from './pieces';
 import { type Obstacles, type Spread, spreadOf } from './spread';
-import type { Stream } from './streams';
+import type { Reads, Stream } from './streams';
+
+/** The result calls the CPU of both TiDB and TiKV `cpu`. */
+export type Cause = WriteLimit | 'tidb-cpu';
 
 /** All in bytes a second, one copy before compression. */
 export interface Flows {
   readonly offered: number;
   readonly accepted: number;
-  readonly refused: ReadonlyMap<WriteLimit, number>;
+  readonly refused: ReadonlyMap<Cause, number>;
   /** By place: what a store leads, and what it writes as leader or follower. */
   readonly leads: Float64Array;
   readonly copies: Float64Array;
@@ -33,6 +37,12 @@ export interface Flows {
 export interface Limits extends Obstacles {
   /** The share of the requests that reach TiKV at all. */
   readonly served: number;
+  readonly gates: Gates;
+  /** Those of the plan, which pass the same gates. */
+  readonly reads: Reads;
+  /** By place: a store's part of the reads, and how many stores share the network of its machine. */
+  readonly readShare: (storeIndex: number) => number;
+  readonly neighbours: (storeIndex: number) => number;
   /** By place: the cores that are left for writes. */
   readonly cores: (storeIndex: number) => number;
   /** The share of so many bytes a second that a store's flow control lets through. */
@@ -50,7 +60,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
   const spreads = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
   const flows = streams.flatMap((stream): Flow[] => {
     if (!(stream.offered > 0)) return [];
-    const byKeys = stream.kind === 'insert';
+    const byKeys = goesByKeys(stream);
     const targets = stream.targets.map(({ range, share }) => ({
       range,
       share,
@@ -58,8 +68,8 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     }));
     return [{ stream, targets, rate: stream.offered }];
   });
-  const refused = new Map<WriteLimit, number>();
-  const slow = (limit: WriteLimit, shareOf: (flow: Flow) => number) => {
+  const refused = new Map<Cause, number>();
+  const slow = (limit: Cause, shareOf: (flow: Flow) => number) => {
     for (const flow of flows) {
       const share = Math.max(0, shareOf(flow));
       if (share > 1 - 1e-9) continue;
@@ -89,6 +99,27 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
 
   slow('unavailable', ({ targets }) => limits.served * allOf(targets, ({ open, full }) => open + full));
   slow('disk-space', ({ targets }) => allOf(targets, ({ open, full }) => open / (open + full || 1)));
+  const { gates, reads } = limits;
+  const passing = (use: number) => (flow: Flow) =>
+    flow.stream.isPlanned ? flow.stream.offered / (flow.rate * use * reads.busier || 1e-9) : 1;
+  slow('tidb-cpu', passing(gates.tidbCpu));
+  slow('timestamps', passing(gates.timestamps));
+  const copiesOf = () => perStore(({ copies }, storeIndex) => copies[storeIndex] ?? 0);
+  if (Number.isFinite(gates.line)) {
+    const passed = sum(flows.map(({ rate }) => rate)) + reads.sentBytesPerSecond;
+    slow('network', () => (gates.line * Math.max(1, gates.tidbMachines)) / (passed || 1));
+    const received = copiesOf();
+    const leads = perStore((spread, storeIndex) => spread.leads[storeIndex] ?? 0);
+    const followers = sum([...received]) / (sum([...leads]) || 1) - 1;
+    slowAtLeaders(
+      'network',
+      received.map((rate, storeIndex) => {
+        const sent =
+          (leads[storeIndex] ?? 0) * followers + reads.sentBytesPerSecond * limits.readShare(storeIndex);
+        return gates.line / limits.neighbours(storeIndex) / Math.max(rate, sent);
+      }),
+    );
+  }
   const hottest = hottestOf(flows);
   slow('hot-region', ({ targets }) =>
     Math.min(
@@ -108,7 +139,6 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     'cpu',
     cores.map((needed, storeIndex) => (needed > 0 ? limits.cores(storeIndex) / needed : 1)),
   );
-  const copiesOf = () => perStore(({ copies }, storeIndex) => copies[storeIndex] ?? 0);
   slowAtLeaders(
     'disk-bandwidth',
     copiesOf().map((rate, storeIndex) => limits.admitted(storeIndex, rate)),
@@ -128,6 +158,10 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
   };
 }
 
+function goesByKeys({ kind }: Stream): boolean {
+  return kind === 'insert' || kind === 'rolling';
+}
+
 /** The share of rows whose entries all pass. */
 function allOf(targets: Flow['targets'], shareOf: (spread: Spread) => number): number {
   let all = 1;
@@ -143,7 +177,7 @@ function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['top']>
   for (const { targets, rate, stream } of flows) {
     for (const { range, share, spread } of targets) {
       const known = hottest.get(range);
-      const piece = stream.kind === 'insert' ? spread.topPiece : (known?.piece ?? spread.topPiece);
+      const piece = goesByKeys(stream) ? spread.topPiece : (known?.piece ?? spread.topPiece);
       if (piece !== undefined)
         hottest.set(range, { piece, rate: (known?.rate ?? 0) + rate * share * spread.top });
     }
@@ -158,7 +192,7 @@ function pour(flows: readonly Flow[]): Piece[] {
       for (const [at, piece] of spread.pieces.entries()) {
         const own = rate * share * (spread.shares[at] ?? 0);
         if (own > 0 && piece.inserts + piece.updates === 0) written.push(piece);
-        if (stream.kind === 'update') piece.updates += own;
+        if (stream.kind === 'update' || stream.kind === 'rolling') piece.updates += own;
         else piece.inserts += own;
       }
     }

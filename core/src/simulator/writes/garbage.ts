@@ -26,6 +26,8 @@ export class Garbage {
   readonly freed: { readonly table: string; readonly tMs: number }[] = [];
   /** Delete marks, less all that was freed. */
   addedBytes = 0;
+  /** The most bytes of old versions beyond those of the start, and the life time that kept them. */
+  mostOldVersions = { bytes: 0, lifeMs: 0 };
   private removals: Removal[] = [];
   /** The bytes that had been overwritten by each time, from the oldest that still counts. */
   private readonly overwritten = [{ tMs: 0, bytes: 0 }];
@@ -100,7 +102,9 @@ export class Garbage {
         this.freed.push({ table: range.part.table ?? '', tMs: nowMs });
     }
     this.removals = this.removals.filter((removal) => removal.bytes >= 1);
-    this.pieces.setGarbage(this.oldVersions(nowMs, lifeMs, bytes));
+    const old = this.oldVersions(nowMs, lifeMs, bytes);
+    if (old > this.mostOldVersions.bytes) this.mostOldVersions = { bytes: old, lifeMs };
+    this.pieces.setGarbage(old);
   }
 
   /** As the formula `mvcc_garbage`: what was overwritten within the life time and the lag. The start has its own already. */

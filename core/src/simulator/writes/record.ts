@@ -1,11 +1,11 @@
 /** What was offered, accepted and refused in all, and which Region was hot. */
 
 import { sum } from '../../base/collections/sum';
-import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/writes-result';
+import type { SeriesPoint } from '../../model/results/writes-result';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Disk } from './disk';
-import type { Flows } from './flows';
+import type { Cause, Flows } from './flows';
 import type { Range } from './pieces';
 
 /** A Region that takes less than this share of its ceiling harms nobody, however uneven the writes are. */
@@ -24,7 +24,7 @@ export class WriteRecord {
   offered = 0;
   accepted = 0;
   inserted = 0;
-  private readonly refused = new Map<WriteLimit, number>();
+  private readonly refused = new Map<Cause, number>();
   private readonly hotRanges = new Map<Range, HotRange>();
   private writingSeconds = 0;
   /** The sum of `hottest` over these seconds. */
@@ -62,7 +62,7 @@ export class WriteRecord {
   }
 
   /** What held most back. */
-  get limit(): WritesResult['limit'] {
+  get limit(): Cause | null {
     const [most] = [...this.refused].sort(([, a], [, b]) => b - a);
     return most !== undefined && most[1] > 0 ? most[0] : null;
   }

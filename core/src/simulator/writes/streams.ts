@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { areWritesInserts } from '../../model/capacity/limit/hot-region';
 import type { Description } from '../../model/description/describe';
 import type { Costs } from './costs';
 import type { Pieces, Range } from './pieces';
@@ -11,8 +12,13 @@ export interface Stream {
   /** Bytes a second, one copy before compression. */
   readonly offered: number;
   readonly targets: readonly { readonly range: Range; readonly share: number }[];
-  /** `insert`: new rows, where their keys go. `even`: new rows, all over the data. `update`: the same, in place of old ones. */
-  readonly kind: 'insert' | 'even' | 'update';
+  /**
+   * `insert`: new rows, where their keys go. `even`: new rows, all over the data. `update`: the same, in place of old ones.
+   * `rolling`: new rows where their keys go, while as many old ones are deleted.
+   */
+  readonly kind: 'insert' | 'even' | 'update' | 'rolling';
+  /** It is a part of the plan's queries, and not a `do: write`. */
+  readonly isPlanned?: boolean;
   /** Seconds of CPU for each byte, on all stores together. */
   readonly cpuPerByte: number;
 }
@@ -28,9 +34,13 @@ export interface Load {
 export interface Reads {
   readonly cores: number;
   readonly diskBytesPerSecond: number;
+  /** What they send to the TiDB servers. */
+  readonly sentBytesPerSecond: number;
+  /** How many times more queries there are than today. */
+  readonly busier: number;
 }
 
-export const noReads: Reads = { cores: 0, diskBytesPerSecond: 0 };
+export const noReads: Reads = { cores: 0, diskBytesPerSecond: 0, sentBytesPerSecond: 0, busier: 0 };
 
 const monthMs = (365 * 86_400_000) / 12;
 
@@ -42,7 +52,7 @@ export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, cos
 
 /**
  * The plan between two times. Its growth is inserted, each table getting as much as it has of the data at the start.
- * What it writes beyond that overwrites rows.
+ * What it writes beyond that overwrites rows. Without a growth, the writes to a table whose keys rise are inserts, as in `size`.
  */
 export function planStreams(
   { demand }: Description,
@@ -62,22 +72,48 @@ export function planStreams(
   const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
   const all = sum(pieces.ranges.map(({ part }) => part.bytes));
   const tables = [...groupBy(live, ({ part }) => part.table ?? part.dataClass).values()];
+  const rolling = areWritesInserts(subject.plan) ? tables.filter((own) => own.some(isRising)) : [];
+  const updates = evenStreams(written - inserts, 'update', pieces, costs);
+  const isAmong = (own: readonly Range[]) => (one: Stream) =>
+    one.targets.some(({ range }) => own.includes(range));
   const streams = [
     ...tables.map((own) =>
       insertStream((inserts * sum(own.map(({ part }) => part.bytes))) / (all || 1), own, costs),
     ),
-    ...evenStreams(written - inserts, 'update', pieces, costs),
+    ...updates.filter((one) => !rolling.some((own) => isAmong(own)(one))),
+    ...rolling.map(
+      (own): Stream => ({
+        ...insertStream(sum(updates.filter(isAmong(own)).map(({ offered }) => offered)), own, costs),
+        kind: 'rolling',
+      }),
+    ),
   ];
   return {
     // Where the plan has queries, they take the CPU that `size` counts for them.
-    streams: streams.map((one) =>
-      cpu === undefined ? one : { ...one, cpuPerByte: (cores * cpu.copied) / (written || 1) },
-    ),
+    streams: streams.map((one) => ({
+      ...one,
+      isPlanned: true,
+      cpuPerByte: cpu === undefined ? one.cpuPerByte : (cores * cpu.copied) / (written || 1),
+    })),
     reads: {
       cores: cores * (1 - (cpu?.copied ?? 0)),
       diskBytesPerSecond: costs.figure('disk_reads') * 32 * 1024 * busier,
+      sentBytesPerSecond:
+        Math.max(
+          0,
+          costs.figure('tidb_traffic') -
+            costs.figure('qps') * costs.figure('write_share') * costs.figure('row_bytes'),
+        ) * busier,
+      busier,
     },
   };
+}
+
+/** Each partition of these rows has one place where keys arrive. Advice that is being tried gives its pieces more. */
+function isRising({ part, pieces }: Range): boolean {
+  return (
+    part.isRows && part.tails === part.partitions && sum(pieces.map(({ tails }) => tails)) < 2 * part.tails
+  );
 }
 
 function insertStream(offered: number, ranges: readonly Range[], costs: Costs): Stream {

@@ -3,6 +3,7 @@
 import { sum } from '../../base/collections/sum';
 import { randomStream } from '../../base/random';
 import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
 import type { Layout } from '../pd/layout/regions';
 import type { Move, Pace } from '../pd/pace';
 import type { World } from '../pd/world';
@@ -12,6 +13,7 @@ import { dealRegions } from './deal';
 import { Disk } from './disk';
 import { type Flows, flowsOf } from './flows';
 import { Garbage } from './garbage';
+import { gatesOf } from './gates';
 import { Merges } from './merges';
 import { partsOf } from './parts';
 import { Pieces } from './pieces';
@@ -34,6 +36,7 @@ export interface Conditions {
   readonly cluster: Description;
   /** The share of the requests that reach TiKV. */
   readonly served: number;
+  readonly serving: readonly Node[];
   /** PD hands out IDs for splits, and merges. */
   readonly isPdWorking: boolean;
   /** By place: stores that a failure keeps from writing, and how many times slower the disks of others are. */
@@ -220,6 +223,10 @@ export class Writes {
     }
     const flows = flowsOf(world, streams, costs, {
       served,
+      gates: gatesOf(cluster)(conditions.serving),
+      reads: plan.reads,
+      readShare: readsOf,
+      neighbours: (storeIndex) => disks[storeIndex]?.neighbours ?? 1,
       hindered,
       blocks: conditions.blocks,
       cores: (storeIndex) => {

@@ -156,7 +156,7 @@ export interface CatalogueMachine {
   readonly memoryBytes: number;
   /** 0 without a data disk. */
   readonly diskBytes: number;
-  /** The limits of the data disk, a second. Where absent, they are not judged. */
+  /** The limits of the data disk, a second. Where absent, the answer says which are needed. */
   readonly diskIops?: number | undefined;
   readonly diskBytesPerSecond?: number | undefined;
   /** USD an hour. */

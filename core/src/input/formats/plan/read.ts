@@ -326,6 +326,8 @@ function readCatalogueMachine(at: Reader, map: MapNode): CatalogueMachine | unde
     cpuCores,
     memoryBytes,
     diskBytes: at.quantity('disk', 'bytes')?.value.mid ?? 0,
+    diskIops: at.quantity('iops', 'rate')?.value.mid,
+    diskBytesPerSecond: at.quantity('bandwidth', 'byteRate')?.value.mid,
     price: at.quantity('price', 'nodePrice')?.value.mid,
     for: asSequence(find(map, 'for')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []),
     available: at.integer('available')?.value,

@@ -43,6 +43,15 @@ export const catalogue: readonly KeySpec[] = [
           }
         : spec,
     ),
+  ...machine('catalogue[]')
+    .filter(({ path }) => /\.(?:iops|bandwidth)$/.test(path))
+    .map((spec) => ({
+      ...spec,
+      path: spec.path.replace('.disks[]', ''),
+      description: spec.path.endsWith('iops')
+        ? { en: 'Operations per second of the data disk.', 'zh-cn': '数据盘的每秒操作数。' }
+        : { en: 'Bytes that the data disk reads or writes per second.', 'zh-cn': '数据盘的每秒读写字节数。' },
+    })),
   {
     path: 'catalogue[].price',
     type: { ...price, interval: false },

@@ -1,0 +1,48 @@
+/** What an answer says of TiKV's disks where their speed is unknown. */
+
+import { slowestSsd } from '../../base/facts/hardware';
+import { localized, type Message, message, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { printBytes, printNumber, roundedUp } from '../../base/units/print';
+import { type SpeedNeed, speedNeedsOf } from '../../model/capacity/limit/disk-speed';
+import type { Description } from '../../model/description/describe';
+import { type Check, trouble } from '../../model/results/verdict';
+
+const messages = {
+  beyond: {
+    en: 'Each TiKV disk needs {speed}, more than an ordinary SSD',
+    'zh-cn': '每块 TiKV 磁盘需达到 {speed}，超过普通 SSD 的能力',
+    short: { en: 'Each TiKV disk needs {speed}', 'zh-cn': '每块 TiKV 磁盘需达到 {speed}' },
+  },
+  note: {
+    en: 'Each TiKV disk needs {speed}. Give `{keys}` of the disks in the plan to have it checked.',
+    'zh-cn': '每块 TiKV 磁盘需达到 {speed}。在规划文件中填写磁盘的 `{keys}` 后即可校验。',
+  },
+} satisfies Record<string, Template>;
+
+/** Unknown only where an ordinary SSD would be used up. Undefined where both speeds are given, or no load is. */
+export function unknownSpeedCheck(cluster: Description, months: number): Check | undefined {
+  const needs = speedNeedsOf(cluster, months);
+  if (needs.length === 0) return undefined;
+  return {
+    what: 'disk-speed',
+    trouble: needs.some(({ ordinaryUse }) => ordinaryUse > 1)
+      ? { ...trouble('unknown', message(messages.beyond, { speed: speedOf(needs) })), weight: -1 }
+      : undefined,
+    rests: [{ sources: needs.map(({ key }) => `hardware.tikv.disks.${key}`) }],
+  };
+}
+
+/** The speed to buy. Nothing where any SSD has it. */
+export function speedNotes(cluster: Description, months: number): Message[] {
+  const needs = speedNeedsOf(cluster, months);
+  if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return [];
+  return [message(messages.note, { speed: speedOf(needs), keys: needs.map(({ key }) => key).join('`, `') })];
+}
+
+function speedOf(needs: readonly SpeedNeed[]): Message {
+  const parts = needs.map(({ key, needed }) =>
+    key === 'iops' ? `${printNumber(roundedUp(needed))} IOPS` : `${printBytes(roundedUp(needed))}/s`,
+  );
+  return localized((language) => joinList(parts, language));
+}

@@ -1,0 +1,93 @@
+/** The condition `hot-region`: the last Region of each table whose keys rise takes its inserts. */
+
+import { fewest } from '../../base/collections/fewest';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
+import { type HotRegion, hotLeaderUse, hotRegionOf } from '../../model/capacity/limit/hot-region';
+import { isBeyond } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
+import { busyShare } from '../../model/results/overload';
+import type { Assumption, Check, Trouble } from '../../model/results/verdict';
+import { isClustered } from '../../model/sizing/tables/bytes';
+
+const messages = {
+  beyond: {
+    en: 'One Region of {table} gets {rows} inserts a second and takes {ceiling}. Use {cure}',
+    'zh-cn': '{table} 的单个 Region 每秒有 {rows} 行插入，上限为 {ceiling} 行，请使用 {cure}',
+  },
+  failed: {
+    en: 'One Region cannot take the inserts into {table}: use {cure}',
+    'zh-cn': '单个 Region 无法承载 {table} 的插入，请使用 {cure}',
+  },
+  unknown: {
+    en: 'One Region may not take the inserts into {table}: use {cure}',
+    'zh-cn': '单个 Region 可能无法承载 {table} 的插入，请使用 {cure}',
+  },
+  later: {
+    en: 'The inserts into {table} outgrow one Region in month {month}: use {cure}',
+    'zh-cn': '{table} 的插入将在第 {month} 个月超出单个 Region 的能力，请使用 {cure}',
+  },
+  cpu: {
+    en: 'The inserts into {table} use up the CPU of one store: use {cure}',
+    'zh-cn': '{table} 的插入会耗尽单个 store 的 CPU，请使用 {cure}',
+  },
+  brief: {
+    en: '{table} is hot: use {cure}',
+    'zh-cn': '{table} 存在写热点，请使用 {cure}',
+    short: { en: '{table} has a hot Region', 'zh-cn': '{table} 存在热点 Region' },
+  },
+  updates: {
+    en: 'the writes to {table} beyond its growth are updates, since one Region would not take them as inserts',
+    'zh-cn': '{table} 超出数据增长的写入均为更新；若为插入，单个 Region 将无法承载',
+  },
+} satisfies Record<string, Template>;
+
+/** Undefined where no table with rising keys is written. Between the middle and the upper end of the ceiling it is unknown. */
+export function hotRegionCheck({ demand }: Description, months: number): Check | undefined {
+  const [today, last] = [hotRegionOf(demand, 0), hotRegionOf(demand, months)];
+  if (today === undefined || last === undefined || !(last.rowsMost > 0)) return undefined;
+  const what = 'hot-region';
+  const rests = last.ceilingMost > last.ceiling ? [{ sources: ['formulas.hot_region_rows'] }] : [];
+  const found = (
+    status: Trouble['status'],
+    hot: HotRegion,
+    month: number,
+    ...templates: Template[]
+  ): Check => {
+    const headlines = [...templates, messages.brief].map((template) => hotMessage(template, hot, month));
+    // More nodes do not help, so it comes before an order.
+    return { what, trouble: { status, headlines, weight: status === 'unknown' ? 0 : 1 }, rests };
+  };
+  if (isBeyond(today.rows / today.ceilingMost, 1))
+    return found('failed', today, 0, messages.beyond, messages.failed);
+  if (isOver(today)) return found('unknown', today, 0, messages.unknown);
+  const month = fewest((tried) => isOver(hotRegionOf(demand, tried)), months, months);
+  if (month !== undefined) return found('warning', last, month, messages.later);
+  if (isBeyond(hotLeaderUse(demand, months), busyShare)) return found('warning', last, 0, messages.cpu);
+  return { what, rests: [...rests, ...updatesAssumption(today)] };
+}
+
+function isOver(hot: HotRegion | undefined): boolean {
+  return hot !== undefined && isBeyond(hot.rows / hot.ceiling, 1);
+}
+
+function updatesAssumption({ table, rowsMost, ceiling }: HotRegion): Assumption[] {
+  const clause = message(messages.updates, { table: table.name });
+  return rowsMost > ceiling ? [{ sources: ['workload.growth'], clause }] : [];
+}
+
+/** Source of the cures: TiDB documentation, troubleshoot-hot-spot-issues. */
+function hotMessage(
+  template: Template,
+  { table: { name, table }, rows, ceiling }: HotRegion,
+  month: number,
+): Message {
+  const cure = isClustered(table) ? 'AUTO_RANDOM' : 'SHARD_ROW_ID_BITS';
+  return message(template, {
+    table: name,
+    cure,
+    month,
+    rows: printNumber(rows),
+    ceiling: printNumber(ceiling),
+  });
+}

@@ -1,0 +1,117 @@
+/** The limits of a cluster under the plan's load. They are the same conditions in `size`, `design` and `simulate --writes`. */
+
+import { fewest } from '../../base/collections/fewest';
+import { testShapes } from '../../base/facts/hardware';
+import { message, type Template } from '../../base/messages/message';
+import { printBytes, printShare } from '../../base/units/print';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { usagesAllUp } from '../../model/capacity/judge';
+import { smallStoresOf } from '../../model/capacity/limit/small-stores';
+import { isBeyond, type Usage } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
+import { resourceNames } from '../../model/results/resource';
+import { type Check, type Trouble, trouble } from '../../model/results/verdict';
+import { componentNames, roleOf } from '../../model/sizing/components';
+import type { Work } from '../../model/sizing/demand';
+import { guessBehind } from '../objectives/capacity';
+import { unknownSpeedCheck } from './disk-speed';
+import { hotRegionCheck } from './hot-region';
+
+const messages = {
+  now: { en: '{name} needs {use} of its {resource}', 'zh-cn': '{name} 的{resource}使用率达 {use}' },
+  later: {
+    en: '{name} is limited by {resource} from month {month}',
+    'zh-cn': '{name} 从第 {month} 个月起达到上限（瓶颈：{resource}）',
+  },
+  small: {
+    en: 'TiKV has less than the {cores} cores and {memory} that even a test needs',
+    'zh-cn': 'TiKV 低于测试环境的最低配置（{cores} 核、{memory}）',
+    short: { en: 'The machines of TiKV are too small', 'zh-cn': 'TiKV 的机器规格过低' },
+  },
+} satisfies Record<string, Template>;
+
+type Limit = (work: Pick<Work, 'component' | 'resource'>) => boolean;
+
+/** The limits that the judge of capacity counts, by the name of their condition. */
+const limits = {
+  'disk-speed': ({ component, resource }) =>
+    component === 'tikv' && (resource === 'iops' || resource === 'disk-bandwidth'),
+  'tidb-cpu': ({ component, resource }) => component === 'tidb' && resource === 'cpu',
+  network: ({ resource }) => resource === 'network',
+  'pd-load': ({ component, resource }) =>
+    component === 'pd' && (resource === 'cpu' || resource === 'timestamps'),
+} satisfies Record<string, Limit>;
+
+/**
+ * One condition for each limit that the plan puts a load on, with all nodes up, over so many `months`. A limit fails
+ * where it is used up today, and warns where its reserve is used. `speedMonths`: for how long today's stores are all.
+ */
+export function limitChecks(cluster: Description, months: number, speedMonths = months): Check[] {
+  if (cluster.demand.subject.plan === undefined) return [];
+  const counted = (what: keyof typeof limits) => countedCheck(cluster, what, limits[what], months);
+  return [
+    hotRegionCheck(cluster, months),
+    worseOf(counted('disk-speed'), unknownSpeedCheck(cluster, speedMonths)),
+    counted('tidb-cpu'),
+    counted('network'),
+    counted('pd-load'),
+    machinesCheck(cluster),
+  ].filter((check) => check !== undefined);
+}
+
+/** A plan may give one of the two speeds of a disk. */
+function worseOf(known: Check | undefined, unknown: Check | undefined): Check | undefined {
+  if (known === undefined || unknown === undefined) return known ?? unknown;
+  return {
+    ...unknown,
+    trouble: known.trouble?.status === 'failed' ? known.trouble : (unknown.trouble ?? known.trouble),
+  };
+}
+
+function countedCheck(cluster: Description, what: string, isOwn: Limit, months: number): Check | undefined {
+  const { demand } = cluster;
+  if (!demand.works.some(isOwn)) return undefined;
+  // Neighbours on a machine take of the same resource, and the copies go where the disks have room.
+  const resources = new Set(['disk-space', ...demand.works.filter(isOwn).map(({ resource }) => resource)]);
+  const own = { ...demand, works: demand.works.filter(({ resource }) => resources.has(resource)) };
+  const beyondIn = (month: number) =>
+    usagesAllUp(placedFleetOf(cluster), own, { month, end: 'mid' })
+      .filter((usage) => isOwn(usage) && isBeyond(usage.use, usage.limit))
+      .sort((a, b) => b.use - a.use)[0];
+  const month = fewest((tried) => beyondIn(tried) !== undefined, months, months);
+  const usage = month === undefined ? undefined : beyondIn(month);
+  if (month === undefined || usage === undefined) return { what };
+  const found = troubleOf(usage, month);
+  if (guessBehind(cluster, usage)?.missing !== 'hardware') return { what, trouble: found };
+  const rests = [{ sources: [`hardware.${roleOf(usage.component)}.cpu`] }];
+  return { what, trouble: { ...found, status: 'unknown' }, rests };
+}
+
+/** Of equally bad conditions another makes the headline: an order says what to do about the limit. */
+function troubleOf({ component, resource, use }: Usage, month: number): Trouble {
+  const args = {
+    name: componentNames[component],
+    resource: message(resourceNames[resource]),
+    use: printShare(use),
+    month,
+  };
+  return {
+    status: month === 0 && isBeyond(use, 1) ? 'failed' : 'warning',
+    headlines: [message(month === 0 ? messages.now : messages.later, args)],
+    weight: -2,
+  };
+}
+
+/** A plan that asks to survive nothing is that of a test, which may be as small as it likes. */
+function machinesCheck({ demand: { subject } }: Description): Check | undefined {
+  const { cpuCores, memoryBytes } = subject.shapes.tikv;
+  if ((cpuCores ?? memoryBytes) === undefined || subject.plan?.objectives.survive?.unit === 'nothing')
+    return undefined;
+  const least = { cores: testShapes.tikv.cpuCores, memory: printBytes(testShapes.tikv.memoryBytes) };
+  return {
+    what: 'least-machines',
+    trouble: smallStoresOf(subject.cluster)[0]?.isBelowTests
+      ? { ...trouble('warning', message(messages.small, least)), weight: -2 }
+      : undefined,
+  };
+}

@@ -1,0 +1,39 @@
+/** What the first screen of a simulation with writes must say beside its figures. */
+
+import { sum } from '../../base/collections/sum';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printBytes, printLongDuration } from '../../model/results/amounts';
+import type { Ending } from './ending';
+
+const messages = {
+  oldVersions: {
+    en: 'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
+    'zh-cn': 'tidb_gc_life_time 为 {time}，被覆盖行的旧版本最多占用 {bytes} 磁盘空间。',
+  },
+  profile: {
+    en: 'The simulation counts compressed bytes, as the profile physical does. `size` uses the plan’s profile textbook, whose disks are fuller.',
+    'zh-cn':
+      '模拟按 physical 口径计算压缩后的字节数。`size` 使用规划文件的 textbook 口径，其磁盘使用率更高。',
+  },
+} satisfies Record<string, Template>;
+
+/** Old versions that take this share of all disks are a cause of their lack of space. */
+const notableShare = 0.1;
+
+export function writeNotes(ending: Ending): Message[] {
+  const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
+  return [...oldVersionNotes(ending), ...(isTextbook ? [message(messages.profile)] : [])];
+}
+
+function oldVersionNotes({ stage: { writing, world }, script, language }: Ending): Message[] {
+  if (writing === undefined) return [];
+  const { garbage, pieces, disks } = writing.writes;
+  const tikv = disks.filter(({ isTikv }) => isTikv);
+  const isShort = tikv.some(({ place, refusesAtMs }) => refusesAtMs !== undefined || world.isFull(place));
+  const { bytes, lifeMs } = garbage.mostOldVersions;
+  const onDisks = pieces.onDisk(bytes) * script.start.demand.subject.copies;
+  if (!isShort || onDisks < notableShare * sum(tikv.map(({ place }) => world.capacityOf(place)))) return [];
+  return [
+    message(messages.oldVersions, { bytes: printBytes(onDisks), time: printLongDuration(lifeMs, language) }),
+  ];
+}

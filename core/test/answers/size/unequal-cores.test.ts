@@ -1,0 +1,52 @@
+import { strict as assert } from 'node:assert';
+import { addNodes } from '#core/answers/size/add-nodes';
+import { ordersOf } from '#core/answers/size/needs';
+import { applyEdits } from '#core/base/text/edit/edit';
+import { describeCluster } from '#core/model/description/describe';
+import type { InputFile } from '#core/workspace/files';
+import { openWorkspace } from '#core/workspace/workspace';
+import { filesOf, leadersInFirstZone } from '../../model/capacity/clusters';
+
+function described(files: readonly InputFile[]) {
+  const { clusters, plans } = openWorkspace(files);
+  const [cluster] = clusters;
+  assert.ok(cluster);
+  return describeCluster(cluster, plans.get(cluster));
+}
+
+describe('an order for stores with unequal cores', () => {
+  it('is enough, although it changes the cores of the middle store', () => {
+    const tables = '[{ name: hot, rows: 3994e6, row: 1 kB }, { name: cold, rows: 104e6, row: 1 kB }]';
+    const files = filesOf(
+      {
+        tikv: [1, 1, 3],
+        tidb: [1, 3, 3],
+        storesPerMachine: 2,
+        isShared: true,
+        first: 'cpu: 6',
+        rules: leadersInFirstZone,
+      },
+      `workload: { qps: 79996, reads: 80 %, tables: ${tables} }\nobjectives: { survive: host }\nobserved: { regions: 1000 }`,
+    );
+    const before = described(files);
+    const edits =
+      addNodes(
+        before,
+        ordersOf(before).filter(({ short }) => short !== null),
+      ) ?? [];
+    const after = described(
+      files.map(({ path, text }) => ({
+        path,
+        text: applyEdits(
+          text,
+          edits.filter(({ at }) => at.block.path === path),
+        ),
+      })),
+    );
+    assert.notEqual(after.demand.subject.shapes.tikv.cpuCores, before.demand.subject.shapes.tikv.cpuCores);
+    assert.deepEqual(
+      ordersOf(after).filter(({ short }) => short !== null),
+      [],
+    );
+  });
+});
