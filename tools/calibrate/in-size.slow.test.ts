@@ -53,7 +53,7 @@ describe('CPU in size', () => {
   it('follows a measurement, and says how the interval shrinks', () => {
     // 20 % of 32 cores, twice the load, at 80 % use.
     const { said } = sized('workload: { qps: 20000 }\nobserved: { qps: 10000, tidbCpu: 20 % }');
-    assert.match(said, /TiDB needs 16 \(.*\) cores.* from ±\d\d % to ±\d %/);
+    assert.match(said, /TiDB needs 16 \(14\.7–17\.4\) cores; the model gave 11\.6 \([\d.]+–3\d[\d.]*\)/);
   });
 });
 

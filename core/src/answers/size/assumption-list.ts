@@ -3,9 +3,8 @@
 import { queryFactors } from '../../base/facts/query-costs';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
-import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
-import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
+import { printFigureInterval } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { domainPath } from '../../model/capacity/tolerance';
@@ -96,7 +95,8 @@ function computeNotes(subject: Subject, sheet: Sheet): Message[] {
   if (workload.knowsQueries && (tidbCpu === undefined || tikvCpu === undefined)) {
     const { costPerQuery, autocommit } = plan.workload;
     notes.push(message(assumed.statements));
-    if (!costPerQuery) notes.push(message(assumed.costPerQuery, { most: queryFactors.unknown.tidb.high }));
+    if (!costPerQuery && !tidbCpu)
+      notes.push(message(assumed.costPerQuery, { most: queryFactors.unknown.tidb.high }));
     if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumed.autocommit));
   }
   if (tidbCpu !== undefined) notes.push(...correction(sheet, 'TiDB'));
@@ -111,14 +111,11 @@ function correction(sheet: Sheet, role: 'TiDB' | 'TiKV'): Message[] {
   const modelled = sheet.value(`${role.toLowerCase()}_cores_modelled`);
   const measured = sheet.value(`${role.toLowerCase()}_cores_needed`);
   if (!modelled?.mid || !measured?.mid) return [];
-  const width = ({ low, mid, high }: Interval) => Math.round((50 * (high - low)) / mid);
   return [
     message(assumed.measuredCpu, {
       role,
       measured: printFigureInterval(measured, 'count'),
-      modelled: printFigure(modelled.mid, 'count'),
-      before: width(modelled),
-      after: width(measured),
+      modelled: printFigureInterval(modelled, 'count'),
     }),
   ];
 }

@@ -103,10 +103,8 @@ topology.',
       '按 TiDB Cloud 的规格指南，p99 达到 100 ms 需要满载节点数 3 倍的 TiDB 和 4 倍的 TiKV，300 ms 则需要 2 倍。这里的 p99 未经实测验证，请通过压测确认。',
   },
   measuredCpu: {
-    en: 'By its measured CPU, {role} needs {measured} cores; the model gave {modelled}. The interval goes from \
-±{before} % to ±{after} %.',
-    'zh-cn':
-      '按实测 CPU，{role} 需要 {measured} 核，模型估算为 {modelled} 核。误差范围由 ±{before} % 变为 ±{after} %。',
+    en: 'By its measured CPU, {role} needs {measured} cores; the model gave {modelled}.',
+    'zh-cn': '按实测 CPU，{role} 需要 {measured} 核，模型估算为 {modelled} 核。',
   },
   latency: {
     en: 'The p99 is that of one statement on the nodes present, with leaders in every place, no lock conflicts and \
