@@ -65,6 +65,7 @@ describe('completion', () => {
       'qps',
       'qpsGrowth',
       'connections',
+      'cdc',
       'reads',
       'statements',
       'costPerQuery',

@@ -35,6 +35,10 @@ const messages = {
     en: 'Give the data and the QPS in the plan to see how many are needed.',
     'zh-cn': '在规划文件中填写数据量与 QPS 后，可得出所需数量。',
   },
+  changes: {
+    en: 'Give the changed rows as workload.cdc in the plan to see how many are needed.',
+    'zh-cn': '在规划文件的 workload.cdc 中填写变更行数后，可得出所需数量。',
+  },
   assumed: {
     en: 'This count rests on an assumption: the hardware or the size of the tables is unknown.',
     'zh-cn': '该数量基于假设：硬件规格或各表的数据量未知。',
@@ -73,7 +77,7 @@ export function countFigure(
   const order = orders.find((one) => one.component === component);
   if (order === undefined || (order.because === null && order.short === null)) {
     const titles = [format(messages.noLoad, { present: here }), has];
-    return { status: 'unknown', titles, explain: () => [format(messages.fillIn)] };
+    return { status: 'unknown', titles, explain: () => [format(component === 'ticdc' ? messages.changes : messages.fillIn)] };
   }
   const figure = orderFigure(context, order);
   if (here === order.present || order.larger !== null) return figure;
