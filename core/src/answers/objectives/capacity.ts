@@ -69,7 +69,9 @@ export function judgeReserve(
   month: number,
 ): Judgement {
   const isDisk = ({ resource }: Usage) => resource === 'disk-space';
-  const found = [shortfalls.filter(isDisk), shortfalls.filter(needsNodes)].flatMap(
+  // A slow restore misses an objective of its own.
+  const lacking = shortfalls.filter((one) => needsNodes(one) && one.resource !== 'restore');
+  const found = [shortfalls.filter(isDisk), lacking].flatMap(
     (own) => judgeShortfalls(cluster, own, month) ?? [],
   );
   const disks = usages.filter(isDisk);

@@ -13,6 +13,7 @@ import { isOverload, judgeReserve, judgeShortfalls } from './capacity';
 import { judgeRecoveryBound, judgeService, judgeSurvival, judgeWrites, judgingRecovery } from './failures';
 import type { Judgement } from './judgement';
 import { judgeLatency } from './latency';
+import { judgeRestore } from './restore';
 
 export interface JudgeOptions {
   /** By default those that the plan states. `survive` (one machine) and `headroom` can be asked of any plan. */
@@ -55,6 +56,7 @@ export function* judgingObjectives(
     found.survive = overload;
   found.headroom = judgeReserve(cluster, capacity, month);
   if (asked.includes('p99')) found.p99 = judgeLatency(cluster);
+  if (asked.includes('restore')) found.restore = judgeRestore(cluster, month);
   return asked.flatMap((objective) => {
     const judgement = found[objective];
     return judgement === undefined ? [] : [{ objective, ...judgement }];

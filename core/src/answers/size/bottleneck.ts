@@ -33,6 +33,7 @@ const figures: Readonly<Record<string, string>> = {
   'tikv disk-space': 'tikv.diskUse',
   'tikv cpu': 'tikv.cpuUse',
   'tikv regions': 'tikv.regionUse',
+  'tikv restore': 'restore.time',
   'tikv iops': 'tikv.diskOperations',
   'tikv disk-bandwidth': 'tikv.diskTraffic',
   'tidb network': 'tidb.traffic',

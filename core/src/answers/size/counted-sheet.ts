@@ -1,6 +1,7 @@
 /** The formulas of a profile with the counts, the machines and their prices filled in. */
 
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
+import { durationInputs } from '../../model/capacity/durations';
 import { cpuSkew } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
@@ -27,6 +28,7 @@ export function countedSheet(cluster: Description, demand: Demand, horizon: numb
     ...countedInputs(cluster, demand, counters, horizon),
     ...machineInputs(subject, orders),
     ...hotDataInputs(cluster),
+    ...durationInputs(cluster, demand, horizon),
     ...billedMonthInputs(demand, horizon),
     ['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)],
   ];

@@ -184,7 +184,14 @@ function objectiveCheck(
   const what = `objectives.${objective}`;
   if (status === 'missed')
     return { what, trouble: trouble('failed', why, message(messages.missed, { objective })) };
-  const rests = objective === 'p99' ? [] : [...quorumAssumptions(cluster), ...pdAssumptions(cluster)];
+  if (objective === 'restore' && status === 'unknown') {
+    const source = missing === 'hardware' ? 'hardware.tikv.disks' : 'workload.data';
+    return { what, trouble: trouble('unknown', why), rests: [{ sources: [source] }] };
+  }
+  const rests =
+    objective === 'p99' || objective === 'restore'
+      ? []
+      : [...quorumAssumptions(cluster), ...pdAssumptions(cluster)];
   if (status === 'met') return { what, rests };
   const sources = { hardware: 'hardware', workload: 'workload', measurement: 'observed' };
   const gap = missing === 'places' ? locationAssumption(cluster) : { sources: [sources[missing]] };

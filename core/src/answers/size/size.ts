@@ -6,10 +6,12 @@ import { toEnd } from '../../base/steps';
 import { profiles } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
+import { durationsOf } from '../../model/capacity/durations';
 import { usesOf } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { formatOutcome } from '../../model/results/outcome';
 import type { Figure, SizeResult } from '../../model/results/size-result';
+import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { demandOf } from '../../model/sizing/demand';
 import { machineCaches } from '../../model/sizing/memory/block-cache';
 import { speedNotes } from '../conditions/disk-speed';
@@ -125,6 +127,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
+    durations: durationsOf(described, horizon),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, language, today)),
     forecast: forecastOf(subject, sheet, growth),
@@ -151,14 +154,19 @@ export function judgeOrders(
   needs: readonly Order[],
   horizon: number,
   language: Language,
-  names: readonly ('survive' | 'rpo' | 'p99')[] = ['survive', 'rpo', 'p99'],
+  names: readonly ('survive' | 'rpo' | 'p99' | 'restore')[] = ['survive', 'rpo', 'p99', 'restore'],
   steps?: readonly Step[],
 ) {
   const { plan } = described.demand.subject;
   const uses = usesOf(described, horizon);
-  // An order makes the headline whatever else is missed.
-  const only = names.filter((name) => plan?.objectives[name] && isEnough(needs) !== false);
-  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' }));
+  // An order makes the headline whatever else is missed, but it does not hide a restore that it would not mend.
+  const only = names.filter(
+    (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
+  );
+  const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
+  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' })).filter(
+    ({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'),
+  );
   return {
     outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, language),
     uses,
@@ -187,6 +195,10 @@ function isKnown({ needs }: FigureRow, { subject }: FigureContext, sheet: Sheet)
       return subject.workload.knowsData;
     case 'queries':
       return subject.workload.knowsQueries;
+    case 'backups':
+      return keepsBackups(subject.plan);
+    case 'backup-price':
+      return keepsBackups(subject.plan) && subject.plan?.prices.s3 !== undefined;
     case 'tiflash':
       return (sheet.value('tiflash_count')?.mid ?? 0) > 0 || subject.shapes.tiflash.count > 0;
   }

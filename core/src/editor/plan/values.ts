@@ -50,6 +50,11 @@ const parts: Readonly<Record<string, readonly Part[]>> = {
   'workload.qpsGrowth': [tidbCount],
   'observed.tidbCpu': [tidbCount, tidbUse],
   'observed.tikvCpu': [tikvUse],
+  'objectives.restore': [['restore.time', { en: 'a restore takes {text}', 'zh-cn': '恢复需 {text}' }]],
+  backups: [
+    ['backup.storage', { en: '{text} of backups', 'zh-cn': '备份共 {text}' }],
+    ['backup.time', { en: 'a backup takes {text}', 'zh-cn': '一次备份需 {text}' }],
+  ],
   prices: [cost],
 };
 

@@ -1,4 +1,6 @@
 /** Every formula of the sizing, by profile. */
+
+import { backupInputs, backups } from './catalogue/backups';
 import { companions } from './catalogue/companions';
 import { compute, physicalCompute, textbookCompute } from './catalogue/compute';
 import { cost, costInputs } from './catalogue/cost';
@@ -34,6 +36,7 @@ const shared = [
   ...tiflash,
   ...hotData,
   ...companions,
+  ...backups,
 ];
 
 export const formulasOf: Readonly<Record<Profile, readonly Formula[]>> = {
@@ -52,6 +55,7 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
     ...costInputs,
     ...tiflashInputs,
     ...hotDataInputs,
+    ...backupInputs,
   ].map((input) => [input.name, input] as const),
 ]);
 

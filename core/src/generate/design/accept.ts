@@ -2,6 +2,7 @@
 
 import { judgeLatency, modelledLatency } from '../../answers/objectives/latency';
 import { judgingObjectives } from '../../answers/objectives/objectives';
+import { judgeRestore } from '../../answers/objectives/restore';
 import { simulating } from '../../answers/simulate/simulate';
 import { bottleneckOf } from '../../answers/size/bottleneck';
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
@@ -62,6 +63,8 @@ export function* accept(
   const cluster = describeCluster(chosen.result, analysis.plans.get(chosen.result));
   const beyond = beyondPd(cluster.demand, horizon);
   if (beyond !== undefined) return { cause: 'load', reason: beyond };
+  const restore = judgeRestore(cluster, horizon);
+  if (restore?.cause === 'time') return { cause: 'restore', reason: restore.message };
   const counters = countersOf(cluster, cluster.demand);
   const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { cause: 'other', reason: problem };
@@ -78,7 +81,9 @@ export function* accept(
   if (isPdSmall || size.needs.some(({ larger }) => larger !== null))
     return { cause: 'machine', reason: ordered, role: 'pd' };
   // No machine lifts these, so they are the reason whatever else is amiss.
-  const isStuck = outcome.conditions.some(({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what));
+  const isStuck = outcome.conditions.some(
+    ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
+  );
   if (isStuck) return { cause: 'other', reason: ordered };
   const slow = tooSlow(cluster);
   if (slow !== undefined) return { cause: 'p99', reason: slow };

@@ -15,7 +15,17 @@ import type { Wish } from './wish';
 
 export interface Rejection {
   /** The part of the wish that stands in the way. `load`: it is beyond PD. `cost`: it would do, but another is cheaper. */
-  readonly cause: 'sites' | 'stock' | 'machine' | 'load' | 'p99' | 'rto' | 'budget' | 'cost' | 'other';
+  readonly cause:
+    | 'sites'
+    | 'stock'
+    | 'machine'
+    | 'load'
+    | 'p99'
+    | 'rto'
+    | 'restore'
+    | 'budget'
+    | 'cost'
+    | 'other';
   readonly what: Message;
   readonly reason: Message;
   /** Of `p99`: the lowest that more nodes gave, in ms. */
@@ -35,7 +45,7 @@ export interface Accepted {
 export interface Found extends Accepted {
   readonly design: Omit<
     Design,
-    'name' | 'holds' | 'shortages' | 'isForProduction' | 'risks' | 'runsOut' | 'purchases'
+    'name' | 'durations' | 'holds' | 'shortages' | 'isForProduction' | 'risks' | 'runsOut' | 'purchases'
   >;
   /** Of a new cluster. */
   readonly candidate?: Candidate;

@@ -6,6 +6,7 @@ import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
+import { durationsOf } from '../../model/capacity/durations';
 import {
   type Design,
   type DesignResult,
@@ -293,6 +294,7 @@ function* designOf(name: Design['name'], { wish, search }: Task, found: Found): 
     runsOut: runsOutOf(cluster, horizon),
     purchases: yield* purchasesOf(wish, found, search),
     ...computeCacheOf(cluster, horizon),
+    durations: durationsOf(cluster, horizon),
     nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
   };
 }

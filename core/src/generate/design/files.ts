@@ -7,6 +7,7 @@ import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
+import { keepsBackups } from '../../model/sizing/backups/inputs';
 import type { InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
 import { clusterFiles } from '../new/cluster-files';
@@ -66,7 +67,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
       ...Object.fromEntries(choices.map(({ role, machine }) => [`prices.${role}`, priceText(machine)])),
       // A TidbMonitor is no node of the cluster.
       ...((!isTiUP || !nodes.monitoring) && { 'prices.monitoring': undefined }),
-      ...(candidate.tiflash && !isOnS3(layout) && { 'prices.s3': undefined }),
+      ...(candidate.tiflash && !isOnS3(layout) && !keepsBackups(wish.plan) && { 'prices.s3': undefined }),
     }),
     ...(isTiUP
       ? [

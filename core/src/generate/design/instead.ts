@@ -1,6 +1,7 @@
 /** Where nothing fits: changes of the wish with which a design is found. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
+import { usualHorizon } from '../../answers/size/count-nodes';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -9,6 +10,7 @@ import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { flowText, stringText } from '../../base/text/edit/render';
 import { printNumber } from '../../base/units/print';
+import { backupSheet } from '../../model/capacity/durations';
 import { replicas } from '../new/wishes';
 import { exampleZones } from './application-zone';
 import { domainsOf } from './arrangements';
@@ -37,6 +39,7 @@ const messages = {
     'zh-cn': '将应用和 leader 放在同一可用区（`workload.zone: {zone}`）',
   },
   rto: { en: 'an rto of {seconds} s', 'zh-cn': '将 rto 放宽到 {seconds} s' },
+  restore: { en: '`objectives.restore: {time}`', 'zh-cn': '将 `objectives.restore` 放宽到 {time}' },
   stock: { en: '{count} machines {machine} available', 'zh-cn': '将 {machine} 的可用台数增加到 {count}' },
   generic: { en: '`catalogue: generic` and no budget', 'zh-cn': '改用 `catalogue: generic` 且不设预算' },
   genericAlone: { en: '`catalogue: generic`', 'zh-cn': '改用 `catalogue: generic`' },
@@ -60,6 +63,7 @@ export function* insteadOf(wish: Wish, attempt: Attempt, search: Search): Steps<
     ...(yield* withNearLeaders(wish, attempt, search)),
     ...(yield* withLowestLatency(wish, attempt, search)),
     ...(yield* withLessTraffic(wish, attempt, search)),
+    ...(yield* withSlowerRestore(wish, search)),
     ...(yield* loosen(wish, attempt, search, [], messages.works)),
   ];
   return [
@@ -128,6 +132,37 @@ function* withLessTraffic(wish: Wish, { rejected: [first] }: Attempt, search: Se
   const cheaper = near && (yield* search(near.wish)).found;
   const usual = far && cheaper && (yield* search({ ...far.wish, isTrial: true })).found;
   return near && cheaper && usual && paysOff(usual, cheaper) ? [sentence(cheaper, [reads, near])] : [];
+}
+
+/** The least change of `objectives.restore`, in round times. The cheapest design without the objective bounds it. */
+function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
+  const goalMs = wish.plan.objectives.restore?.value.mid;
+  if (goalMs === undefined) return [];
+  const within = (time: string | undefined) => changed(wish, { 'objectives.restore': time });
+  const free = (yield* search({ ...within(undefined), isTrial: true })).found;
+  if (free === undefined) return [];
+  const sheet = backupSheet(free.cluster, wish.options.horizon ?? usualHorizon);
+  const [least = 0, most = 0] = ['restore_time_least', 'restore_time'].map((name) => sheet.value(name)?.mid);
+  const times = roundTimes(Math.max(goalMs / 1000, least), most);
+  function* isMet(at: number): Steps<boolean> {
+    return (yield* search({ ...within(times[at]), isTrial: true })).found !== undefined;
+  }
+  const time = times[(yield* fewestInSteps(isMet, 0, times.length - 1)) ?? -1];
+  const found = time === undefined ? undefined : (yield* search(within(time))).found;
+  return time && found
+    ? [sentence(found, [{ wish, changes: () => [message(messages.restore, { time })] }])]
+    : [];
+}
+
+/** As a plan writes them, about a tenth apart: from just above `from` seconds to the first that is at least `to`. */
+function roundTimes(from: number, to: number): string[] {
+  const times: string[] = [];
+  for (let minutes = from / 60; times.length === 0 || minutes * 60 < to; ) {
+    const step = [360, 60, 30, 10, 5].find((round) => minutes >= 6 * round) ?? 1;
+    minutes = (Math.floor(minutes / step) + 1) * step;
+    times.push(minutes % 60 === 0 || step >= 30 ? `${minutes / 60} h` : `${minutes} min`);
+  }
+  return times;
 }
 
 function* loosen(

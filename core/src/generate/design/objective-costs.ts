@@ -15,6 +15,7 @@ const messages = {
   survive: { en: 'Surviving a {level}: {price}', 'zh-cn': '承受 {level} 故障：{price}' },
   p99: { en: 'A p99 of {time}: {price}', 'zh-cn': 'p99 不超过 {time}：{price}' },
   rto: { en: 'Recovery within {time}: {price}', 'zh-cn': '在 {time} 内恢复：{price}' },
+  restore: { en: 'A restore within {time}: {price}', 'zh-cn': '在 {time} 内恢复快照：{price}' },
   free: { en: 'no extra cost', 'zh-cn': '无额外成本' },
   traffic: { en: 'traffic between zones', 'zh-cn': '跨可用区流量' },
   larger: { en: 'other machines', 'zh-cn': '更换机型' },
@@ -24,7 +25,7 @@ const messages = {
 export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps<ObjectiveCost[]> {
   const costs: ObjectiveCost[] = [];
   const level = levelOf(wish);
-  for (const objective of ['survive', 'p99', 'rto'] as const) {
+  for (const objective of ['survive', 'p99', 'rto', 'restore'] as const) {
     if (wish.plan.objectives[objective] === undefined || (objective === 'survive' && level === 'none'))
       continue;
     // A plan that names no level survives a host.

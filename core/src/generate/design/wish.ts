@@ -14,6 +14,7 @@ import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { readParsed } from '../../input/formats/read';
 import { levelWord } from '../../model/results/names';
+import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import type { Platform } from '../new/wishes';
@@ -169,7 +170,7 @@ function withListPrices(wish: Wish): Wish {
   const { plan, options } = wish;
   const isNeeded = {
     traffic: ['zone', 'region'].includes(levelOf(wish)) || options.platform === 'kubernetes',
-    s3: hasTiFlashTables(plan) && options.from === undefined,
+    s3: keepsBackups(plan) || (hasTiFlashTables(plan) && options.from === undefined),
   };
   const listPrices = (['traffic', 's3'] as const).filter((key) => isNeeded[key] && !plan.prices[key]);
   const changes = Object.fromEntries(listPrices.map((key) => [`prices.${key}`, awsPlanPrices[key]]));

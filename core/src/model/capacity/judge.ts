@@ -13,7 +13,7 @@ import { type SingleFailure, singleFailures } from './failures';
 import { type Fleet, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
 import { type Situation, situationOf } from './shares';
-import { isBeyond, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
+import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /** A resource beyond its limit. */
 export interface Shortfall extends Usage {
@@ -57,12 +57,13 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const usages = usagesOf(allUp(fleet), loads);
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const lasting = duringFailures(loads);
   const shortfalls = [
     ...usages
       .filter(({ use, limit }) => isBeyond(use, limit))
       .map((usage) => ({ ...usage, failure: undefined })),
     ...failures.flatMap(({ domain, situation }) =>
-      usagesBeyond(situation, loads).map((usage) => ({ ...usage, failure: domain })),
+      usagesBeyond(situation, lasting).map((usage) => ({ ...usage, failure: domain })),
     ),
   ];
   return {
@@ -94,9 +95,19 @@ export function lacksNodes(
 export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const lasting = duringFailures(loads);
   return [{ domain: undefined, situation: allUp(fleet) }, ...failures].flatMap(({ domain, situation }) =>
-    usagesOf(situation, loads).map((usage) => ({ ...usage, failure: domain })),
+    usagesOf(situation, domain === undefined ? loads : lasting).map((usage) => ({
+      ...usage,
+      failure: domain,
+    })),
   );
+}
+
+/** A snapshot is restored into a cluster that has all of its nodes. */
+function duringFailures(loads: readonly Load[]): readonly Load[] {
+  const isRestore = ({ work }: Load) => work.resource === 'restore';
+  return loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
 }
 
 /** Whether more nodes of the component would remove the shortfall. */

@@ -54,6 +54,7 @@ export function poolsOf(nodes: readonly Equipped[], observed: Observed): Pool[] 
     if (role === 'tikv') {
       use(index, 'iops', hardware?.iops);
       use(index, 'regions');
+      use(index, 'restore');
     }
   });
   return [...pools.values(), ...memoryPools(nodes)];

@@ -4,7 +4,7 @@ import { printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Resource } from './resource';
 import type { Warned } from './results';
-import type { Bottleneck, Component, NodeMachine } from './size-result';
+import type { Bottleneck, Component, Duration, NodeMachine } from './size-result';
 
 /** A design is recommended without a warning only if it holds in at least this share of the futures. */
 export const recommendedShare = 0.8;
@@ -82,6 +82,7 @@ export interface Design {
     /** The failure after which it is not enough; null where that is so with all nodes up. */
     readonly failure: string | null;
   } | null;
+  readonly durations: readonly Duration[];
   /** What reaches its limit first, as `size` has it. */
   readonly limit: Bottleneck | null;
   /** Where the files keep the leaders, and the middle p99 in ms with and without that; null without a QPS. */
@@ -122,7 +123,7 @@ export interface BillLine {
 /** The cheapest design against the cheapest without one objective. */
 export interface ObjectiveCost {
   /** Its key in `objectives`. */
-  readonly objective: 'survive' | 'p99' | 'rto';
+  readonly objective: 'survive' | 'p99' | 'rto' | 'restore';
   /** How many more nodes it takes. Negative where it takes fewer, larger ones. */
   readonly nodes: readonly { readonly component: Component; readonly count: number }[];
   /** How much more, in the `costUnit` of the designs. */

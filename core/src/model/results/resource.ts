@@ -14,6 +14,7 @@ export type Resource =
   | 'connections'
   | 'network'
   | 'regions'
+  | 'restore'
   | 'timestamps';
 
 /** As a sentence names them. */
@@ -26,6 +27,7 @@ export const resourceNames: Readonly<Record<Resource, Template>> = {
   connections: { en: 'connections', 'zh-cn': '连接数' },
   network: { en: 'network bandwidth', 'zh-cn': '网络带宽' },
   regions: { en: 'Region capacity', 'zh-cn': 'Region 数量' },
+  restore: { en: 'restore speed', 'zh-cn': '恢复速度' },
   timestamps: { en: 'timestamps', 'zh-cn': '时间戳' },
 };
 

@@ -30,6 +30,8 @@ export interface SizeResult extends Warned {
   readonly budgets: readonly Budget[];
   /** The same today. */
   readonly budgetsToday: readonly Budget[];
+  /** On the nodes that are there. Empty where the amount of data is unknown. */
+  readonly durations: readonly Duration[];
   readonly figures: readonly Figure[];
   readonly growth: readonly GrowthLimit[];
   /** The data of the coming months, for a curve; empty where the plan gives no growth. */
@@ -39,6 +41,12 @@ export interface SizeResult extends Warned {
   /** What to look at before nodes are bought. Absent where there is nothing. */
   readonly notes?: readonly string[];
   readonly assumptions: readonly string[];
+}
+
+/** A backup and a restore are of the data at the horizon. The import is the first load of today's data. */
+export interface Duration {
+  readonly what: 'backup' | 'restore' | 'import';
+  readonly ms: Interval;
 }
 
 export interface Figure {

@@ -13,6 +13,7 @@ import type { Planned } from '../../input/formats/plan/plan';
 import { busyShare } from '../results/overload';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
+import { restoreRateOf } from './backups/restore-rate';
 import { isLoaded } from './companions';
 import { instancesOf } from './components';
 import { coresOf } from './core-pools';
@@ -107,6 +108,7 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
   const { subject } = source;
   return [
     ...(subject.workload.knowsData ? dataWorks(source) : []),
+    ...(subject.workload.knowsData ? restoreWorks(source) : []),
     ...memoryWorks(source),
     ...(subject.plan === undefined
       ? []
@@ -163,6 +165,19 @@ function dataWorks(source: Source): Work[] {
       usual: sheet.value('peers_most')?.mid,
     }),
   ];
+}
+
+/** A restore writes every copy. */
+function restoreWorks(source: Source): Work[] {
+  const rate = restoreRateOf(source.subject, source.sheet);
+  if (rate === undefined) return [];
+  const usual = source.sheet.value('restore_speed')?.mid;
+  return work(source, 'tikv', 'restore', rate.today, { grows: 'data', copied: 1, limit: 1, usual }).map(
+    (one) => ({
+      ...one,
+      amount: (outlook, stores) => Math.min(rate.most, one.amount(outlook, stores)),
+    }),
+  );
 }
 
 function diskSpace(sheet: Values, disk: string) {

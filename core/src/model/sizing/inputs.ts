@@ -11,6 +11,7 @@ import type { GivenValue } from '../../engines/formula/sheet';
 import { isWithinZone, rankOf } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
 import { assumed, sources } from './assumptions';
+import { backupInputs } from './backups/inputs';
 import { isLoaded } from './companions';
 import { meanConnectionLimit } from './connections';
 import { type Inputs, value } from './given';
@@ -37,6 +38,7 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
       ...roundTripInputs(subject),
       ...priceInputs(subject),
       ...failureInputs(subject),
+      ...backupInputs(subject),
     ],
     assumptions: [...survival.assumptions, ...nodes.assumptions, ...storage.assumptions],
   };

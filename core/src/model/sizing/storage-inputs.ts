@@ -54,7 +54,10 @@ export function storageInputs(subject: Subject): Inputs {
 }
 
 /** Clouds count 256 KiB of a long write as one operation. IOPS alone would promise more than any disk transfers. */
-function writeSpeed(bytesPerSecond: number | undefined, iops = Number.POSITIVE_INFINITY): number | undefined {
+export function writeSpeed(
+  bytesPerSecond: number | undefined,
+  iops = Number.POSITIVE_INFINITY,
+): number | undefined {
   return bytesPerSecond === undefined ? undefined : Math.min(bytesPerSecond, iops * 256 * 1024);
 }
 

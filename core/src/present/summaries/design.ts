@@ -18,6 +18,7 @@ import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
 import { largestGuesses, smallerGuesses } from './design/guesses';
 import { comparisonOf, designTitle, factsOf } from './design-comparison';
+import { durationRemark } from './durations';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
 /** A `PriceSource` in one line. */
@@ -134,6 +135,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             ...result.notes.filter((note) => !first.risks.includes(note)),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
             ...simulatedRemark(first, language),
+            ...durationRemark(first.durations, language),
             ...(costs.length === 0 ? [] : [costs.join(punctuation[language].sentence)]),
             format(messages.limit, limitOf(first, result, format)),
           ].map((text) => ({ text })),
@@ -166,6 +168,7 @@ function otherSection(design: Design, result: DesignResult, language: Language):
       ...billNotes(design, language),
       format(messages.limit, limitOf(design, result, format)),
       ...simulatedRemark(design, language),
+      ...durationRemark(design.durations, language),
       ...(design.replicas === 5 ? [format(messages.five)] : []),
     ],
     table: tableOf(design, format),

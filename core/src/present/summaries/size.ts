@@ -11,6 +11,7 @@ import { type Component, resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
+import { durationRemark } from './durations';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
 import { budgetSection, componentName, useCell } from './size-budgets';
 import { horizonOf, sizeLines } from './size-lines';
@@ -68,6 +69,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...(latency === null ? [] : [{ text: latency }]),
+    ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
     ...(saturation ? [{ text: saturation.title + punctuation[language].colon + saturation.text }] : []),
   ];
   return summaryOf(result, options, {
@@ -93,6 +95,15 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       figureSection(result.figures, language),
     ],
   });
+}
+
+/** Other plans find the durations among the figures. */
+function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
+  return (
+    figures.some(({ name }) => name === 'backup.storage') ||
+    uses.some(({ resource }) => resource === 'restore') ||
+    outcome.conditions.some(({ what }) => what === 'objectives.restore')
+  );
 }
 
 /** One limit has one date: the use with all nodes up is left out where a failure reaches the same limit sooner. */

@@ -5,6 +5,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
+import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { askedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
@@ -125,7 +126,7 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   idle.push({ path: ['sharing'], reason: reasons.onlyDesign });
   idle.push({ path: ['environment'], reason: reasons.onlyDesign });
   add(true, 'objectives', 'budget', reasons.onlyDesign);
-  add(!hasS3, 'prices', 's3', reasons.s3);
+  add(!hasS3 && !keepsBackups(plan), 'prices', 's3', reasons.s3);
   add(!hasS3, 'schedule', 'computeNodes', reasons.compute);
   add(!hasLevel('zone') && !hasLevel('region'), 'prices', 'traffic', reasons.traffic);
   const { survive } = objectives;

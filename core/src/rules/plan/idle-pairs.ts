@@ -4,6 +4,7 @@ import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardwar
 import type { Cluster } from '../../input/cluster/cluster';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
+import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -48,15 +49,17 @@ function lacking(cluster: Cluster, plan: Plan, unpriced: string | undefined): Ro
   const hasData =
     (workload.data ?? workload.tables[0] ?? observed.regions ?? observed.storeUsed ?? cluster.running) !==
     undefined;
-  const allPrices = [...sizedRoles, 's3', 'traffic'].map((key) => `prices.${key}`);
+  const allPrices = [...sizedRoles, ...(keepsBackups(plan) ? [] : ['s3']), 'traffic'].map(
+    (key) => `prices.${key}`,
+  );
   return [
     [
       !hasQueries,
       ['workload.reads', 'workload.statements', 'workload.costPerQuery', 'workload.autocommit'],
       'workload.qps',
     ],
-    [!hasQueries && observed.ingest === undefined, ['prices.traffic'], 'workload.qps'],
-    [!hasData, ['workload.growth'], 'workload.data'],
+    [!hasQueries && observed.ingest === undefined, ['prices.traffic', 'backups.log'], 'workload.qps'],
+    [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
     [unpriced !== undefined && !prices.nodes.has('node'), allPrices, `prices.${unpriced}`],

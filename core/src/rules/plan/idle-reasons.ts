@@ -42,8 +42,8 @@ export const reasons = {
     'zh-cn': '{key} 不影响任何结果：拓扑中没有 {name}。',
   },
   s3: {
-    en: '{key} changes no answer: no TiFlash here keeps its data in S3.',
-    'zh-cn': '{key} 不影响任何结果：此处没有将数据存放在 S3 的 TiFlash。',
+    en: '{key} changes no answer: the plan has no `backups`, and no TiFlash keeps its data in S3.',
+    'zh-cn': '{key} 不影响任何结果：规划中没有 `backups`，也没有将数据存放在 S3 的 TiFlash。',
   },
   traffic: {
     en: '{key} changes no answer: no store has a label for its zone.',

@@ -23,11 +23,16 @@ const storesMost = 200;
 const judged = remembered((cluster: Description): PlacedJudgement[] => {
   const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
   const depth = cluster.stores.length <= storesMost && mayLoseQuorum(cluster) ? 'quorums' : 'capacity';
-  const only = ['survive', 'headroom', 'rto', 'p99'] as const;
+  const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
   const today = toEnd(judgingObjectives(cluster, 0, { only, depth }));
   const later =
     (workload?.growth ?? workload?.qpsGrowth)
-      ? toEnd(judgingObjectives(cluster, usualHorizon, { only: ['survive', 'headroom'], depth: 'capacity' }))
+      ? toEnd(
+          judgingObjectives(cluster, usualHorizon, {
+            only: ['survive', 'headroom', 'restore'],
+            depth: 'capacity',
+          }),
+        )
       : [];
   const found = [...today, ...later].flatMap((one): PlacedJudgement[] => {
     const own = objectives[one.objective]?.at;

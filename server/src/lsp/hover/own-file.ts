@@ -15,7 +15,7 @@ import { plain } from './markdown';
 /** A hover does not wait longer for a search. That goes on, and the next hover has its answer. */
 const costPatienceMs = 1000;
 
-const costedObjectives: readonly ObjectiveCost['objective'][] = ['survive', 'p99', 'rto'];
+const costedObjectives: readonly ObjectiveCost['objective'][] = ['survive', 'p99', 'rto', 'restore'];
 
 /** What a key of a plan or a scenario means, with its value in every unit; and what it comes to in the cluster of a plan. */
 export async function ownFileHover(

@@ -51,7 +51,7 @@ export function* plan(
   const answerOf = (found: AnswerOutcome, sentence: string): LensAnswer => {
     const outcome = errorsFirst(found, cluster, analysis, language);
     const mark = statusMarks[outcome.status];
-    const isCapacity = question === 'needs' || question === 'headroom' || question === 'p99';
+    const isCapacity = ['needs', 'headroom', 'p99', 'restore'].includes(question);
     return {
       titles: [
         formatOutcome(outcome),

@@ -5,5 +5,5 @@ export interface FigureRow {
   /** `cluster`, or the component of which it is one node's. */
   readonly scope: string;
   /** Without it the figure would say nothing. */
-  readonly needs?: 'data' | 'queries' | 'tiflash';
+  readonly needs?: 'data' | 'queries' | 'tiflash' | 'backups' | 'backup-price';
 }

@@ -41,10 +41,20 @@ const uses: readonly FigureRow[] = [
   { name: 'pd.timestampUse', formula: 'pd_tso_use', scope: 'pd', needs: 'queries' },
 ];
 
+const backups: readonly FigureRow[] = [
+  { name: 'backup.snapshot', formula: 'snapshot_bytes', scope: 'cluster', needs: 'backups' },
+  { name: 'backup.storage', formula: 'backup_bytes', scope: 'cluster', needs: 'backups' },
+  { name: 'backup.cost', formula: 'backup_cost', scope: 'cluster', needs: 'backup-price' },
+  { name: 'backup.time', formula: 'backup_time', scope: 'cluster', needs: 'data' },
+  { name: 'restore.time', formula: 'restore_time', scope: 'cluster', needs: 'data' },
+  { name: 'import.time', formula: 'import_time', scope: 'cluster', needs: 'data' },
+];
+
 export const figureRows: readonly FigureRow[] = [
   ...storageFigures,
   ...computeFigures,
   ...nodes,
   ...totals,
   ...uses,
+  ...backups,
 ];

@@ -1,5 +1,7 @@
 /** Every key of a plan file, in the order of the design. */
+
 import { type KeySpec, keyTree } from '../schema/key-spec';
+import { backups } from './keys/backups';
 import { catalogue } from './keys/catalogue';
 import { methods, objectives, observed, version } from './keys/goals';
 import { failures, machines, network, prices, schedule } from './keys/surroundings';
@@ -10,6 +12,7 @@ export const planKeys: readonly KeySpec[] = [
   ...workload,
   ...observed,
   ...objectives,
+  ...backups,
   ...machines,
   ...catalogue,
   ...network,

@@ -21,6 +21,7 @@ export interface Plan {
   readonly workload: Workload;
   readonly observed: Observed;
   readonly objectives: Objectives;
+  readonly backups: Backups;
   /** By component, and `default`. */
   readonly hardware: ReadonlyMap<string, Hardware>;
   /** By address, as the topology writes it. */
@@ -109,9 +110,17 @@ export interface Objectives {
   readonly survive?: SurviveObjective;
   readonly rto?: Planned<'duration'>;
   readonly rpo?: Planned<'duration'>;
+  readonly restore?: Planned<'duration'>;
   readonly p99?: Planned<'duration'>;
   readonly headroom?: Planned<'share'>;
   readonly budget?: Planned<'nodePrice'>;
+}
+
+/** Empty where the plan keeps none. */
+export interface Backups {
+  readonly snapshots?: Sourced<number>;
+  /** How long the log is kept. */
+  readonly log?: Planned<'duration'>;
 }
 
 export interface Hardware {

@@ -88,6 +88,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     workload: readWorkload(at.below('workload')),
     observed: readObserved(at.below('observed')),
     objectives: readObjectives(at.below('objectives')),
+    backups: readBackups(at.below('backups')),
     hardware: new Map(at.below('hardware').each((inner, key) => [key, readHardware(inner)] as const)),
     hosts: new Map(at.below('hosts').each((inner, key, pair) => [key, readHost(inner, pair)] as const)),
     sites: at.items('sites', readSite),
@@ -274,9 +275,17 @@ function readObjectives(at: Reader): Plan['objectives'] {
     survive: survive && { ...survive, ...surviveLevel(survive.value) },
     rto: at.quantity('rto', 'duration'),
     rpo: at.quantity('rpo', 'duration'),
+    restore: at.quantity('restore', 'duration'),
     p99: at.quantity('p99', 'duration'),
     headroom: at.quantity('headroom', 'share'),
     budget: at.quantity('budget', 'nodePrice'),
+  });
+}
+
+function readBackups(at: Reader): Plan['backups'] {
+  return present<Plan['backups']>({
+    snapshots: at.integer('snapshots'),
+    log: at.quantity('log', 'duration'),
   });
 }
 

@@ -146,6 +146,15 @@ export const objectives: readonly KeySpec[] = [
     example: '0',
   },
   {
+    path: 'objectives.restore',
+    type: { ...time('1 year'), interval: false },
+    description: {
+      en: 'The longest time that the restore of a full snapshot may take.',
+      'zh-cn': '恢复一份全量快照备份允许的最长耗时。',
+    },
+    example: '4 h',
+  },
+  {
     path: 'objectives.p99',
     type: time('1 h'),
     description: { en: 'Latency of 99 % of the queries.', 'zh-cn': '99 % 查询的延迟。' },

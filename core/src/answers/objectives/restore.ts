@@ -1,0 +1,70 @@
+/** The time of a restore against `objectives.restore`. */
+
+import { localized, message, type Template } from '../../base/messages/message';
+import { printFigure } from '../../engines/formula/derivation';
+import { backupSheet } from '../../model/capacity/durations';
+import { isBeyond } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
+import { printDuration } from '../../model/results/amounts';
+import { knowsDiskSpeeds } from '../../model/sizing/backups/inputs';
+import type { Judgement } from './judgement';
+
+const messages = {
+  met: { en: 'A restore takes about {got}', 'zh-cn': '恢复快照约需 {got}' },
+  late: {
+    en: 'A restore takes about {got} (goal {wanted})',
+    'zh-cn': '恢复快照约需 {got}（目标 {wanted}）',
+  },
+  lateLater: {
+    en: 'In month {month}, a restore takes about {got} (goal {wanted})',
+    'zh-cn': '第 {month} 个月恢复快照约需 {got}（目标 {wanted}）',
+  },
+  never: {
+    en: 'No cluster restores {bytes} within {wanted}: allow at least {least}',
+    'zh-cn': '任何集群都无法在 {wanted}内恢复 {bytes}，目标至少应为 {least}',
+    short: { en: 'A restore takes at least {least}', 'zh-cn': '恢复快照至少需要 {least}' },
+  },
+  disks: {
+    en: 'Restores within {wanted} if each TiKV disk has a bandwidth of {speed}',
+    'zh-cn': '若每块 TiKV 磁盘的带宽达到 {speed}，可在 {wanted}内恢复',
+    short: { en: 'The restore needs disks of {speed}', 'zh-cn': '恢复需要 {speed} 的磁盘带宽' },
+  },
+  data: { en: 'The amount of data to restore is unknown', 'zh-cn': '需恢复的数据量未知' },
+} satisfies Record<string, Template>;
+
+/** Bytes a second that any SSD writes. Source: AWS, the baseline of a gp3 volume. */
+const anySsdSpeed = 125e6;
+
+/**
+ * By the middle figures for the data of `month`, as the counts of `size` are. The cause of a miss is `capacity` where more
+ * stores would help, else `time`. Undefined where the plan has no such objective.
+ */
+export function judgeRestore(cluster: Description, month: number): Judgement | undefined {
+  const { subject, growing } = cluster.demand;
+  const goalMs = subject.plan?.objectives.restore?.value.mid;
+  if (goalMs === undefined) return undefined;
+  const goal = goalMs / 1000;
+  const sheet = backupSheet(cluster, month);
+  const mid = (name: string) => sheet.value(name)?.mid ?? 0;
+  if (sheet.value('restore_time_least') === undefined)
+    return { status: 'unknown', missing: 'workload', message: message(messages.data) };
+  const time = (seconds: number) => localized((language) => printDuration(seconds * 1000, language));
+  // A store that cannot write never ends.
+  const got = sheet.value('restore_time')?.mid ?? Number.POSITIVE_INFINITY;
+  const args = { got: time(got), wanted: time(goal), month };
+  if (mid('restore_time_least') >= goal) {
+    const least = time(60 * (Math.floor(mid('restore_time_least') / 60) + 1));
+    const bytes = printFigure(mid('snapshot_bytes'), 'B');
+    return { status: 'missed', cause: 'time', message: message(messages.never, { ...args, bytes, least }) };
+  }
+  if (isBeyond(got / goal, 1)) {
+    const template = growing.data(month, 'mid') > 1 ? messages.lateLater : messages.late;
+    return { status: 'missed', cause: 'capacity', message: message(template, args) };
+  }
+  const written = mid('snapshot_bytes') * mid('fullest_store_share');
+  const needed = written / (goal - mid('restore_start')) / mid('bulk_write_share');
+  if (knowsDiskSpeeds(subject) || needed <= anySsdSpeed)
+    return { status: 'met', message: message(messages.met, args) };
+  const speed = printFigure(Math.ceil(needed / 1e7) * 1e7, 'B/s');
+  return { status: 'unknown', missing: 'hardware', message: message(messages.disks, { ...args, speed }) };
+}

@@ -1,0 +1,33 @@
+/** How fast the stores must write to meet `objectives.restore`. */
+
+import type { Interval } from '../../../base/units/quantity';
+import type { Values } from '../../../engines/formula/sheet';
+import type { Subject } from '../subject';
+
+/** Bytes a second, of one copy on all stores together. */
+export interface RestoreRate {
+  readonly today: Interval;
+  /** More stores do not restore faster than this. */
+  readonly most: number;
+}
+
+/** Undefined without the objective, and where no cluster meets it today: no number of stores is then worth ordering. */
+export function restoreRateOf({ plan }: Subject, sheet: Values): RestoreRate | undefined {
+  const goalMs = plan?.objectives.restore?.value.mid;
+  if (goalMs === undefined) return undefined;
+  const snapshot = sheet.value('snapshot_today');
+  const seconds = goalMs / 1000 - (sheet.value('restore_start')?.mid ?? 0);
+  const most = sheet.value('restore_speed_most')?.mid ?? 0;
+  if (snapshot === undefined || snapshot.mid >= most * seconds) return undefined;
+  // A range is sampled only when it is read.
+  const today = {
+    get low() {
+      return snapshot.low / seconds;
+    },
+    mid: snapshot.mid / seconds,
+    get high() {
+      return snapshot.high / seconds;
+    },
+  };
+  return { today, most };
+}

@@ -1,0 +1,29 @@
+/** How long the first import, a backup and a restore take, for `size` and `design`. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { printDuration } from '../../model/results/amounts';
+import type { Duration } from '../../model/results/size-result';
+
+const messages = {
+  all: {
+    en: 'The first import takes {import}, a backup {backup}, a restore {restore}.',
+    'zh-cn': '首次导入约需 {import}，备份约需 {backup}，恢复约需 {restore}。',
+  },
+  range: { en: '{mid} ({low}–{high})', 'zh-cn': '{mid}（{low}–{high}）' },
+} satisfies Record<string, Template>;
+
+/** One sentence, or none where the amount of data is unknown. */
+export function durationRemark(durations: readonly Duration[], language: Language): string[] {
+  if (durations.length < 3) return [];
+  const format = formatIn(language);
+  const times = durations.map(({ what, ms }) => {
+    const [low = '', mid = '', high = ''] = [ms.low, ms.mid, ms.high].map((end) =>
+      printDuration(end, language),
+    );
+    // The ends leave out the unit of the middle.
+    const unit = mid.slice(mid.indexOf(' '));
+    const bare = (end: string) => (low.endsWith(unit) && high.endsWith(unit) ? end.replace(unit, '') : end);
+    return [what, low === high ? mid : format(messages.range, { low: bare(low), mid, high: bare(high) })];
+  });
+  return [format(messages.all, Object.fromEntries(times))];
+}
