@@ -14,8 +14,8 @@ const messages = {
   s3: { en: 'S3', 'zh-cn': 'S3 存储' },
   terms: { en: '{region}, on demand', 'zh-cn': '{region}，按需付费' },
   left: {
-    en: 'The cost leaves out boot disks, load balancers, backups, EKS, taxes and discounts.',
-    'zh-cn': '费用不含系统盘、负载均衡、备份、EKS、税费和折扣。',
+    en: 'The cost leaves out boot disks, load balancers, EKS, taxes and discounts.',
+    'zh-cn': '费用不含系统盘、负载均衡、EKS、税费和折扣。',
   },
   volume: {
     en: 'In a name, gp3-2t-4k is a volume of 2 TB with 4,000 IOPS. TiKV’s volumes have {mibps} MiB/s.',

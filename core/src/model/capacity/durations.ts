@@ -6,20 +6,16 @@ import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import type { Description } from '../description/describe';
 import type { Duration } from '../results/size-result';
 import { sources } from '../sizing/assumptions';
-import { keepsBackups } from '../sizing/backups/inputs';
+import { billedMonthInputs } from '../sizing/billed-month';
 import type { Demand, Work } from '../sizing/demand';
 import { value } from '../sizing/given';
-import type { Grower } from '../sizing/growing';
 import { placedFleetOf } from './assumed-domains';
 import { nodeParts } from './node-parts';
 
 /** The inputs of the formulas of backups that depend on the month and on where the copies are. */
 export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
-  const growth = (of: Grower) => {
-    const at = (end: keyof Interval) => demand.growing[of](month, end);
-    return value({ low: at('low'), mid: at('mid'), high: at('high') }, sources.grown);
-  };
+  const growth = (end: keyof Interval) => demand.growing.data(month, end);
   const largestShare = (of: 'copies' | 'leaders'): number => {
     const work: Work = {
       component: 'tikv',
@@ -35,18 +31,23 @@ export function durationInputs(cluster: Description, demand: Demand, month: numb
     return Math.max(0, ...parts.values()) || (of === 'copies' ? replicas : 1) / stores;
   };
   return [
-    ['snapshot_growth', growth('data')],
-    ['log_growth', growth('queries')],
+    [
+      'snapshot_growth',
+      value({ low: growth('low'), mid: growth('mid'), high: growth('high') }, sources.grown),
+    ],
     ['fullest_store_share', value(largestShare('copies'), sources.topology)],
     ['leading_store_share', value(largestShare('leaders'), sources.topology)],
   ];
 }
 
 const sheetIn = remembered((cluster: Description, month: string) =>
-  cluster.demand.sheet.with(durationInputs(cluster, cluster.demand, Number(month))),
+  cluster.demand.sheet.with([
+    ...durationInputs(cluster, cluster.demand, Number(month)),
+    ...billedMonthInputs(cluster.demand, Number(month)),
+  ]),
 );
 
-/** The cluster's formulas, with those of backups for the data of `month`. */
+/** The cluster's formulas, with those of backups and of the bill for `month`. */
 export function backupSheet(cluster: Description, month: number): Sheet {
   return sheetIn(cluster, `${month}`);
 }
@@ -60,10 +61,4 @@ export function durationsOf(cluster: Description, month: number): Duration[] {
     const ms = (end: keyof Interval) => Math.round(seconds[end] * 1000);
     return [{ what, ms: { low: ms('low'), mid: ms('mid'), high: ms('high') } }];
   });
-}
-
-/** USD for the backups in that month. Undefined where the plan keeps none, or has no `prices.s3`. */
-export function backupCostOf(cluster: Description, month: number): Interval | undefined {
-  const { plan } = cluster.demand.subject;
-  return keepsBackups(plan) && plan?.prices.s3 ? backupSheet(cluster, month).value('backup_cost') : undefined;
 }

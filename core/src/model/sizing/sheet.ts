@@ -7,6 +7,7 @@ import { constant } from '../../engines/formula/formula';
 import { type Sampling, usualSampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
+import { keepsBackups } from './backups/inputs';
 import { changefeedOverrides } from './companions';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured-formulas';
@@ -91,6 +92,8 @@ function unknown({ plan, shapes, workload }: Subject): Override[] {
       overrides.push({ name: 'write_rate', expression: 'new_data', source: sources.assumption });
     }
   }
+  if (!workload.knowsData || !keepsBackups(plan))
+    overrides.push({ name: 'backup_cost', expression: '0 USD/month', source: sources.assumption });
   if ((plan === undefined || plan.objectives.survive?.unit === 'nothing') && shapes.pd.count > 0) {
     overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
   }

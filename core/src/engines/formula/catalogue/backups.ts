@@ -14,11 +14,6 @@ export const backupInputs: readonly Input[] = [
     title: { en: 'Data at the horizon against today’s', 'zh-cn': '预测期末数据量与当前之比' },
   },
   {
-    name: 'log_growth',
-    unit: 'factor',
-    title: { en: 'Writes at the horizon against today’s', 'zh-cn': '预测期末写入量与当前之比' },
-  },
-  {
     name: 'store_write_speed',
     unit: 'B/s',
     title: {
@@ -75,7 +70,7 @@ export const backups: readonly Formula[] = [
   {
     name: 'log_backup_bytes',
     unit: 'B',
-    expression: 'write_rate * log_growth * mean_load * log_backup_ratio * log_retention',
+    expression: 'write_rate * load_factor * mean_load * log_backup_ratio * log_retention',
     title: { en: 'Log backup at the horizon', 'zh-cn': '预测期末的日志备份大小' },
     explanation: {
       en: 'All writes of the time that is kept, in one copy.',

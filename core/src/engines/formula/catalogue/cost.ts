@@ -61,7 +61,7 @@ max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
   {
     name: 'total_cost',
     unit: 'USD/month',
-    expression: 'machine_price + object_cost + traffic_cost',
+    expression: 'machine_price + object_cost + traffic_cost + backup_cost',
     title: { en: 'Price of all that is needed', 'zh-cn': '全部所需资源的费用' },
     explanation: {
       en: 'A month of 730 hours; each machine by the hours that it runs, shared ones once.',

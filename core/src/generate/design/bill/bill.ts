@@ -3,17 +3,17 @@
 import { usualHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { exactly } from '../../../base/units/quantity';
+import { backupSheet } from '../../../model/capacity/durations';
 import type { Description } from '../../../model/description/describe';
 import type { BillLine, Design } from '../../../model/results/design-result';
-import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import type { Wish } from '../wish';
 
-const services = { s3: 'object_cost', traffic: 'traffic_cost' } as const;
+const services = { s3: 'object_cost', traffic: 'traffic_cost', backups: 'backup_cost' } as const;
 
 /** What a cluster pays besides its machines, in USD in the month of the horizon. What has no price has no line. */
-export function serviceLines({ demand }: Description, { options }: Wish): BillLine[] {
-  const sheet = demand.sheet.with(billedMonthInputs(demand, options.horizon ?? usualHorizon));
-  return (['s3', 'traffic'] as const).flatMap((what) => {
+export function serviceLines(cluster: Description, { options }: Wish): BillLine[] {
+  const sheet = backupSheet(cluster, options.horizon ?? usualHorizon);
+  return (['s3', 'traffic', 'backups'] as const).flatMap((what) => {
     const costPerMonth = sheet.value(services[what]);
     return costPerMonth !== undefined && costPerMonth.mid > 0 ? [{ what, costPerMonth }] : [];
   });

@@ -1,0 +1,101 @@
+import { strict as assert } from 'node:assert';
+import { check, size } from '#core/index';
+
+const hourMs = 3_600_000;
+
+interface Shop {
+  readonly stores?: number;
+  readonly perMachine?: number;
+  readonly data?: string;
+  /** Empty for a disk of unknown speed. */
+  readonly speed?: string;
+  readonly more?: string;
+}
+
+/** A snapshot is half of the data: 1.8 TB by default. */
+function filesOf({ stores = 6, perMachine = 1, data = '3.6 TB', speed = '250 MB/s', more = '' }: Shop) {
+  const tikv = Array.from({ length: stores }, (_, at) => {
+    const machine = Math.floor(at / perMachine);
+    return `  - { host: 10.0.1.${machine + 1}, port: ${20160 + at}, status_port: ${20180 + at}, config: { server.labels: { host: h${machine} } } }`;
+  });
+  const topology = `server_configs: { pd: { replication.location-labels: [host] } }
+pd_servers: [{ host: 10.0.2.1 }, { host: 10.0.2.2 }, { host: 10.0.2.3 }]
+tidb_servers: [{ host: 10.0.3.1 }, { host: 10.0.3.2 }]
+tikv_servers:
+${tikv.join('\n')}
+`;
+  const plan = `workload: { qps: 1000, data: ${data} }
+hardware:
+  default: { cpu: 16, memory: 64 GiB, disk: 500 GB }
+  tikv: { cpu: 32, memory: 128 GiB, disks: [{ size: 4 TB${speed && `, bandwidth: ${speed}`} }] }
+formulas: { compression_ratio: 0.5 }
+${more}
+`;
+  return [
+    { path: 'shop.yaml', text: topology },
+    { path: 'shop.plan.yaml', text: plan },
+  ];
+}
+
+function sized(shop: Shop) {
+  const answer = size(filesOf(shop));
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+describe('the time of a backup, a restore and the first import', () => {
+  const rows: readonly (readonly [string, Shop, backup: number, restore: number, load: number])[] = [
+    // 300 GB ÷ 70 MB/s; 1 min + 900 GB ÷ (80 % of 250 MB/s); 3.6 TB ÷ 250 GiB/h.
+    ['six stores', {}, 1.19, 1.27, 13.41],
+    ['two stores on each disk', { perMachine: 2 }, 1.19, 2.52, 13.41],
+    ['a slow network', { more: 'network: { bandwidth: 50 MB/s }' }, 1.67, 6.27, 13.41],
+    ['the BR of v7', { more: 'version: v7.5.0' }, 1.19, 2.4, 13.41],
+    ['data that doubles', { data: '3.6 TB, growth: 100 %/year' }, 2.38, 2.52, 13.41],
+  ];
+  for (const [name, shop, ...hours] of rows)
+    it(`in hours: ${name}`, () => {
+      const { durations } = sized(shop);
+      assert.deepEqual(
+        durations.map(({ ms }) => Number((ms.mid / hourMs).toFixed(2))),
+        hours,
+      );
+    });
+});
+
+describe('backups', () => {
+  it('cost their bytes at the price of S3, in the total too', () => {
+    const more = 'backups: { snapshots: 5 }\nprices: { node: 0 USD/h, s3: 0.02 USD/GB/month }';
+    const { figures } = sized({ more });
+    const values = ['backup.storage', 'backup.cost', 'total.cost'].map(
+      (name) => figures.find((figure) => figure.name === name)?.value,
+    );
+    assert.deepEqual(values, [9e12, 180, 180]);
+  });
+});
+
+describe('objectives.restore', () => {
+  const rows: readonly (readonly [goal: string, Shop, status: string, headline: RegExp, code?: string])[] = [
+    // It would be missed on five stores, but nobody restores into a cluster that has lost one.
+    ['80 min', {}, 'ok', /enough/],
+    // 5.4 TB ÷ (200 MB/s × 44 min) = 10.2 stores.
+    ['45 min', {}, 'failed', /Add 5 TiKV.*restore speed/, 'plan/objective-missed'],
+    ['2 h', { data: '3.6 TB, growth: 70 %/year' }, 'warning', /restore speed/, 'plan/objective-missed'],
+    ['90 s', {}, 'failed', /No cluster restores 1.8 TB .* at least 2 min/, 'plan/objective-missed'],
+    ['1 h', { speed: '' }, 'unknown', /if each TiKV disk .* 320 MB\/s/, 'plan/objective-unknown'],
+    ['4 h', { speed: '' }, 'ok', /enough/],
+  ];
+  for (const [goal, shop, status, headline, code] of rows)
+    it(`is judged alike by size and check: ${goal}`, () => {
+      const own = { ...shop, more: `objectives: { restore: ${goal}, headroom: 5 % }` };
+      const { outcome } = sized(own);
+      assert.match(outcome.headline, headline);
+      assert.equal(outcome.status, status);
+      const checked = check(filesOf(own));
+      assert.ok(checked.ok);
+      const codes = checked.result.files.flatMap(({ findings }) => findings.map((one) => one.code));
+      assert.deepEqual(
+        codes.filter((one) => one.startsWith('plan/')),
+        code === undefined ? [] : [code],
+      );
+    });
+});
