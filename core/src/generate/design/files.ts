@@ -2,6 +2,7 @@
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import { companionRoles } from '../../base/facts/hardware';
+import { podShareOf } from '../../base/facts/pod-share';
 import { flowText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
@@ -173,7 +174,8 @@ export function hardwareText(machine: CatalogueMachine, role: Role): string {
   return `{ cpu: ${cpuCores}, memory: ${exactBytes(memoryBytes, planUnits)}${disk} }`;
 }
 
-function podOf({ machine: { cpuCores, memoryBytes, diskBytes } }: Choice, hasVolume = true) {
+function podOf({ machine }: Choice, hasVolume = true) {
+  const { cpuCores, memoryBytes, diskBytes } = podShareOf(machine);
   const storage = exactBytes(diskBytes, podUnits);
   return { cpu: cpuCores, memory: exactBytes(memoryBytes, podUnits), ...(hasVolume && { storage }) };
 }

@@ -6,6 +6,7 @@ import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { advisedShapes, isCompanion } from '../../base/facts/hardware';
+import { podShareOf } from '../../base/facts/pod-share';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
@@ -139,7 +140,12 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   if (before === undefined) return reject('other', message(messages.cannotAdd));
   const orders = ordersOf(before, wish.options.horizon, wish.reserve?.(before.demand));
   yield;
-  const machines = new Map(orders.map((order) => [order.component, machineLike(wish, order)]));
+  const machines = new Map(
+    orders.map((order) => [
+      order.component,
+      machineLike(wish, order, today.cluster.kubernetes !== undefined),
+    ]),
+  );
   const prices = [...machines].flatMap(([component, machine]) =>
     machine.price === undefined ? [] : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
   );
@@ -219,20 +225,22 @@ function describeFiles(files: readonly InputFile[]): Description | undefined {
   return chosen.ok ? describeCluster(chosen.result, workspace.plans.get(chosen.result)) : undefined;
 }
 
-/** The cheapest machine of the catalogue with the hardware of today's nodes, else one that stands for them. */
+/** The cheapest machine of the catalogue with the hardware of today's nodes, or a Node for such Pods, else one that stands for them. */
 function machineLike(
   { machines, plan }: Wish,
   { component, each }: Pick<Need, 'component' | 'each'>,
+  isPod: boolean,
 ): CatalogueMachine {
   const role = roleOf(component);
   // Sizes are written in decimal or binary units, and rounded.
   const isNear = (a: number, b: number) => Math.abs(a - b) <= 0.1 * b;
+  const isLike = (one: CatalogueMachine) =>
+    one.cpuCores === each.cores && isNear(one.memoryBytes, each.memoryBytes);
   const [listed] = (plan.catalogue.length > 0 || hasPrices({ machines }) ? machines : [])
     .filter(
       (one) =>
         mayRun(one, role) &&
-        one.cpuCores === each.cores &&
-        isNear(one.memoryBytes, each.memoryBytes) &&
+        (isLike(one) || (isPod && isLike(podShareOf(one)))) &&
         (role === 'tidb' || role === 'pd' || role === 'tiproxy' || isNear(one.diskBytes, each.diskBytes)),
     )
     .sort((a, b) => costOf(a) - costOf(b));

@@ -2,16 +2,21 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { podShareOf } from '../../base/facts/pod-share';
 import { atLeast } from '../../base/facts/versions';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
+import { printBytes } from '../../base/units/print';
+import type { NodeMachine } from '../../model/results/size-result';
 import { share } from '../new/layout';
 import { accept, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
 import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
 import { billOf } from './bill/bill';
+import type { Candidate } from './candidate';
 import { choicesOf, groupsOf } from './candidate';
+import type { Hardware } from './catalogue';
 import { type Role, roles } from './catalogue';
 import { filesOf } from './files';
 import { leadersOf } from './leaders';
@@ -78,8 +83,9 @@ const messages = {
     'zh-cn': '在 Kubernetes 上不使用 `sharing`：哪些 Pod 共用 Node 由调度器决定。',
   },
   pods: {
-    en: 'Each Pod requests all of its machine. A Node needs a little more, for Kubernetes itself.',
-    'zh-cn': '每个 Pod 的 requests 等于所选机型的全部资源。Node 还需为 Kubernetes 自身多留一些。',
+    en: 'Each Pod has a Node of its own, and leaves Kubernetes its share. TiKV requests {cores} cores and {memory}.',
+    'zh-cn':
+      '每个 Pod 独占一个 Node，并已扣除 Kubernetes 的预留资源。TiKV 的 requests 为 {cores} 核、{memory}。',
   },
 } satisfies Record<string, Template>;
 
@@ -186,6 +192,15 @@ function tooFewSites(wish: Wish): Rejection {
   return { cause: 'sites', what: message(messages[level]), reason };
 }
 
+function nodeMachineOf({ cpuCores, memoryBytes, diskBytes }: Hardware): NodeMachine {
+  return { cores: cpuCores, memoryBytes, diskBytes };
+}
+
+function podNote({ nodes }: Candidate): Message {
+  const { cpuCores, memoryBytes } = podShareOf(nodes.tikv.machine);
+  return message(messages.pods, { cores: cpuCores, memory: printBytes(memoryBytes, 'binary') });
+}
+
 function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accepted): Found {
   const { places, replicas, tiflash } = candidate;
   const hasPods = wish.options.platform === 'kubernetes';
@@ -203,7 +218,8 @@ function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accept
     return {
       component,
       machine: machine.name,
-      each: { cores: machine.cpuCores, memoryBytes: machine.memoryBytes, diskBytes: machine.diskBytes },
+      each: nodeMachineOf(hasPods ? podShareOf(machine) : machine),
+      ...(hasPods && { node: nodeMachineOf(machine) }),
       count,
       ...(machines !== count && { machines }),
       added: count,
@@ -228,7 +244,7 @@ function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accept
       ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
         ? [message(messages.oneReplica)]
         : []),
-      ...(hasPods ? [message(messages.pods)] : []),
+      ...(hasPods ? [podNote(candidate)] : []),
       ...(hasPods && tiflash?.computeNodes ? [message(messages.computePods)] : []),
       ...(hasPods && wish.plan.sharing.length > 0 ? [message(messages.notShared)] : []),
     ],

@@ -148,7 +148,10 @@ export interface DesignNodes {
   readonly component: Component;
   /** Its name in the catalogue. */
   readonly machine: string;
+  /** Of a Pod, its limits. */
   readonly each: NodeMachine;
+  /** The Kubernetes Node to buy for each new Pod. */
+  readonly node?: NodeMachine;
   readonly count: number;
   /** How many to buy, where that is not `count`: 0 for PD beside TiDB, fewer for stores that share. `each` is a machine. */
   readonly machines?: number;

@@ -1,6 +1,7 @@
 /** The machine for monitoring. It follows from the number of the other nodes, so it is chosen last. */
 
 import { sum } from '../../../base/collections/sum';
+import { podShareOf } from '../../../base/facts/pod-share';
 import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { monitoringNeeds } from '../../../model/budgets/monitoring';
 import { type Candidate, groupsOf } from '../candidate';
@@ -20,8 +21,10 @@ export function withMonitoring(
   const listed = wish.machines.filter((machine) => mayRun(machine, 'monitoring') && machine.available !== 0);
   if (listed.length === 0 || (isForTests(wish) && wish.plan.catalogue.length === 0)) return candidate;
   const needed = monitoringNeeds(sum(groupsOf(wish, candidate).map(({ nodes }) => nodes)), wish.plan);
-  const coverage = ({ memoryBytes, diskBytes }: CatalogueMachine) =>
-    Math.min(1, memoryBytes / needed.memoryBytes, diskBytes / needed.diskBytes);
+  const coverage = (machine: CatalogueMachine) => {
+    const { memoryBytes, diskBytes } = wish.options.platform === 'kubernetes' ? podShareOf(machine) : machine;
+    return Math.min(1, memoryBytes / needed.memoryBytes, diskBytes / needed.diskBytes);
+  };
   const [machine] = graded(wish, candidate, 'monitoring', listed)
     .filter((one) => !banned.includes(one))
     .sort((a, b) => coverage(b) - coverage(a) || costOf(a) - costOf(b));
