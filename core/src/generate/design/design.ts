@@ -225,6 +225,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
     priceSources: priceSourcesOf(wish),
     rejected,
     instead: [...new Set((yield* insteadOf(wish, attempt, search)).map(text))],
+    doubts: [],
     notes: [],
     guesses: [],
     assumptions: [],
@@ -238,6 +239,7 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
   const text = (one: Message) => render(one, language);
   const { design, cluster, findings } = found;
   const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
+  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found)];
   return {
     schema,
     outcome: designOutcome(wish, found),
@@ -253,11 +255,11 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
     priceSources: priceSourcesOf(wish),
     rejected: [],
     instead: [],
+    doubts: [...new Set(doubts.map(text))],
     notes: [
       ...new Set(
         [
-          ...(onlyCheapest ? [] : risksOf(wish, found)),
-          ...doubtsOf(found),
+          ...doubts,
           ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
           ...speedNotes(cluster, horizon),
           ...found.notes,

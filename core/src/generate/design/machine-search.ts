@@ -55,6 +55,8 @@ interface Trial {
 interface Counted extends Omit<Trial, 'hardware'> {
   /** What so many machines lack under another reserve. */
   readonly lacks?: (reserve: Reserve) => Shortfall[];
+  /** What the disks of all stores must have together, on any machines. */
+  readonly storeBytes?: number;
 }
 
 /** A machine, with the most that the trials say of its count. */
@@ -70,6 +72,9 @@ interface Kind {
 
 /** With more machines than these, bounds save more trials than they take. */
 const probesFrom = 16;
+
+/** The usable share of a disk differs a little with its size, so a bound from another disk counts only for this much. */
+const boundShare = 0.9;
 
 /** Source: TiDB documentation, tiflash-disaggregated-and-s3. */
 const writeNodeDiskBytes = 200e9;
@@ -132,7 +137,9 @@ export class MachineSearch {
         ? undefined
         : this.toTry(machine).find((one) => !this.trials.has(keyOf(one)));
       if (untried === undefined) return { machine, count: bound.count };
-      this.record({ hardware: untried, ...this.count(untried, this.wish.reserve) });
+      const { storeBytes = 0, ...counted } = this.count(untried, this.wish.reserve);
+      this.record({ hardware: untried, ...counted });
+      this.boundByDisks(storeBytes);
       yield;
     }
   }
@@ -187,6 +194,17 @@ export class MachineSearch {
     }
   }
 
+  /** The data alone rules out most small disks, which saves describing a cluster for each. */
+  private boundByDisks(storeBytes: number): void {
+    const { places, replicas } = this.arrangement;
+    for (const kind of storeBytes > 0 ? this.kinds : []) {
+      // Where each place has a copy of everything, all have the same number of stores.
+      const step = kind.nodes === 1 && places.length <= replicas ? places.length : 1;
+      const count = step * Math.ceil(storeBytes / kind.hardware.diskBytes / step);
+      if (count > kind.bound.count && !this.trials.has(kind.key)) kind.bound = { count };
+    }
+  }
+
   /** The machine, after imagined ones that bound all machines with its disk, its cores or its memory. */
   private toTry(machine: CatalogueMachine): Hardware[] {
     if (this.machines.length <= probesFrom) return [this.hardwareOf(machine)];
@@ -238,7 +256,13 @@ export class MachineSearch {
       evenCount(wish, zones, role, smallest) ??
       Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
     const lacks = (other: Reserve) => shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
-    return { count: inEveryZone(wish, zones, role, Math.max(least, forDisks, machines)), lacks };
+    const disks =
+      role === 'tikv' ? own(demand).works.find(({ resource }) => resource === 'disk-space') : undefined;
+    return {
+      count: inEveryZone(wish, zones, role, Math.max(least, forDisks, machines)),
+      lacks,
+      ...(disks && { storeBytes: (boundShare * disks.amount(outlook, least)) / disks.limit }),
+    };
   }
 }
 

@@ -27,6 +27,8 @@ export interface DesignResult extends Warned {
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
   /** Changes of the plan with which a design was found, or one without the `risks` of the recommended design. */
   readonly instead: readonly string[];
+  /** Those of `notes` that say why `outcome` is not `ok`. */
+  readonly doubts: readonly string[];
   /** What qualifies the answer: keys of the plan that were not used, and what is not known. */
   readonly notes: readonly string[];
   /** What the recommended design assumes where the plan gives a range or nothing. The one that costs most if it is wrong comes first. */

@@ -128,16 +128,16 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
                   }),
                 ]
               : []),
-            ...first.risks,
+            ...result.doubts,
             ...result.instead,
             ...largestGuesses(result, format),
             ...billNotes(first, language),
-            ...result.notes.filter((note) => !first.risks.includes(note)),
+            ...result.notes.filter((note) => !result.doubts.includes(note)),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
             ...simulatedRemark(first, language),
             ...durationRemark(first.durations, language),
             ...(costs.length === 0 ? [] : [costs.join(punctuation[language].sentence)]),
-            format(messages.limit, limitOf(first, result, format)),
+            ...limitRemark(first, result, format),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [nextStep(result, options, format)]
@@ -152,9 +152,12 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
   return summaryOf({ ...result, path: horizon }, options, parts);
 }
 
-function limitOf(design: Design, { horizon }: DesignResult, format: Format) {
+/** Nothing where no limit is reached: the main risk says more then. */
+function limitRemark(design: Design, { horizon }: DesignResult, format: Format): string[] {
   const { label, text } = factsOf(design, format, horizon).limit;
-  return { label, text };
+  return (design.runsOut ?? design.limit?.month ?? null) === null
+    ? []
+    : [format(messages.limit, { label, text })];
 }
 
 function otherSection(design: Design, result: DesignResult, language: Language): Section {
@@ -166,7 +169,7 @@ function otherSection(design: Design, result: DesignResult, language: Language):
     items: [
       ...design.risks,
       ...billNotes(design, language),
-      format(messages.limit, limitOf(design, result, format)),
+      ...limitRemark(design, result, format),
       ...simulatedRemark(design, language),
       ...durationRemark(design.durations, language),
       ...(design.replicas === 5 ? [format(messages.five)] : []),
