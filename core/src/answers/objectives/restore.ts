@@ -1,5 +1,6 @@
 /** The time of a restore against `objectives.restore`. */
 
+import { slowestSsd } from '../../base/facts/hardware';
 import { localized, message, type Template } from '../../base/messages/message';
 import { printFigure } from '../../engines/formula/derivation';
 import { backupSheet } from '../../model/capacity/durations';
@@ -32,9 +33,6 @@ const messages = {
   data: { en: 'The amount of data to restore is unknown', 'zh-cn': '需恢复的数据量未知' },
 } satisfies Record<string, Template>;
 
-/** Bytes a second that any SSD writes. Source: AWS, the baseline of a gp3 volume. */
-const anySsdSpeed = 125e6;
-
 /**
  * By the middle figures for the data of `month`, as the counts of `size` are. The cause of a miss is `capacity` where more
  * stores would help, else `time`. Undefined where the plan has no such objective.
@@ -63,7 +61,7 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
   }
   const written = mid('snapshot_bytes') * mid('fullest_store_share');
   const needed = written / (goal - mid('restore_start')) / mid('bulk_write_share');
-  if (knowsDiskSpeeds(subject) || needed <= anySsdSpeed)
+  if (knowsDiskSpeeds(subject) || needed <= slowestSsd.bandwidth)
     return { status: 'met', message: message(messages.met, args) };
   const speed = printFigure(Math.ceil(needed / 1e7) * 1e7, 'B/s');
   return { status: 'unknown', missing: 'hardware', message: message(messages.disks, { ...args, speed }) };

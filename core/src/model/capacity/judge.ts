@@ -82,11 +82,12 @@ export function lacksNodes(
 ): boolean {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const isAsked = ({ component }: Usage | TooFew) => components.includes(component);
-  const isShort = (situation: Situation) => usagesBeyond(situation, loads).filter(isAsked).some(needsNodes);
-  if (isShort(allUp(fleet))) return true;
+  const isShort = (situation: Situation, own: readonly Load[]) => usagesBeyond(situation, own).filter(isAsked).some(needsNodes);
+  if (isShort(allUp(fleet), loads)) return true;
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const lasting = duringFailures(loads);
   return (
-    failures.some(({ situation }) => isShort(situation)) ||
+    failures.some(({ situation }) => isShort(situation, lasting)) ||
     tooFewOf(coarsened(fleet), demand, failures).some(isAsked)
   );
 }

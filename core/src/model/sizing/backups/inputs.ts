@@ -1,5 +1,6 @@
 /** What the formulas of backups take from the topology and the plan. */
 
+import { ordinarySsd } from '../../../base/facts/hardware';
 import { groupBy } from '../../../base/collections/maps';
 import type { Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
@@ -10,8 +11,8 @@ import { value } from '../given';
 import { writeSpeed } from '../storage-inputs';
 import type { Subject } from '../subject';
 
-/** Bytes a second of a disk whose speed no file gives: from a fast cloud volume to a local NVMe disk. */
-const usualSpeed: Interval = { low: 400e6, mid: 1e9, high: 2e9 };
+/** Bytes a second of a disk whose speed no file gives: from an ordinary SSD to a local NVMe disk. */
+const usualSpeed: Interval = { low: ordinarySsd.bandwidth, mid: 1e9, high: 2e9 };
 
 /** Whether the plan pays for any. */
 export function keepsBackups(plan: Plan | undefined): boolean {
