@@ -77,7 +77,11 @@ export function countFigure(
   const order = orders.find((one) => one.component === component);
   if (order === undefined || (order.because === null && order.short === null)) {
     const titles = [format(messages.noLoad, { present: here }), has];
-    return { status: 'unknown', titles, explain: () => [format(component === 'ticdc' ? messages.changes : messages.fillIn)] };
+    return {
+      status: 'unknown',
+      titles,
+      explain: () => [format(component === 'ticdc' ? messages.changes : messages.fillIn)],
+    };
   }
   const figure = orderFigure(context, order);
   if (here === order.present || order.larger !== null) return figure;

@@ -28,6 +28,7 @@ import { componentNames, componentOf, instancesOf, roleOf } from '../../model/si
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
+import { gracefulSeconds } from '../new/layout';
 import { accept } from './accept';
 import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
 import { billOf, serviceLines } from './bill/bill';
@@ -62,6 +63,11 @@ const messages = {
   measured: {
     en: 'The space on disk follows observed.storeUsed and the growth, not workload.data.',
     'zh-cn': '磁盘占用按 observed.storeUsed 和增长率计算，而不是按 workload.data。',
+  },
+  graceful: {
+    en: 'For TiProxy to move sessions, set graceful-wait-before-shutdown of TiDB to {seconds} or more. The design leaves today’s settings alone.',
+    'zh-cn':
+      '为使 TiProxy 能迁移会话，请将 TiDB 的 graceful-wait-before-shutdown 设为不小于 {seconds}。设计方案不会修改现有配置。',
   },
   notShared: { en: '--from does not use `sharing`.', 'zh-cn': '--from 不使用 `sharing`。' },
   notTaken: {
@@ -198,6 +204,9 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const notes = [
     ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),
     message(messages.alike),
+    ...(short.some(({ component, present }) => component === 'tiproxy' && present === 0)
+      ? [message(messages.graceful, { seconds: gracefulSeconds })]
+      : []),
     ...(wish.plan.sharing.length === 0 ? [] : [message(messages.notShared)]),
     ...notTaken(wish, today),
   ];

@@ -74,6 +74,14 @@ describe('design of the whole order', () => {
     assert.equal(order(small).of('tikv')?.each.cores, 16);
   });
 
+  it('adds a first TiProxy and TiCDC to a cluster, on machines of the catalogue', () => {
+    const { files: from } = order(small);
+    const plan = 'workload: { data: 100 GB, qps: 1000, cdc: all }\nproxy: tiproxy\n';
+    const { result, of } = order(plan, { from });
+    assert.deepEqual([of('tiproxy')?.added, of('ticdc')?.added, of('monitoring')?.added], [2, 2, 0]);
+    assert.ok(result.notes.some((note) => note.includes('graceful-wait-before-shutdown')));
+  });
+
   it('refuses TiProxy before v6.5', () => {
     assert.throws(() => order(`${small}version: v6.1.7\nproxy: tiproxy\n`), /TiProxy needs TiDB v6.5/);
   });

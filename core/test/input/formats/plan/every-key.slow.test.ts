@@ -68,9 +68,9 @@ function printed(tree: Tree | string, indent: string): string {
 }
 
 /** The numbers and the findings. An assumption that repeats the key is no effect. */
-function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean) {
+function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean, text: string) {
   const files = [
-    { path: 'a.yaml', text: topology },
+    { path: 'a.yaml', text },
     { path: 'a.plan.yaml', text: planWith(keys) },
   ];
   const options = { language: 'en' } as const;
@@ -129,10 +129,12 @@ describe('every key of a plan either changes an answer or is told to change none
       const others = { ...usual, ...besides(path) };
       const value = path.startsWith('workload.statements') ? '100 %' : (values[path] ?? example);
       const isPlayed = path === 'objectives.rto';
-      const id = `${isPlayed}${planWith(others)}`;
-      const before = known.get(id) ?? answers(others, isPlayed);
+      // `proxy` asks for what this cluster has already.
+      const text = path === 'proxy' ? topology.replace(/^tiproxy_servers.*\n/m, '') : topology;
+      const id = `${isPlayed}${text}${planWith(others)}`;
+      const before = known.get(id) ?? answers(others, isPlayed, text);
       known.set(id, before);
-      const after = answers({ ...others, [path]: value }, isPlayed);
+      const after = answers({ ...others, [path]: value }, isPlayed, text);
       const isTold = after.idle > 0;
       assert.equal(
         after.told === before.told,
