@@ -8,7 +8,7 @@ describe('catalogue: aws', () => {
   const machines = awsCatalogue();
 
   for (const [name, monthly] of [
-    ['m6i.4xlarge', 0.768 * 730],
+    ['m6i.4xlarge+gp3-0.15t-3k', 0.768 * 730 + 140 * 0.08],
     ['i4i.4xlarge', 1.373 * 730],
     ['c6i.2xlarge+gp3-0.2t-3k', 0.34 * 730 + 187 * 0.08],
     ['m6i.4xlarge+gp3-2t-16k', 0.768 * 730 + 1863 * 0.08 + 13_000 * 0.005 + 275 * 0.04],
