@@ -1,6 +1,7 @@
 /** The fewest nodes that make a cluster. */
 
 import { remembered } from '../../base/collections/remembered';
+import { isWithinZone } from '../../input/cluster/level-names';
 import type { Component } from '../results/size-result';
 import { isLoaded } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
@@ -14,7 +15,7 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
   const least = new Map<Component, number>([
     ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
-    ['tidb', 1 + spare],
+    ['tidb', Math.max(1 + spare, closeReaders(subject))],
   ]);
   const tiflash = Math.max(
     1 + spare,
@@ -31,3 +32,10 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   }
   return least;
 });
+
+/** With close reads, the last TiDB of a zone is not spare: the stores of the other zones would get its reads. */
+function closeReaders({ plan, shapes, wanted: { domains } }: Subject): number {
+  const isClose = plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;
+  const isZoned = domains.level !== undefined && !isWithinZone(domains.level);
+  return isClose && isZoned ? Math.min(shapes.tidb.count, domains.domains.length) : 0;
+}

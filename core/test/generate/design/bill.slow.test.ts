@@ -1,5 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
+import { render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps';
+import { closeReadsOffer } from '#core/generate/design/bill/close-reads';
+import { designNewCluster } from '#core/generate/design/new-cluster';
+import { readWish, type Wish } from '#core/generate/design/wish';
 import { size, survive } from '#core/index';
 import type { Design } from '#core/model/results/design-result';
 import { designSummary } from '#core/present/summaries/design';
@@ -129,6 +134,11 @@ describe('close reads', () => {
       assert.match(files[0]?.text ?? '', label);
       const tidb = cheapest(plan(close), { platform }).nodes.find(({ component }) => component === 'tidb');
       assert.deepEqual(Object.values(tidb?.byZone ?? {}), [1, 1, 1]);
+      const sized = size(files);
+      assert.equal(
+        sized.ok && sized.result.needs.find(({ component }) => component === 'tidb')?.count.mid,
+        3,
+      );
       const survived = survive(files, { require: 'zone' });
       assert.ok(survived.ok && survived.result.outcome.status !== 'failed');
     });
@@ -138,7 +148,19 @@ describe('close reads', () => {
   });
 
   it('are offered at the price of their design, and only where they pay', () => {
-    const offered = (qps: string) => notesOf(plan(`data: 500 GB, qps: ${qps}`), { onlyCheapest: false });
+    const offered = (qps: string) => {
+      const wish = readWish(
+        { path: 'shop.plan.yaml', text: plan(`data: 500 GB, qps: ${qps}`) },
+        { language: 'en' },
+      );
+      assert.ok(wish.ok);
+      const search = (own: Wish) => designNewCluster(own, [3]);
+      const { found } = toEnd(search({ ...wish.result, isTrial: true }));
+      assert.ok(found);
+      return toEnd(closeReadsOffer(wish.result, found, search))
+        .map((one) => render(one, 'en'))
+        .join();
+    };
     const cost = Math.round(cheapest(plan(close)).costPerMonth).toLocaleString('en');
     assert.match(offered('20k'), new RegExp(`closest-replicas.*then costs ${cost} USD`));
     assert.doesNotMatch(offered('100'), /closest-replicas/);
