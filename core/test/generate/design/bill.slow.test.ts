@@ -2,7 +2,11 @@ import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
+import { arrangementsOf, leastCount } from '#core/generate/design/arrangements';
+import { costIn, serviceLines } from '#core/generate/design/bill/bill';
 import { closeReadsOffer } from '#core/generate/design/bill/close-reads';
+import { type Candidate, candidateOf } from '#core/generate/design/candidate';
+import { describeCandidate } from '#core/generate/design/files';
 import { designNewCluster } from '#core/generate/design/new-cluster';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { size, survive } from '#core/index';
@@ -14,6 +18,25 @@ const prices = 'prices: { traffic: 0.02 USD/GB, s3: 0.02 USD/GB/month }\n';
 
 function plan(workload: string, rest = '', objectives = 'survive: zone'): string {
   return `workload: { ${workload} }\nobjectives: { ${objectives} }\n${prices}${catalogue}${rest}`;
+}
+
+function wishOf(text: string): Wish {
+  const read = readWish({ path: 'shop.plan.yaml', text }, { language: 'en' });
+  assert.ok(read.ok);
+  return read.result;
+}
+
+/** The fewest machines in three zones. */
+function smallest(): Candidate {
+  const wish = wishOf(plan('data: 1 GB'));
+  const [arrangement] = arrangementsOf(wish, [3]);
+  assert.ok(arrangement);
+  const candidate = candidateOf(arrangement, (role) => {
+    const machine = wish.machines.find((one) => one.for?.includes(role));
+    return machine && { machine, count: leastCount(arrangement, role) };
+  });
+  assert.ok(candidate);
+  return candidate;
 }
 
 function cheapest(text: string, options?: Options): Design {
@@ -72,7 +95,8 @@ describe('the bill of a design', () => {
     ],
   ] as const)
     it(`charges ${mbps} MB/s for ${what}`, () => {
-      const { mid } = lineOf(cheapest(plan(workload, `formulas: { ${formulas} }\n`)), 'traffic');
+      const wish = wishOf(plan(workload, `formulas: { ${formulas} }\n`));
+      const mid = costIn({ bill: serviceLines(describeCandidate(wish, smallest()), wish) }, 'traffic');
       assert.ok(Math.abs(mid / 52.56 - mbps) < 0.01, `${mid / 52.56}`);
     });
 
@@ -149,15 +173,11 @@ describe('close reads', () => {
 
   it('are offered at the price of their design, and only where they pay', () => {
     const offered = (qps: string) => {
-      const wish = readWish(
-        { path: 'shop.plan.yaml', text: plan(`data: 500 GB, qps: ${qps}`) },
-        { language: 'en' },
-      );
-      assert.ok(wish.ok);
+      const wish = wishOf(plan(`data: 500 GB, qps: ${qps}`));
       const search = (own: Wish) => designNewCluster(own, [3]);
-      const { found } = toEnd(search({ ...wish.result, isTrial: true }));
+      const { found } = toEnd(search({ ...wish, isTrial: true }));
       assert.ok(found);
-      return toEnd(closeReadsOffer(wish.result, found, search))
+      return toEnd(closeReadsOffer(wish, found, search))
         .map((one) => render(one, 'en'))
         .join();
     };
