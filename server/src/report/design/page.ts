@@ -40,11 +40,14 @@ main { max-width: 1440px; }
 .design h3 { margin: 0; }
 .design .cost { font-size: 18px; font-weight: 650; line-height: 1.3; }
 .design :is(dt, dd) { display: inline; }
-.design dd { font-weight: 600; }
+.design dt::after { content: ":"; }
+.design dt:lang(zh)::after { content: "："; }
+.design dl > :first-child dd { font-weight: 600; }
 .design table { align-self: start; }
-.design :is(th, td) { padding: 4px 10px 4px 0; }
+.design tr { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; column-gap: 8px; padding: 3px 0; }
+.design :is(th, td) { padding: 0; }
 .design th { font-weight: 600; white-space: nowrap; }
-.design td { color: var(--faint); font-size: 12px; }
+.design td { margin-left: auto; color: var(--faint); font-size: 12px; }
 .design h4, .design .topology figcaption, .design .card > small { display: none; }
 .design .cards { gap: 6px; }
 .design .card { flex-basis: 68px; padding: 4px 6px 6px; }
