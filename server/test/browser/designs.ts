@@ -73,10 +73,10 @@ export async function designs(
   );
   await tally.step('the chosen design opens with its report and a next step', async () => {
     await shown
-      .getByRole('region', { name: '5 replicas' })
+      .getByRole('region', { name: 'Recommended' })
       .getByRole('button', { name: 'Write' })
       .press('Enter');
-    await verdict(/Survives the loss of any one zone.*5 replicas/);
+    await verdict(/Survives the loss of any one zone.*3 replicas/);
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
     await screenshot('design-written');
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();

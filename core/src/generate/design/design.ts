@@ -176,7 +176,8 @@ function* answer(task: Task): Steps<Designed> {
     result: {
       ...first,
       designs,
-      notes: [...offers.map(text), ...first.notes],
+      // A doubt stays the first note.
+      notes: first.notes.toSpliced(first.outcome.status === 'ok' ? 0 : 1, 0, ...offers.map(text)),
       objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
       rejected,
       instead: instead.map(text),

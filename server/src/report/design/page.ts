@@ -144,7 +144,7 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const order =
     table &&
     html`<h3>${formatIn(language)(messages.order, { name })}</h3>${tableBlock(table, view, 'answer')}`;
-  const lead = html`${doubts.map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
+  const lead = html`${doubts.filter((text) => !onCards.includes(text)).map((text) => html`<p class="doubt">${prose(text)}</p>`)}${cards}`;
   return html`${heading}${summaryBlock(shown, view, html`${order}${designPlot(result, language)}`, lead)}`;
 }
 
