@@ -27,11 +27,11 @@ export function writeNotes(ending: Ending): Message[] {
 
 function oldVersionNotes({ stage: { writing, world }, script, language }: Ending): Message[] {
   if (writing === undefined) return [];
-  const { garbage, pieces, disks } = writing.writes;
+  const { garbage, costs, disks } = writing.writes;
   const tikv = disks.filter(({ isTikv }) => isTikv);
   const isShort = tikv.some(({ place, refusesAtMs }) => refusesAtMs !== undefined || world.isFull(place));
   const { bytes, lifeMs } = garbage.mostOldVersions;
-  const onDisks = pieces.onDisk(bytes) * script.start.demand.subject.copies;
+  const onDisks = bytes * costs.diskPerByte * script.start.demand.subject.copies;
   if (!isShort || onDisks < notableShare * sum(tikv.map(({ place }) => world.capacityOf(place)))) return [];
   return [
     message(messages.oldVersions, { bytes: printBytes(onDisks), time: printLongDuration(lifeMs, language) }),

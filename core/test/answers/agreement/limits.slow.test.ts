@@ -105,10 +105,7 @@ describe('the limits under load', () => {
 
   it('design proposes nothing where no machine lifts the limit, and says why', () => {
     assert.match(designed(loads['a hot table']).summary, /^No design.*events.*AUTO_RANDOM/);
-    assert.match(
-      designed(loads['too many timestamps']).summary,
-      /^No design.*PD needs 200 % of its timestamps/,
-    );
+    assert.match(designed(loads['too many timestamps']).summary, /^No design.*200 % of the timestamps/);
   });
 
   it('design names the speed of unknown disks, and warns of tiny machines', () => {
@@ -132,7 +129,12 @@ describe('the limits under load', () => {
     const text =
       'topology: topology.yaml\nwrites: plan\nuntil: 10d\nevents:\n  - { at: 0s, do: set, config: { tidb_gc_life_time: 168h } }\n';
     const files = filesOf({ qps: 8000, row: '5 kB', rest: 'profile: textbook' });
-    const { writes } = resultOf(simulate([...files, { path: 'gc.scenario.yaml', text }], { scenario: 'gc.scenario.yaml' }));
-    assert.match(writes?.notes?.join() ?? '', /tidb_gc_life_time keeps them for 7 days.*profile textbook/);
+    const { writes } = resultOf(
+      simulate([...files, { path: 'gc.scenario.yaml', text }], { scenario: 'gc.scenario.yaml' }),
+    );
+    assert.match(
+      writes?.notes?.join() ?? '',
+      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7.0 days.*profile textbook/,
+    );
   });
 });

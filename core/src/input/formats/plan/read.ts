@@ -2,16 +2,14 @@
 
 import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
-import { printShare } from '../../../base/units/print';
 import { profiles } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
 import { surviveLevel } from '../../cluster/survive-objective';
-import { type Codes, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { checkCatalogue } from './catalogue';
+import { checkContradictions, checkStatements } from './contradictions';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
 import { otherSizeKeys, otherSizes } from './other-sizes';
@@ -33,28 +31,6 @@ export interface PlanFile {
   readonly plan: Plan;
   readonly findings: readonly Finding[];
 }
-
-const messages = {
-  zone: {
-    en: 'The application’s zone “{zone}” is not in `sites`. Add it there, or name one of {zones}',
-    'zh-cn': '应用所在的可用区“{zone}”不在 `sites` 中。请将其加入，或改为 {zones} 之一',
-  },
-  budget: {
-    en: 'A budget needs prices, and this catalogue has none. Write `catalogue: aws`, or give each machine a price',
-    'zh-cn': '预算需要价格，而此 catalogue 没有价格。请写为 `catalogue: aws`，或为每种机型填写价格',
-  },
-  sum: {
-    en: 'The statements add up to {sum}, not to 100 %',
-    'zh-cn': '各类语句占比之和为 {sum}，而不是 100 %',
-  },
-  reads: {
-    en: 'reads is {reads}, but the statements read {sum}; leave one of them out',
-    'zh-cn': 'reads 为 {reads}，而 statements 中读占 {sum}；请删去其一',
-  },
-} satisfies Record<string, Template>;
-
-/** Half a percent is left to rounding. */
-const slack = 0.005;
 
 /** Reads the first document of a file that is known to be a plan (`detectPlan`). */
 export function readPlan(parsed: ParsedFile): PlanFile {
@@ -300,40 +276,4 @@ function readScheduled(at: Reader): ScheduledNodes | undefined {
   if (hours?.at === undefined || from === undefined || to === undefined || replicas === undefined)
     return undefined;
   return { from, to, replicas, at: hours.at };
-}
-
-/** Errors for keys that are valid alone but contradict each other. */
-function checkContradictions(plan: Plan, codes: Codes): Finding[] {
-  const { workload, objectives, sites, catalogue, catalogueName, prices } = plan;
-  const findings: Finding[] = [];
-  const zones = sites.map(({ zone }) => zone);
-  const { zone } = workload;
-  if (zone?.at && zones.length > 0 && !zones.some((one) => one.toLowerCase() === zone.value.toLowerCase()))
-    findings.push(
-      schemaError(codes.value, zone.at, messages.zone, { zone: zone.value, zones: zones.join(', ') }),
-    );
-  const isUnpriced =
-    catalogueName?.value === 'generic' ||
-    (catalogue.length > 0 && catalogue.every(({ price }) => price === undefined));
-  // `design --from` takes the prices of today's nodes from `prices`.
-  if (objectives.budget?.at && isUnpriced && prices.nodes.size === 0)
-    findings.push(schemaError(codes.value, objectives.budget.at, messages.budget));
-  return findings;
-}
-
-/** Findings for shares of statements that do not add up to 100 %. */
-function checkStatements({ workload }: Plan, codes: Codes): Finding[] {
-  const { statements, reads } = workload;
-  if (statements === undefined) return [];
-  const { pointGet, rangeScan, write } = statements;
-  const all = [pointGet, rangeScan, write].filter((share) => share !== undefined);
-  const [first] = all;
-  if (first?.at === undefined || all.some(({ value }) => value.low !== value.high)) return [];
-  const sum = all.reduce((total, { value }) => total + value.mid, 0);
-  if (Math.abs(sum - 1) > slack)
-    return [schemaError(codes.value, first.at, messages.sum, { sum: printShare(sum) })];
-  const reading = 1 - (write?.value.mid ?? 0);
-  if (reads?.at === undefined || Math.abs(reads.value.mid - reading) <= slack) return [];
-  const args = { reads: printShare(reads.value.mid), sum: printShare(reading) };
-  return [schemaError(codes.value, reads.at, messages.reads, args)];
 }
