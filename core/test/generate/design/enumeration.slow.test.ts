@@ -19,7 +19,9 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
       wish.machines
         .filter((machine) => mayRun(machine, role))
         .filter((machine) => role !== 'tidb' || !arrangement.isPdShared || mayRun(machine, 'pd'))
-        .flatMap((machine) => Array.from({ length: (most[role] ?? 0) + 1 }, (_, count) => ({ machine, count })))
+        .flatMap((machine) =>
+          Array.from({ length: (most[role] ?? 0) + 1 }, (_, count) => ({ machine, count })),
+        )
         .filter(({ count }) => count >= leastCount(arrangement, role))
         // Each of three zones holds a whole copy.
         .filter(({ count }) => role !== 'tikv' || arrangement.places.length !== 3 || count % 3 === 0);
@@ -30,17 +32,22 @@ function cheapestByEnumeration(wish: Wish): number | undefined {
   });
   const total = ({ nodes }: Candidate, each: (machine: Wish['machines'][number]) => number) =>
     Object.values(nodes).reduce((sum, { count, machine }) => sum + count * each(machine), 0);
+  // Stores have machines of their own, so those that fall short once do so beside any other nodes.
+  const shortStores = new Set<string>();
   const found = all
     .filter((one) =>
       wish.machines.every((own) => total(one, (used) => Number(used === own)) <= (own.available ?? 99)),
     )
     .sort((a, b) => total(a, costOf) - total(b, costOf))
     .find((candidate) => {
+      const stores = JSON.stringify({ ...candidate, nodes: candidate.nodes.tikv });
+      if (shortStores.has(stores)) return false;
       const cluster = describeCandidate(wish, candidate);
       const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
         month: 12,
         end: 'mid',
       });
+      if ([...shortfalls, ...tooFew].some(({ component }) => component === 'tikv')) shortStores.add(stores);
       return shortfalls.length + tooFew.length === 0;
     });
   return found && total(found, costOf);
