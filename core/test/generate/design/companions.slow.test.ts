@@ -45,7 +45,7 @@ describe('design of the whole order', () => {
 
   it('buys monitoring no machine that is not listed for it', () => {
     const { of, result } = order(
-      `${small}${catalogue}  - { name: any, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`,
+      `${small}${catalogue}  - { name: general, cpu: 32, memory: 128 GiB, disk: 1 TB, price: 9000 USD/month }\n`,
     );
     assert.equal(of('monitoring'), undefined);
     assert.ok(result.notes.some((note) => note.startsWith('Monitoring shares')));
