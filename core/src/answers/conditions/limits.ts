@@ -13,7 +13,6 @@ import { resourceNames } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import type { Work } from '../../model/sizing/demand';
-import { guessBehind } from '../objectives/capacity';
 import { unknownSpeedCheck } from './disk-speed';
 import { hotRegionCheck } from './hot-region';
 
@@ -82,8 +81,9 @@ function countedCheck(cluster: Description, what: string, isOwn: Limit, months: 
   const usage = month === undefined ? undefined : beyondIn(month);
   if (month === undefined || usage === undefined) return { what };
   const found = troubleOf(usage, month);
-  if (guessBehind(cluster, usage)?.missing !== 'hardware') return { what, trouble: found };
-  const rests = [{ sources: [`hardware.${roleOf(usage.component)}.cpu`] }];
+  const role = roleOf(usage.component);
+  if (!usage.isAssumed || demand.subject.shapes[role].cpuCores !== undefined) return { what, trouble: found };
+  const rests = [{ sources: [`hardware.${role}.cpu`] }];
   return { what, trouble: { ...found, status: 'unknown' }, rests };
 }
 
