@@ -44,7 +44,7 @@ const messages = {
   unfit: { en: 'not for production', 'zh-cn': '不适合生产环境' },
   differs: { en: 'Differs in', 'zh-cn': '差异' },
   nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  nodesOf: { en: '{count} {name} of {size}', 'zh-cn': '{count} 个 {size} 的 {name}' },
+  nodesOf: { en: '{count} {name} of {size}', 'zh-cn': '{count} 个 {name}（{size}）' },
   nodesOn: { en: '{count} {name} on {machine}', 'zh-cn': '{count} 个 {name}（{machine}）' },
   cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
   comma: { en: ', ', 'zh-cn': '，' },

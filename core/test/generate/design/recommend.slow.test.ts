@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { Preview, toEnd } from '#core/base/steps';
-import { designing } from '#core/generate/design/design';
+import { costingObjectives, designing } from '#core/generate/design/design';
 import { describeCandidate } from '#core/generate/design/files';
 import { holdsOf } from '#core/generate/design/futures';
 import { designNewCluster } from '#core/generate/design/new-cluster';
@@ -118,6 +118,12 @@ describe('the recommended design', function () {
     assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['recommended', 'cheapest']);
     const [, recommended, safer] = second?.designs ?? [];
     assert.ok(recommended && safer?.replicas === 5 && safer.holds >= recommended.holds);
+  });
+
+  it('prices an objective without subtracting unlike machines', () => {
+    const text = 'workload: { data: 8 TB, qps: 40k }\nobjectives: { survive: zone }\n';
+    const costs = toEnd(costingObjectives({ path: 'shop.plan.yaml', text }, { language: 'en' }));
+    assert.match((costs.ok && costs.result[0]?.text) || '', /^Surviving a zone: other machines, \+\d+ %$/);
   });
 
   it('does not exist beyond the timestamps of PD, but does for fewer queries', () => {

@@ -53,7 +53,7 @@ const ranges: readonly Range[] = [
     print: printNumber,
     applies: ({ costPerQuery }) => costPerQuery === undefined,
     template: {
-      en: 'Queries cost as little as in sysbench ({key}). At {high} times that, {effect}.',
+      en: 'A query costs as in sysbench ({key}). At {high} times that, {effect}.',
       'zh-cn': '假定查询开销与 sysbench 相当（{key}）。若为其 {high} 倍，{effect}。',
     },
   },

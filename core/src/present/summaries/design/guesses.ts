@@ -5,7 +5,7 @@ import type { DesignResult } from '../../../model/results/design-result';
 import type { Section } from '../../summary';
 
 const messages = {
-  guess: { en: 'Guess {rank}: {sentence}', 'zh-cn': '关键假设 {rank}：{sentence}' },
+  guess: { en: 'Guess: {sentence}', 'zh-cn': '关键假设：{sentence}' },
   title: { en: 'Smaller guesses', 'zh-cn': '影响较小的假设' },
   contents: { en: 'smaller guesses', 'zh-cn': '影响较小的假设' },
 } satisfies Record<string, Template>;
@@ -15,7 +15,7 @@ const shownFirst = 3;
 export function largestGuesses({ guesses }: DesignResult, format: Format): string[] {
   return guesses
     .slice(0, shownFirst)
-    .map(({ sentence }, at) => format(messages.guess, { rank: at + 1, sentence }));
+    .map(({ sentence }) => format(messages.guess, { sentence }));
 }
 
 export function smallerGuesses({ guesses }: DesignResult, format: Format): Section {
