@@ -21,7 +21,6 @@ import type { Platform } from '../new/wishes';
 import { awsCatalogue, awsPlanPrices, awsTestMachines } from './aws-catalogue';
 import { genericCatalogue, genericTestMachines } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
-import type { Grade } from './recommend/grades';
 import type { Reserve, Room } from './recommend/room';
 
 /** The flags that override a key of the plan. */
@@ -55,6 +54,10 @@ export interface DesignOptions {
   /** Answers for the cheapest design by the middle figures alone. The other designs take most of the time. */
   readonly onlyCheapest?: boolean;
 }
+
+/** What a machine may be good for, the best first. */
+export const grades = ['production', 'tests', 'any'] as const;
+export type Grade = (typeof grades)[number];
 
 export interface Wish {
   readonly plan: Plan;

@@ -8,11 +8,7 @@ import type { Arrangement } from '../arrangements';
 import type { Found } from '../attempt';
 import type { Hardware, Role } from '../catalogue';
 import { nodesOn } from '../sharing';
-import { isForTests, type Wish } from '../wish';
-
-/** The best first. */
-export const grades = ['production', 'tests', 'any'] as const;
-export type Grade = (typeof grades)[number];
+import { type Grade, grades, isForTests, type Wish } from '../wish';
 
 const messages = {
   tests: {

@@ -6,8 +6,8 @@ import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
 import type { Attempt, Found, Search } from '../attempt';
 import { futureCount, holdsOf, missesFor } from '../futures';
-import type { Wish } from '../wish';
-import { flawsOf, grades, unwantedFlaws, wantedGrade } from './grades';
+import { grades, type Wish } from '../wish';
+import { flawsOf, unwantedFlaws, wantedGrade } from './grades';
 import { Room } from './room';
 
 /** Where no design reaches `recommendedShare`, it is lowered by so much at a time. */

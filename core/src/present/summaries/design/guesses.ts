@@ -13,9 +13,7 @@ const messages = {
 const shownFirst = 3;
 
 export function largestGuesses({ guesses }: DesignResult, format: Format): string[] {
-  return guesses
-    .slice(0, shownFirst)
-    .map(({ sentence }) => format(messages.guess, { sentence }));
+  return guesses.slice(0, shownFirst).map(({ sentence }) => format(messages.guess, { sentence }));
 }
 
 export function smallerGuesses({ guesses }: DesignResult, format: Format): Section {
