@@ -16,7 +16,7 @@ const wishes = fc.record({
   qps: fc.constantFrom(1000, 8000, 30_000),
   reads: fc.constantFrom(60, 90),
   growth: fc.constantFrom(0, 30, 100),
-  level: fc.constantFrom(0, 1),
+  level: fc.constantFrom<number>(0, 1),
   platform: fc.constantFrom('tiup', 'kubernetes'),
   catalogue: fc.constantFrom('generic', 'generic', 'aws'),
   hasCompanions: fc.boolean(),
