@@ -90,8 +90,11 @@ const messages = {
 /** TiFlash keeps serving a table when a node fails only with a second replica. */
 const tiflashReplicas = 2;
 
-/** A plan has TiFlash by table, so an amount becomes a table with rows of this size. */
-const rowBytes = 250;
+/**
+ * A plan has TiFlash by table, so an amount becomes a table with rows of this size.
+ * It is the size that sizing assumes without tables. A smaller one would lower the traffic and the bill.
+ */
+const rowBytes = 1000;
 
 /**
  * The fields for a plan, with `answers` by their ids. A field without an answer keeps what the plan says. Undefined where the

@@ -51,7 +51,7 @@ describe('the answers beside the designs', () => {
       plain,
       'tiflash',
       '500 GB',
-      { 'workload.tables': '[{ name: analytics, rows: 2000000000, row: 250 B, tiflash: 2 }]' },
+      { 'workload.tables': '[{ name: analytics, rows: 500000000, row: 1000 B, tiflash: 2 }]' },
     ],
     [
       tables,

@@ -7,7 +7,7 @@ import type { DesignAnswer, DesignPage } from '../../protocol/design';
 import { designWords } from '../../report/design/names';
 import { designPage, designsTitle, liveDesignPage } from '../../report/design/page';
 import type { Asked } from './asked';
-import { PartialAnswer } from './slices';
+import { PartialAnswer } from './partial-answer';
 
 export interface DesignAsked extends Asked {
   readonly platform: Platform | undefined;

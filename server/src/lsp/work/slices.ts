@@ -1,14 +1,10 @@
 import { Preview } from '#core/base';
 import { formatOutcome } from '#core/model';
 import type { Host } from '../host';
+import { PartialAnswer } from './partial-answer';
 
 /** Reports how much is done, from 0 to 1, and the answer's headline once only extras are left. */
 export type OnShare = (share: number, headline?: string) => void;
-
-/** A step of a work with as much of its answer as there is by now. */
-export class PartialAnswer {
-  constructor(readonly answer: unknown) {}
-}
 
 /** Long work lets go after this time, so that whatever arrives meanwhile is taken up. */
 const sliceMs = 20;
