@@ -7,8 +7,13 @@ import type { Action, ClusterState } from './action';
 import { pdChange, type StoreName, withStoreId } from './pd-ctl';
 import { shellWord } from './shell';
 
-function labelsOf({ cluster }: ClusterState, address: string): readonly StoreLabel[] {
-  return cluster.stores.find(({ node }) => node.id === address)?.store.labels ?? [];
+/** A store with the id of its node, which need not be the address that PD has. */
+export interface NodeStore extends StoreName {
+  readonly node: string;
+}
+
+function labelsOf({ cluster }: ClusterState, id: string): readonly StoreLabel[] {
+  return cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
 }
 
 /** A store that starts adds its labels to those that PD has, and takes none away. Source: tikv/pd pkg/core/store.go, MergeLabels. */
@@ -25,19 +30,19 @@ export function withReportedLabels(
   return { ...state, cluster };
 }
 
-function setLabel(store: StoreName, label: StoreLabel): Action {
+function setLabel(store: NodeStore, label: StoreLabel): Action {
   return {
     commands: (access) =>
       withStoreId(access, store, (id) =>
         pdChange(access, `store label ${id} ${shellWord(label.key)} ${shellWord(label.value)}`),
       ),
-    apply: (state) => ({ state: withReportedLabels(state, new Map([[store.address, [label]]])) }),
-    undo: (before) => [deleteLabel(store, label.key, labelsOf(before, store.address))],
+    apply: (state) => ({ state: withReportedLabels(state, new Map([[store.node, [label]]])) }),
+    undo: (before) => [deleteLabel(store, label.key, labelsOf(before, store.node))],
   };
 }
 
 /** Takes one label away. Before v6.5, pd-ctl can only replace all of them, by `rest`. */
-export function deleteLabel(store: StoreName, key: string, rest: readonly StoreLabel[]): Action {
+export function deleteLabel(store: NodeStore, key: string, rest: readonly StoreLabel[]): Action {
   return {
     commands: (access) => {
       const isRecent = access.version === '' || atLeast(access.version, 'v6.5.0');
@@ -49,16 +54,16 @@ export function deleteLabel(store: StoreName, key: string, rest: readonly StoreL
       );
     },
     apply: (state) => {
-      const labels = labelsOf(state, store.address).filter((label) => label.key !== key);
+      const labels = labelsOf(state, store.node).filter((label) => label.key !== key);
       return {
         state: {
           ...state,
-          cluster: withFigures(state.cluster, ({ node }) => (node.id === store.address ? { labels } : {})),
+          cluster: withFigures(state.cluster, ({ node }) => (node.id === store.node ? { labels } : {})),
         },
       };
     },
     undo: (before) =>
-      labelsOf(before, store.address)
+      labelsOf(before, store.node)
         .filter((label) => label.key === key)
         .map((label) => setLabel(store, label)),
   };

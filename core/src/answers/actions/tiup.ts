@@ -8,15 +8,15 @@ import { flowText } from '../../base/text/edit/flow';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Instance } from '../../input/cluster/cluster';
-import type { Description } from '../../model/description/describe';
+import { storeAddressOf } from '../../input/formats/pd/match';
 import { type DescribedStore, storeLabels } from '../../model/description/stores';
 import { withFigures } from '../../model/description/with-stores';
 import { replaceSecrets } from '../../model/results/secrets';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
-import { cancelRemoval, type StoreName } from './pd-ctl';
-import { deleteLabel, withReportedLabels } from './pd-labels';
+import { cancelRemoval } from './pd-ctl';
+import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
 import { hostPort, shellWord, withSecretInput, wordOr } from './shell';
-import { withoutServers, withServers } from './stored-topology';
+import { type StoredTopology, withoutServers, withServers } from './stored-topology';
 
 const messages = {
   dead: {
@@ -120,15 +120,21 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
       const stale = stores.flatMap((one) =>
         (reload?.labels.get(one.node.id) ?? [])
           .filter(({ key }) => labelValue(one.store, key) === '')
-          .map(({ key }) => deleteLabel(storeNameOf(one), key, one.store.labels)),
+          .map(({ key }) => deleteLabel(storeNameOf(one, topology), key, one.store.labels)),
       );
       return [editTopology(old, reload && { ...reload, labels }), ...stale];
     },
   };
 }
 
-export function storeNameOf({ node, store, hasPdId }: DescribedStore): StoreName {
-  return { address: node.id, id: hasPdId ? store.id : undefined };
+/** TiUP names a TiFlash by its `tcp_port`. PD lists it under `flash_service_port`, and a TiKV under what it advertises. */
+export function storeNameOf(
+  { node, store, hasPdId }: DescribedStore,
+  { servers }: StoredTopology,
+): NodeStore {
+  const instance = servers.get(node.id);
+  const address = instance === undefined ? node.id : storeAddressOf(instance);
+  return { node: node.id, address, id: hasPdId ? store.id : undefined };
 }
 
 export function scaleOutCommands(access: Access, file: string): string[] {
@@ -213,21 +219,21 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
   const isDrained = instances.some(({ role }) => drainedRoles.includes(role));
   return {
     ...removeNodes(instances, isForced),
-    undo: ({ cluster }) => {
+    undo: (before) => {
       const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
       if (loss !== undefined) return { destroys: message(loss), isData: true };
-      return [isDrained ? keepStores(instances, cluster) : scaleOut(instances, 'rollback.yaml')];
+      return [isDrained ? keepStores(instances, before) : scaleOut(instances, 'rollback.yaml')];
     },
   };
 }
 
-function keepStores(instances: readonly Instance[], { stores }: Description): Action {
+function keepStores(instances: readonly Instance[], before: ClusterState): Action {
   const ids = instances.map(({ id }) => id);
   return {
     commands: (access) =>
-      stores
+      before.cluster.stores
         .filter(({ node }) => ids.includes(node.id))
-        .flatMap((store) => cancelRemoval(access, storeNameOf(store))),
+        .flatMap((store) => cancelRemoval(access, storeNameOf(store, before.topology))),
     apply: ({ topology, ...state }) => ({
       state: {
         ...state,

@@ -52,7 +52,7 @@ export function staleLabels(book: Runbook): Action[] {
     const rest = [...labels, ...unwritten.filter(({ key }) => labelValueIn(labels, key) === '')];
     return described.store.labels
       .filter(({ key }) => !key.startsWith(engineKey) && labelValueIn(rest, key) === '')
-      .map(({ key }) => deleteLabel(storeNameOf(described), key, rest));
+      .map(({ key }) => deleteLabel(storeNameOf(described, book.state.topology), key, rest));
   });
 }
 

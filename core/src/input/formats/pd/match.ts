@@ -89,6 +89,11 @@ function plain(address: string): string {
   return address.toLowerCase().replace(/[[\]]/g, '');
 }
 
+/** The address under which PD lists the store of an instance. */
+export function storeAddressOf(instance: Instance): string {
+  return addressesOf(instance)[0] ?? instance.id;
+}
+
 /** What an instance may be known by: what it advertises, else its own address. */
 function addressesOf(instance: Instance): string[] {
   const advertised = [
