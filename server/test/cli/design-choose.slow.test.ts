@@ -18,7 +18,7 @@ describe('design --choose', function () {
       await runInProcess({ args, cwd, env: { LC_ALL: 'C' }, onOut });
       const { recommended, designs } = JSON.parse(out);
       const [cheapest, best] = [designs[0].nodes[0].each, designs[1].nodes[0].each];
-      assert.equal(recommended, 'recommended');
+      assert.equal(recommended, 'least-regret');
       assert.notDeepEqual(cheapest, best);
       const plan = readFileSync(join(cwd, 'out/topology.plan.yaml'), 'utf8');
       assert.match(plan, new RegExp(`tikv: \\{ cpu: ${best.cores}, .*disk: ${best.diskBytes / 1e12} TB`));

@@ -249,9 +249,9 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest),
-      ...(found === cheapest ? [] : [yield* designOf('recommended', task, found)]),
+      ...(found === cheapest ? [] : [yield* designOf('least-regret', task, found)]),
     ],
-    recommended: found === cheapest ? 'cheapest' : 'recommended',
+    recommended: found === cheapest ? 'cheapest' : 'least-regret',
     objectiveCosts: [],
     priceSources: priceSourcesOf(wish),
     rejected: [],

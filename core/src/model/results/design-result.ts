@@ -16,10 +16,10 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** Months for which the designs are enough. */
   readonly horizon: number;
-  /** The cheapest first. `recommended` is left out where the cheapest is recommended. */
+  /** The cheapest first. `least-regret` is left out where the cheapest is recommended. */
   readonly designs: readonly Design[];
   /** The name of the design to order. `outcome`, `summary` and `notes` speak of it. Null without a design. */
-  readonly recommended: 'cheapest' | 'recommended' | null;
+  readonly recommended: 'cheapest' | 'least-regret' | null;
   /** What the objectives of the plan add to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
   /** Where the prices of a built-in catalogue come from. Empty for relative costs and for the user's own prices. */
@@ -45,7 +45,8 @@ export interface Guess {
 }
 
 export interface Design {
-  readonly name: 'cheapest' | 'recommended' | 'safer';
+  /** `least-regret` is the design with more room, which people see as “Recommended”. Programs rely on its name. */
+  readonly name: 'cheapest' | 'least-regret' | 'safer';
   readonly replicas: number;
   /** The sum of the middle values of `bill`. */
   readonly costPerMonth: number;

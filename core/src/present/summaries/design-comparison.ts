@@ -17,7 +17,7 @@ import { left } from './parts';
 /** As a title. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
   cheapest: { en: 'Cheapest', 'zh-cn': '成本最低' },
-  recommended: { en: 'Recommended', 'zh-cn': '推荐' },
+  'least-regret': { en: 'Recommended', 'zh-cn': '推荐' },
   safer: { en: 'Safer', 'zh-cn': '更安全' },
 };
 

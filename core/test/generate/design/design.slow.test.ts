@@ -84,7 +84,7 @@ describe('design', function () {
   it('offers the next level of safety as the last design', () => {
     const levels = (plan: string) =>
       designed(plan, { onlyCheapest: false })
-        .result.designs.filter(({ name }) => name !== 'recommended')
+        .result.designs.filter(({ name }) => name !== 'least-regret')
         .map(({ survives, replicas }) => `${survives} ${replicas}`);
     assert.deepEqual(levels(workload), ['host 3', 'zone 3']);
     assert.deepEqual(levels(workload + zone), ['zone 3', 'zone 5']);

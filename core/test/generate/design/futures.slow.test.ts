@@ -65,7 +65,7 @@ describe('the futures of design', function () {
       const [first, second] = result.designs;
       assert.deepEqual(
         result.designs.map(({ name }) => name),
-        ['cheapest', 'recommended', 'safer'],
+        ['cheapest', 'least-regret', 'safer'],
       );
       assert.ok(first && second && second.costPerMonth > first.costPerMonth && second.holds > first.holds);
     });

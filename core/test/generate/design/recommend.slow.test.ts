@@ -115,7 +115,7 @@ describe('the recommended design', function () {
     const [first, second] = [...designing(plan, { language: 'en' })].flatMap((step): DesignResult[] =>
       step instanceof Preview ? [step.result] : [],
     );
-    assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['recommended', 'cheapest']);
+    assert.deepEqual(first && shownDesigns(first).map(({ name }) => name), ['least-regret', 'cheapest']);
     const [, recommended, safer] = second?.designs ?? [];
     assert.ok(recommended && safer?.replicas === 5 && safer.holds >= recommended.holds);
   });

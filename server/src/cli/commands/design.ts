@@ -36,8 +36,8 @@ const messages = {
   },
 } as const;
 
-/** Earlier releases called the design with more room so. */
-const formerName = 'least-regret';
+/** The name that the result has for the design of `--choose recommended`. */
+const recommendedName = 'least-regret';
 
 /** The flags that say what is wanted. */
 const wishFlags: readonly Flag[] = [
@@ -174,7 +174,7 @@ export const design: Command = {
     {
       name: 'choose',
       type: 'text',
-      values: [...Object.keys(designNames), formerName],
+      values: [...Object.keys(designNames), recommendedName],
       placeholder: 'DESIGN',
       about: {
         en: 'the design that --output writes: recommended, cheapest (default) or safer',
@@ -198,7 +198,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const horizon = horizonOf(call);
   if (isRefusal(horizon)) return horizon;
   if (from !== undefined && flags.has('platform')) return refuse(message(messages.platform));
-  const chosen = flags.text('choose')?.replace(formerName, 'recommended');
+  const chosen = flags.text('choose')?.replace('recommended', recommendedName);
   if (chosen !== undefined && output === undefined) return refuse(message(messages.chooseAlone));
   // Dumps describe the running cluster, and are not part of the files that are written.
   const read = (own: readonly string[]) => readInput(own, terminal, undefined, false);
