@@ -63,7 +63,7 @@ const holes = (text: string): string[] => [...new Set(text.match(/\{\w+\}/g))];
 
 /** Names that are the same in both languages, alone or in a list; a Region is the same in any number. */
 const names =
-  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TidbCluster|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|v\d|\S*[.-]\S*)\s*)*$/;
+  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TidbCluster|Kubernetes|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|v\d|\S*[.-]\S*)\s*)*$/;
 
 /** Chinese has other words for these: “and three more” is “eight in all”, and a month has a number. */
 const otherHoles = new Set(['{names} and {count} more', '{name} {year}']);

@@ -174,7 +174,7 @@ export const design: Command = {
     {
       name: 'choose',
       type: 'text',
-      values: [...Object.keys(designNames), recommendedName],
+      values: ['recommended', ...Object.keys(designNames)],
       placeholder: 'DESIGN',
       about: {
         en: 'the design that --output writes: recommended, cheapest (default) or safer',

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runInProcess } from './in-process';
+import { runInProcess } from '../in-process';
 
 describe('design --choose', function () {
   this.timeout(120_000);
