@@ -27,6 +27,7 @@ import { plannedBy } from '../workspace/plans';
 import { brokenDump, unreadParts } from '../workspace/unread';
 import { analyseFile, openWorkspace, type Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
+import { checkerOf } from './change-checker';
 
 const messages = {
   broken: {
@@ -135,7 +136,7 @@ export function runbookRequest(
   { today, wanted, sides }: Both,
   language: Language,
 ): Omit<ChangeRequest, 'lineOf'> {
-  return { language, check: newErrors(today, wanted, sides), read: readTopology };
+  return { language, check: newErrors(today, wanted, sides), read: readTopology, checker: checkerOf(sides) };
 }
 
 /** The two states of one cluster, or why the files are not that. Nothing is played. */

@@ -15,6 +15,7 @@ import { differenceOf } from './difference/difference';
 import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
 import { duringOutage, impossible } from './impossible';
+import type { Checker } from './judge/files';
 import { writeSteps } from './order';
 import { changeOutcome } from './outcome';
 import { prove, type TopologyReader } from './proof';
@@ -49,6 +50,8 @@ export interface ChangeRequest {
   /** Adds what is wrong with the wanted files by themselves. */
   readonly check: Phase;
   readonly read: TopologyReader;
+  /** For `stateJudge`. */
+  readonly checker: Checker;
 }
 
 /** The steps of a change, with their actions applied and the result compared. Nothing is simulated yet. */

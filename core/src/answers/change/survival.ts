@@ -7,6 +7,7 @@ import { safetyQuestion } from '../survive/question';
 import { answeringSafety } from '../survive/survive';
 import { changesPlacement } from './difference/placement';
 import type { RefusalKind, Runbook } from './runbook';
+import type { Side, Sides } from './sides';
 
 const missed: RefusalKind = {
   reason: {
@@ -22,10 +23,7 @@ const missed: RefusalKind = {
 
 const afterwards: Template = { en: 'After the change: {why}', 'zh-cn': '变更之后：{why}' };
 
-/**
- * Refuses a change that loses the plan's objective, and names any other loss as a risk. Nodes join before others leave,
- * so the cluster has the fewest at its end.
- */
+/** Refuses a change that ends without the plan's objective, and names any other loss as a risk. */
 export function* judgingSurvival(book: Runbook): Generator<unknown, void> {
   const { today, wanted } = book.sides;
   const { added, removed, relabelled, settings, placement } = book.difference;
@@ -36,19 +34,9 @@ export function* judgingSurvival(book: Runbook): Generator<unknown, void> {
     !settings.some(({ key }) => key.startsWith('replication.'))
   )
     return;
-  const stated = wanted.plan?.objectives.survive;
-  const objective = stated?.unit === 'nothing' ? undefined : stated;
-  // What the plan observed was measured on today's nodes.
-  const afterChange = {
-    ...wanted.description,
-    demand: today.description.demand,
-    data: today.description.data,
-  };
-  const levels = new Set(
-    [objective?.value, wanted.description.levels[0], 'host'].filter((level) => level !== undefined),
-  );
-  for (const level of levels) {
-    const after = yield* safetyOf(book, afterChange, level);
+  const objective = objectiveOf(wanted);
+  for (const level of judgedLevels(book.sides)) {
+    const after = yield* safetyOf(book, afterChange(book.sides), level);
     if (after === undefined || after.answer === 'safe') continue;
     const before = (yield* safetyOf(book, today.description, level))?.answer;
     const isObjective = level === objective?.value;
@@ -62,7 +50,24 @@ export function* judgingSurvival(book: Runbook): Generator<unknown, void> {
   }
 }
 
-function* safetyOf(
+function objectiveOf({ plan }: Side) {
+  const stated = plan?.objectives.survive;
+  return stated?.unit === 'nothing' ? undefined : stated;
+}
+
+/** The level of the objective, the coarsest one, and the machines. */
+export function judgedLevels({ wanted }: Sides): Set<string> {
+  const levels = [objectiveOf(wanted)?.value, wanted.description.levels[0], 'host'];
+  return new Set(levels.filter((level) => level !== undefined));
+}
+
+/** The wanted cluster under today's load: what the plan observed was measured on today's nodes. */
+export function afterChange({ today, wanted }: Sides): Description {
+  return { ...wanted.description, demand: today.description.demand, data: today.description.data };
+}
+
+/** Undefined where the cluster has no such level. */
+export function* safetyOf(
   { language }: Runbook,
   cluster: Description,
   level: string,

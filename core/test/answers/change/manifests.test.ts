@@ -5,7 +5,7 @@ import { phrasesOf } from '#core/answers/change/difference/phrases';
 import { writeRunbook } from '#core/answers/change/plan';
 import type { Runbook } from '#core/answers/change/runbook';
 import { render } from '#core/base/messages/message';
-import { openBoth, readTopology } from '#core/commands/change';
+import { openBoth, runbookRequest } from '#core/commands/change';
 import type { Json } from '#core/input/schemas/operator/schema';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
@@ -13,7 +13,7 @@ import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } f
 function runbook(from: readonly Json[], to: readonly Json[]): Runbook {
   const both = openBoth({ today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) }, { language: 'en' });
   if (!both.ok) assert.fail(render(both.problem, 'en'));
-  return writeRunbook(both.result.sides, { language: 'en', check: () => undefined, read: readTopology });
+  return writeRunbook(both.result.sides, { ...runbookRequest(both.result, 'en'), check: () => undefined });
 }
 
 /** The commands that change something, the rollback and the risks on one line; or the refusals. */

@@ -1,0 +1,103 @@
+/** Whether a state survives the failures that both ends of the change survive. */
+
+import { once } from '../../../base/collections/remembered';
+import { message, type Template } from '../../../base/messages/message';
+import { toEnd } from '../../../base/steps';
+import type { Description } from '../../../model/description/describe';
+import { withStores } from '../../../model/description/with-stores';
+import type { ClusterState } from '../../actions/action';
+import { survivalClasses } from '../../survive/data-classes';
+import { followRules, isOfPolicy, partsOf, withParts } from '../parts';
+import type { Runbook } from '../runbook';
+import { sqlEntries } from '../state';
+import { afterChange, judgedLevels, safetyOf } from '../survival';
+import type { Flaw } from './flaw';
+
+const sentence: Template = { en: '{why}', 'zh-cn': '{why}' };
+
+/** `ids`: the nodes that serve in the state. */
+export function survivalJudge(book: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
+  const { sides } = book;
+  const ends = [sides.today.description, afterChange(sides)];
+  const endFacts = once(() => ends.map(factsOf));
+  const safety = (cluster: Description, level: string) => toEnd(safetyOf(book, cluster, level));
+  const levels = [...judgedLevels(sides)].map((level) => ({
+    level,
+    isKept: once(() => ends.every((end) => safety(end, level)?.answer === 'safe')),
+  }));
+  const lostIn = (cluster: Description) =>
+    levels.flatMap(({ level, isKept }): Flaw[] => {
+      const found = safety(cluster, level);
+      if (found === undefined || found.answer === 'safe' || !isKept()) return [];
+      const why = message(sentence, { why: found.sentence });
+      return [{ key: `survive ${level}`, harm: 'objective', why }];
+    });
+  const known = new Map<string, Flaw[]>();
+  return (state, ids) => {
+    const cluster = describeState(book, state, ids);
+    const { quorums, servers } = factsOf(cluster);
+    // More stores or TiDB servers than an end has take nothing away from what it survives.
+    if (
+      endFacts().some((end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)))
+    )
+      return [];
+    const key = `${quorums} ${servers}`;
+    const flaws = known.get(key) ?? lostIn(cluster);
+    known.set(key, flaws);
+    return flaws;
+  };
+}
+
+/** What `survive` depends on, as text: PD's members and the rules; the TiDB servers and the stores with their labels. */
+function factsOf(cluster: Description): { readonly quorums: string; readonly servers: readonly string[] } {
+  const idsOf = (role: string) => cluster.nodes.flatMap((node) => (node.role === role ? node.id : []));
+  const rules = survivalClasses(cluster).map((one) =>
+    JSON.stringify(one.rules, [
+      'role',
+      'count',
+      'labelConstraints',
+      'key',
+      'op',
+      'values',
+      'locationLabels',
+      'isolationLevel',
+    ]),
+  );
+  const stores = cluster.stores
+    .filter(({ node }) => node.role === 'tikv')
+    .map(({ node, store }) => `${node.id} ${store.labels.map(({ key, value }) => `${key}=${value}`).sort()}`);
+  return { quorums: `${idsOf('pd').sort()} ${rules.sort()}`, servers: [...idsOf('tidb'), ...stores] };
+}
+
+/** The cluster with the nodes of a state, and with its data under the rules that PD then holds. */
+function describeState(book: Runbook, state: ClusterState, ids: ReadonlySet<string>): Description {
+  const { sides, start, difference } = book;
+  const { cluster, dead, sql } = state;
+  const wanted = sides.wanted.description;
+  // New labels may rename the places, and all nodes must use the same names.
+  const isRelabelled = difference.relabelled.some(({ id }) => labelsIn(state, id) !== labelsIn(start, id));
+  const placed = new Map(isRelabelled ? wanted.nodes.map((node) => [node.id, node]) : []);
+  const nodes = new Map(
+    cluster.nodes
+      .filter(({ id }) => ids.has(id))
+      .map((node) => [node.id, { ...(placed.get(node.id) ?? node), isDown: dead.has(node.id) }]),
+  );
+  const stores = cluster.stores.flatMap((one) => {
+    const node = nodes.get(one.node.id);
+    return node === undefined ? [] : [{ ...one, node }];
+  });
+  const parts = partsOf(sides);
+  const hasNewPolicies = [...sqlEntries(difference.after), ...start.sql].some(
+    ([name]) => sql.get(name) !== start.sql.get(name),
+  );
+  for (const part of hasNewPolicies ? parts : [])
+    if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
+  followRules(parts, cluster, wanted.unknownLabels);
+  // The Regions move, so a dump no longer says where they are.
+  const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
+  return withParts(withStores({ ...cluster, dumps, nodes: [...nodes.values()] }, stores), parts);
+}
+
+function labelsIn({ cluster }: ClusterState, id: string): string {
+  return JSON.stringify(cluster.stores.find(({ node }) => node.id === id)?.store.labels);
+}
