@@ -1,7 +1,8 @@
 /** What a step of a runbook is made of. An action's commands and its effect come from the same values. */
 
-import type { Message } from '../../base/messages/message';
+import type { Message, Template } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
+import type { MasterKey } from './encryption/master-key';
 import type { Objects } from './kubectl-objects';
 import type { StoredTopology } from './stored-topology';
 
@@ -34,6 +35,8 @@ export interface ClusterState {
   readonly objects: Objects;
   /** The ids of the nodes that do not answer. */
   readonly dead: ReadonlySet<string>;
+  /** The key that the stored data needs, by `KeyHolder.id`. Where it is absent, that is the key in the configuration. */
+  readonly masterKeys?: ReadonlyMap<string, MasterKey>;
   /** Absent until a recovery begins. */
   readonly recovery?: Recovery;
 }
@@ -51,8 +54,10 @@ export interface Recovery {
   readonly givenUp?: readonly string[];
 }
 
-/** The state after an action, or what the action needs and does not have. */
-export type Applied = { readonly state: ClusterState } | { readonly refusal: Message };
+/** The state after an action, or what the action needs and does not have. `instead`: a way out of its own. */
+export type Applied =
+  | { readonly state: ClusterState }
+  | { readonly refusal: Message; readonly instead?: Template };
 
 export interface Action {
   /** For bash and dash. Each fails with an exit code if it is refused. */

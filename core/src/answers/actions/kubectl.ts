@@ -5,6 +5,7 @@ import { asObject, type JsonObject } from '../../input/formats/operator/json';
 import type { Json } from '../../input/schemas/operator/schema';
 import { components } from '../../input/schemas/operator/tidb-cluster';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
+import { noWayBack, started, withKeysKept } from './encryption/starts';
 import { commandJson, type Secrets, withJsonArgument, withJsonInput } from './kubectl-json';
 import { inversePatch, mergePatch, type ObjectName, objectKey, valueAt, withValue } from './kubectl-objects';
 import { shellWord, wordOr } from './shell';
@@ -74,7 +75,7 @@ function patching(
   newer: Secrets | undefined,
 ): Action {
   const json = commandJson(ownerOf(object), patch, newer);
-  return {
+  const action: Action = {
     commands: (access) => [
       withJsonArgument(about(access, 'patch', object, ' --type merge -p'), json),
       ...restarted.flatMap((pods) => restartPods(pods).commands(access)),
@@ -85,9 +86,18 @@ function patching(
       const patched = asObject(mergePatch(old, patch));
       // The operator stops looking after a component that is taken out, and its Pods run on.
       const orphans = pathsWithPods(object, old).some((path) => !valueAt(patched, ['spec', ...path]));
-      return orphans ? refusal(messages.hasPods, object) : withObject(state, object, patched);
+      return orphans
+        ? refusal(messages.hasPods, object)
+        : started(
+            state,
+            { ...state, objects: withEntry(state.objects, objectKey(object), patched) },
+            () => true,
+          );
     },
-    undo: ({ objects }) => {
+    undo: (before) => {
+      const applied = action.apply(before);
+      const objects = withKeysKept(before, 'state' in applied ? applied.state : before)?.objects;
+      if (objects === undefined) return { destroys: message(noWayBack) };
       // Key by key: other tools have labels and annotations there too.
       const old = mergePatch(
         { metadata: { labels: {}, annotations: {} } },
@@ -96,6 +106,7 @@ function patching(
       return [patching(object, inversePatch(old, patch), restarted, json.secrets)];
     },
   };
+  return action;
 }
 
 /** Sets the number of Pods. */

@@ -13,6 +13,7 @@ import { type DescribedStore, storeLabels } from '../../model/description/stores
 import { withFigures } from '../../model/description/with-stores';
 import { replaceSecrets } from '../../model/results/secrets';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
+import { noWayBack, started, withKeysKept } from './encryption/starts';
 import { cancelRemoval } from './pd-ctl';
 import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
 import { hostPort, shellWord, withSecretInput, wordOr } from './shell';
@@ -73,14 +74,24 @@ export interface TopologyEdit {
   readonly value: string | undefined;
 }
 
-function edited(state: ClusterState, edits: readonly TopologyEdit[]): ClusterState {
+export function edited(state: ClusterState, edits: readonly TopologyEdit[]): ClusterState {
   const maps = new Map(state.topology.maps);
   for (const { owner, key, value } of edits)
     maps.set(owner, withEntry(maps.get(owner) ?? new Map(), key, value));
   return { ...state, topology: { ...state.topology, maps } };
 }
 
-function deadNode({ dead, topology }: ClusterState): Applied | undefined {
+function editsBetween(from: StoredTopology, to: StoredTopology): TopologyEdit[] {
+  return [...new Set([...from.maps.keys(), ...to.maps.keys()])].flatMap((owner) => {
+    const [was, is] = [from.maps.get(owner), to.maps.get(owner)];
+    return [...new Set([...(was?.keys() ?? []), ...(is?.keys() ?? [])])]
+      .filter((key) => was?.get(key) !== is?.get(key))
+      .map((key) => ({ owner, key, value: is?.get(key) }));
+  });
+}
+
+/** The refusal of a command that must reach every machine. */
+export function deadNode({ dead, topology }: ClusterState): Applied | undefined {
   const node = [...dead].find((id) => topology.servers.has(id));
   return node === undefined ? undefined : { refusal: message(messages.dead, { node }) };
 }
@@ -88,6 +99,8 @@ function deadNode({ dead, topology }: ClusterState): Applied | undefined {
 /** A rolling restart: `-R tikv` or `-N …`, and the labels that stores report when they start. */
 export interface Reload {
   readonly flags: string;
+  /** The ids of the nodes that the flags choose. */
+  readonly nodes: readonly string[];
   readonly labels: ReadonlyMap<string, readonly StoreLabel[]>;
 }
 
@@ -98,6 +111,13 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
       ? `- ${owner} > ${key}`
       : replaceSecrets(`+ ${owner} > ${key}: ${value}`, () => '<from your file>'),
   );
+  const apply: Action['apply'] = (state) =>
+    reload === undefined
+      ? started(state, edited(state, edits), () => false)
+      : (deadNode(state) ??
+        started(state, withReportedLabels(edited(state, edits), reload.labels), (id) =>
+          reload.nodes.includes(id),
+        ));
   return {
     commands: (access) => [
       ...(lines.length === 0
@@ -109,12 +129,17 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
           ]),
       ...(reload === undefined ? [] : [tiupCommand(access, 'reload', reload.flags)]),
     ],
-    apply: (state) =>
-      reload === undefined
-        ? { state: edited(state, edits) }
-        : (deadNode(state) ?? { state: withReportedLabels(edited(state, edits), reload.labels) }),
-    undo: ({ topology, cluster }) => {
-      const old = edits.map(({ owner, key }) => ({ owner, key, value: topology.maps.get(owner)?.get(key) }));
+    apply,
+    undo: (before) => {
+      const { topology, cluster } = before;
+      const applied = apply(before);
+      const reached = 'state' in applied ? applied.state : before;
+      const back = withKeysKept(before, reached);
+      if (back === undefined) return { destroys: message(noWayBack) };
+      const old =
+        back === before
+          ? edits.map(({ owner, key }) => ({ owner, key, value: topology.maps.get(owner)?.get(key) }))
+          : editsBetween(reached.topology, back.topology);
       const stores = cluster.stores.filter(({ node }) => reload?.labels.has(node.id));
       const labels = new Map(stores.map(({ node, store }) => [node.id, store.labels]));
       const stale = stores.flatMap((one) =>

@@ -182,7 +182,7 @@ export class Runbook {
       if ('state' in applied) this.state = applied.state;
       else
         this.refuse(
-          refusedCommand,
+          { ...refusedCommand, instead: applied.instead ?? refusedCommand.instead },
           render(message(draft.kind.title, draft.args), this.language),
           { problem: applied.refusal },
           draft.at?.[0],

@@ -52,12 +52,14 @@ export function tiupDeployer(
     const sections = new Set(instances.map(({ section }) => section));
     const components = new Set(instances.map((instance) => deployedAs(after, instance)?.section.component));
     const isWhole = kept.filter(({ section }) => sections.has(section)).length === instances.length;
-    return isWhole ? `-R ${[...components].join(',')}` : nodesFlag(instances.map(({ id }) => id));
+    const all = [...state().topology.servers.values()].filter(({ section }) => sections.has(section));
+    const nodes = (isWhole ? all : instances).map(({ id }) => id);
+    return { flags: isWhole ? `-R ${[...components].join(',')}` : nodesFlag(nodes), nodes };
   };
   const edit: Deployer['edit'] = (changes, restarted) => {
     const edits = editsOf(changes);
     const labels = new Map(changes.relabelled?.map((one) => [one.id, storeLabels(one)]));
-    if (restarted.length > 0) return [editTopology(edits, { flags: chosen(restarted), labels })];
+    if (restarted.length > 0) return [editTopology(edits, { ...chosen(restarted), labels })];
     return edits.length === 0 ? [] : [editTopology(edits)];
   };
   const pins = () => editsOf({ fields: fields.filter(isPin) });

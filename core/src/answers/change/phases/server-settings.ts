@@ -13,6 +13,7 @@ import type { Edits } from '../deployer';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, valueInForce } from '../difference/settings';
 import { deployedAs } from '../difference/tiup-fields';
+import { encryptionConditions } from '../procedures/encryption';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
 export const restarting: StepKind = {
@@ -179,9 +180,12 @@ function add(
   book.add({
     kind,
     args: { keys: book.names([...keys].map((id) => ({ id }))), role: [...roles].join(', ') },
-    before: settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')
-      ? [message(binlogEnds)]
-      : [],
+    before: [
+      ...(settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')
+        ? [message(binlogEnds)]
+        : []),
+      ...encryptionConditions(settings),
+    ],
     commands: [...first, ...book.deployer.edit(edits, restarted)],
     operations: [...book.restart(restarted), ...(snapshots || resizes ? [book.configured('set')] : [])],
     at: [...settings, ...fields, ...manifests].map(({ at }) => at),

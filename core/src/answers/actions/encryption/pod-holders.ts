@@ -1,0 +1,95 @@
+/** The encryption of the Pods of TiKV and TiFlash, in the objects of TiDB Operator. */
+
+import { parseTomlText } from '../../../base/text/toml/toml';
+import { configValues } from '../../../input/formats/operator/config/values';
+import { asObject } from '../../../input/formats/operator/json';
+import type { Json } from '../../../input/schemas/operator/schema';
+import type { ClusterState } from '../action';
+import { mergePatch, valueAt, withValue } from '../kubectl-objects';
+import type { KeyHolder } from './key-holder';
+import { below, type Encryption, encryptionPrefix, type MasterKey } from './master-key';
+
+/** By the kind of an object: the path of what has `replicas`, and below it those of the Pod's fields and the configuration. */
+const places = [
+  ['tidbcluster', ['spec', 'tikv'], [], ['config']],
+  ['tidbcluster', ['spec', 'tiflash'], [], ['config', 'proxy']],
+  ['tikvgroup', ['spec'], ['template', 'spec'], ['config']],
+  ['tiflashgroup', ['spec'], ['template', 'spec'], ['proxyConfig']],
+] as const;
+
+/** The fields through which a Pod gets a key file, or access to a KMS. */
+const accessFields = [
+  'additionalVolumes',
+  'additionalVolumeMounts',
+  'annotations',
+  'env',
+  'envFrom',
+  'overlay',
+  'serviceAccount',
+];
+
+export function podHolders({ objects }: ClusterState): KeyHolder[] {
+  return [...objects].flatMap(([name, object]) =>
+    places.flatMap(([kind, set, pod, config]): KeyHolder[] => {
+      if (!name.startsWith(`${kind} `) || !valueAt(object, [...set, 'replicas'])) return [];
+      const path = [...set, ...pod, ...config];
+      const withKey: KeyHolder['withKey'] = (state, table, key, reached) => {
+        const old = state.objects.get(name);
+        const edited = withTable(valueAt(old, path), encryptionPrefix + table, key);
+        if (edited === undefined) return undefined;
+        const kept = accessFields.reduce(
+          (all, field) => {
+            const value = valueAt(reached.objects.get(name), [...set, ...pod, field]);
+            return value === undefined ? all : withValue(all, [...set, ...pod, field], value);
+          },
+          withValue(old, path, edited),
+        );
+        return { ...state, objects: new Map(state.objects).set(name, asObject(kept) ?? {}) };
+      };
+      return [
+        { id: [name, ...set.slice(1)].join(' > '), encryption: encryptionIn(valueAt(object, path)), withKey },
+      ];
+    }),
+  );
+}
+
+function encryptionIn(config: Json | undefined): Encryption {
+  if (typeof config !== 'string') return below(leavesOf(config, ''), encryptionPrefix);
+  const values = config.includes('encryption') ? configValues(parseTomlText(config).root) : [];
+  return below(
+    [...values].map(([key, value]) => [key, String(value)]),
+    encryptionPrefix,
+  );
+}
+
+function leavesOf(value: Json | undefined, path: string): (readonly [string, string])[] {
+  const object = asObject(value);
+  if (object === undefined) return [[path.slice(0, -1), String(value)]];
+  return Object.entries(object).flatMap(([key, inner]) => leavesOf(inner, `${path}${key}.`));
+}
+
+/** A configuration with this table in place of its own. Undefined for TOML that has the table inside an inline one. */
+function withTable(config: Json | undefined, table: string, key: MasterKey): Json | undefined {
+  if (Object.keys(asObject(config) ?? {}).length > 0)
+    return [...key].reduce(
+      (all, [field, value]) => withValue(all, `${table}.${field}`.split('.'), value),
+      mergePatch(config, withValue({}, table.split('.'), null)),
+    );
+  const text = [
+    ...linesOutside(typeof config === 'string' ? config : '', table),
+    `[${table}]`,
+    ...[...key].map(([field, value]) => `${field} = ${JSON.stringify(value)}`),
+    '',
+  ].join('\n');
+  return parseTomlText(text).problems.length === 0 ? text : undefined;
+}
+
+/** The lines of a TOML text that set nothing in a table. */
+function linesOutside(text: string, table: string): string[] {
+  let above = '';
+  return (text.trim() === '' ? [] : text.trimEnd().split('\n')).filter((line) => {
+    const [, header, key] = /^(?:\[+([\w.-]+)\]|([\w.-]+)=)/.exec(line.replace(/[\s"']/g, '')) ?? [];
+    if (header !== undefined) above = `${header}.`;
+    return !`${above}${key ?? ''}.`.startsWith(`${table}.`);
+  });
+}
