@@ -3,6 +3,8 @@
 import { type ChangeRequest, planning } from '../answers/change/plan';
 import type { TopologyReader } from '../answers/change/proof';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
+import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift';
+import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
 import type { Side, Sides } from '../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { syntaxFinding } from '../base/findings/syntax';
@@ -52,10 +54,6 @@ const messages = {
     en: 'Drift, which this plan does not correct unless the new file asks for it: {what}',
     'zh-cn': '配置漂移（除非新文件要求，本计划不会纠正）：{what}',
   },
-  unlisted: {
-    en: 'Only PD’s dump has {names}. They are removed, because the wanted file lacks them.',
-    'zh-cn': '{names} 只出现在 PD 转储中。目标文件没有它们，因此会被缩容。',
-  },
 } satisfies Record<string, Template>;
 
 const invalid: RefusalKind = {
@@ -79,6 +77,8 @@ export interface ChangeFiles {
   /** Each with what belongs to it, as for any other command. Dumps describe today, on whichever side they are. */
   readonly today: readonly InputFile[];
   readonly wanted: readonly InputFile[];
+  /** `today` is the wanted files with dumps, so the change is to make the cluster like the files. */
+  readonly isFromDumps?: boolean;
 }
 
 interface Opened {
@@ -153,7 +153,7 @@ export function openBoth(files: ChangeFiles, options: AnswerOptions): Result<Bot
     ofWanted,
   );
   if (!wanted.ok) return wanted;
-  const sides = sidesOf(today.result, wanted.result);
+  const sides = sidesOf(today.result, wanted.result, files.isFromDumps === true);
   const problem = mismatch(sides.today.cluster, sides.wanted.cluster);
   return problem === undefined
     ? { ok: true, result: { today: today.result, wanted: wanted.result, sides } }
@@ -194,10 +194,10 @@ function linesOf({ files }: Workspace) {
 }
 
 /** A side without a plan borrows the other's. The newer plan says how much data there is; today's tables stay today's. */
-function sidesOf(today: Opened, wanted: Opened): Sides {
-  const side = (own: Opened, cluster: Cluster, plan: Plan | undefined): Side => ({
+function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
+  const side = (own: Opened, cluster: Cluster, plan: Plan | undefined, running = cluster): Side => ({
     ...{ cluster: withMonitors(cluster, filesBeside(own)), plan, hasOwnPlan: own.plan !== undefined },
-    description: describeCluster(cluster, plan),
+    description: describeCluster(running, plan),
   });
   const planned = ({ cluster, plan }: Opened, other: Opened) =>
     plan !== undefined || other.plan === undefined || cluster.running !== undefined
@@ -213,14 +213,14 @@ function sidesOf(today: Opened, wanted: Opened): Sides {
       observed: { ...old.observed, ...now.observed },
       workload: { ...old.workload, ...now.workload, tables: old.workload.tables },
     };
-  const [before, after] = [planned(today, wanted), planned(wanted, today)];
+  const dumped = withUnfinishedUpgrade(planned(today, wanted));
+  const before = isFromDumps ? withoutDrift(dumped) : dumped;
+  const written = planned(wanted, today);
+  const after =
+    wanted.cluster.version.origin === 'default' ? { ...written, version: before.version } : written;
   return {
     today: side(today, before, current),
-    wanted: side(
-      wanted,
-      wanted.cluster.version.origin === 'default' ? { ...after, version: before.version } : after,
-      now,
-    ),
+    wanted: side(wanted, after, now, withDriftedNodes(after, before)),
   };
 }
 
@@ -272,8 +272,6 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
       ({ severity, code }) => severity === 'error' || (severity === 'warning' && aboutSettings.test(code)),
     );
   return (book) => {
-    const unlisted = book.difference.removed.filter(({ node }) => node === undefined);
-    if (unlisted.length > 0) book.risks.push(message(messages.unlisted, { names: book.names(unlisted) }));
     const drifts = runRulesOn(
       today.cluster,
       { clusters: [] },

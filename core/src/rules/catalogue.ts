@@ -48,6 +48,7 @@ import { labelsNotAMap } from './labels/not-a-map';
 import { order } from './labels/order';
 import { sharedForAll } from './labels/shared-for-all';
 import { sharedMachine } from './labels/shared-machine';
+import { strictMatch } from './labels/strict-match';
 import { unknownKey } from './labels/unknown-key';
 import { unknownToNodes } from './labels/unknown-to-nodes';
 import { unlabelledStores } from './labels/unlabelled-stores';
@@ -208,6 +209,7 @@ export const catalogue: readonly Rule[] = [
   unusedLevel,
   unknownKey,
   missingLevel,
+  strictMatch,
   misspeltLabel,
   sharedForAll,
   sharedMachine,

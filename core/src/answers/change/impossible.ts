@@ -7,6 +7,9 @@ import { outageWords } from '../survive/outage-first';
 import { outageNow } from '../survive/outage-now';
 import { byOperator } from './by-operator';
 import type { Phase, RefusalKind } from './runbook';
+import { deadMachines } from './running/dead-machines';
+import { driftedNodes } from './running/drift';
+import { storeVersions } from './running/store-versions';
 import { isPin } from './tiup';
 
 const newCluster = {
@@ -133,16 +136,6 @@ const refusals = {
       'zh-cn': '在其他 {subject} 保留或新增 store，或改用更细的 isolation-level。',
     },
   },
-  unhealthy: {
-    reason: {
-      en: '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
-      'zh-cn': '{subject} 已宕机。此时重启、缩容或减少副本都可能使 Region 失去多数派。',
-    },
-    instead: {
-      en: 'Bring it back first, or scale it in as a change of its own. Then take new dumps.',
-      'zh-cn': '请先恢复它，或单独将其缩容，然后重新获取转储。',
-    },
-  },
   outage: {
     reason: {
       en: '{cause} No change is safe before the service is back.',
@@ -152,26 +145,6 @@ const refusals = {
       en: 'Bring back what can still start, and scale in nothing. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then take new dumps.',
       'zh-cn':
         '请先恢复仍能启动的节点，不要缩容。若节点确定无法再启动，请按 `regionwise why` 给出的步骤恢复，然后重新获取转储。',
-    },
-  },
-  deadPd: {
-    reason: {
-      en: 'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
-      'zh-cn': 'PD 成员 {subject} 已宕机。此时重启或变更成员可能使 PD 失去多数派。',
-    },
-    instead: {
-      en: 'Bring it back first, or replace it as a change of its own. Then take new dumps.',
-      'zh-cn': '请先恢复该成员，或单独替换它，然后重新导出状态。',
-    },
-  },
-  leaving: {
-    reason: {
-      en: '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
-      'zh-cn': '{subject} 仍处于 Offline：同一 Region 的两个 store 将同时下线，且其间存储卷无法扩容。',
-    },
-    instead: {
-      en: 'Wait until it is Tombstone, then take new dumps.',
-      'zh-cn': '请等它变为 Tombstone 后重新获取转储。',
     },
   },
 } satisfies Record<string, RefusalKind>;
@@ -256,33 +229,6 @@ const counts: Phase = (book) => {
   }
 };
 
-/** What the dumps show now. */
-const health: Phase = (book) => {
-  const { stores, view } = book.sides.today.description;
-  const operations = book.steps.flatMap((step) => step.operations ?? []);
-  const leaves = operations.flatMap((one) => one.leaves).filter(({ role }) => role === 'tikv');
-  const inState = (...states: string[]) =>
-    stores.flatMap(({ node, state }) => (node.role === 'tikv' && states.includes(state) ? [node] : []));
-  const [down, offline] = [inState('Down', 'Disconnected'), inState('Offline')];
-  const stays = (node: (typeof leaves)[number]) => !leaves.includes(node);
-  const restarts = operations.some(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));
-  const lowers = book.cluster.view.config.replication.maxReplicas < view.config.replication.maxReplicas;
-  if (down.length > 0 && (restarts || lowers || (leaves.length > 0 && down.some(stays))))
-    book.refuse(refusals.unhealthy, book.names(down));
-  const deadPd = book.cluster.nodes.filter(
-    ({ id, role }) =>
-      role === 'pd' && book.state.dead.has(id) && book.difference.kept.some((one) => one.id === id),
-  );
-  if (
-    deadPd.length > 0 &&
-    operations.some((one) => [...one.nodes, ...one.joins, ...one.leaves].some(({ role }) => role === 'pd'))
-  )
-    book.refuse(refusals.deadPd, book.names(deadPd));
-  const resizes = book.difference.manifests.some(({ what }) => what === 'volumes');
-  if (offline.length > 0 && (resizes || (leaves.length > 0 && offline.some(stays))))
-    book.refuse(refusals.leaving, book.names(offline));
-};
-
 /** During an outage this is the only refusal: others may advise a scale-in, which deletes copies that a quorum needs. */
 export const duringOutage: Phase = (book) => {
   const outage = outageNow(book.sides.today.description);
@@ -294,4 +240,11 @@ export const duringOutage: Phase = (book) => {
 };
 
 /** After the steps are written. */
-export const impossible: readonly Phase[] = [fixedValues, ...byOperator, counts, health];
+export const impossible: readonly Phase[] = [
+  fixedValues,
+  ...byOperator,
+  counts,
+  storeVersions,
+  driftedNodes,
+  deadMachines,
+];

@@ -23,6 +23,8 @@ import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import { kubectlDeployer } from './kubectl';
 import { followRules, type Part, partsOf, withParts } from './parts';
+import { type DeadNodes, deadNodesOf } from './running/dead-machines';
+import { obstacleTo } from './running/obstacles';
 import type { Sides } from './sides';
 import { startState } from './state';
 import { tiupDeployer } from './tiup';
@@ -101,6 +103,7 @@ export class Runbook {
   readonly parts: readonly Part[];
   readonly deployer: Deployer;
   readonly start: ClusterState;
+  readonly deadNodes: DeadNodes;
   /** After the steps so far. */
   state: ClusterState;
   /** After each step. */
@@ -117,7 +120,8 @@ export class Runbook {
   ) {
     this.parts = partsOf(sides);
     const start = withParts(sides.today.description, this.parts);
-    this.start = startState(withNodesOf(start, sides.wanted.description), difference);
+    this.deadNodes = deadNodesOf(sides.today, difference);
+    this.start = startState(withNodesOf(start, sides.wanted.description), difference, this.deadNodes);
     this.state = this.start;
     this.first = { start, cluster: this.cluster };
     this.members = new Set(start.nodes);
@@ -138,7 +142,8 @@ export class Runbook {
   /** Commands go to a PD and a TiDB that are there at this step, the newest first: old ones may be about to leave. */
   get subject(): Subject {
     const stays = (node: Node) =>
-      Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id));
+      Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id)) -
+      2 * Number(this.deadNodes.doubtful.some(({ id }) => id === node.id));
     const servers = [...this.members].filter(
       ({ id, role }) => (role === 'pd' || role === 'tidb') && !this.state.dead.has(id),
     );
@@ -170,6 +175,7 @@ export class Runbook {
     const access = this.subject;
     const [rollback, destroys]: [Action[], Message[]] = [[], []];
     const { rules } = this.cluster;
+    const [before, refused] = [this.state, this.refusals.length];
     let deletesData = false;
     for (const action of draft.commands) {
       if (typeof action === 'string') continue;
@@ -187,6 +193,13 @@ export class Runbook {
           { problem: applied.refusal },
           draft.at?.[0],
         );
+    }
+    const obstacle = obstacleTo(this, draft, before, this.members);
+    if (obstacle !== undefined) {
+      // It has a better way out than what the commands refuse for the same cause.
+      this.refusals.length = refused;
+      const { kind, subject, args } = obstacle;
+      if (!this.refusals.some((one) => one.reason.template === kind.reason)) this.refuse(kind, subject, args);
     }
     if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
       followRules(this.parts, this.cluster, this.sides.wanted.description.unknownLabels);

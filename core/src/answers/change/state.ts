@@ -1,6 +1,7 @@
 /** The state that a change starts from, and the parts of it that the wanted files give. */
 
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
+import { isTombstone } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlacementPolicy } from '../../input/cluster/placement';
 import type { Description } from '../../model/description/describe';
@@ -13,9 +14,14 @@ import { storedTopologyOf } from '../actions/stored-topology';
 import type { Difference } from './difference/difference';
 import { objectsIn } from './difference/manifests';
 import { isPersisted, valueInForce } from './difference/settings';
+import type { DeadNodes } from './running/dead-machines';
 
 /** `cluster`: today's, with the stores that will join. */
-export function startState(cluster: Description, { before, settings }: Difference): ClusterState {
+export function startState(
+  cluster: Description,
+  { before, settings, removed, redeployed }: Difference,
+  { shown, presumed }: DeadNodes,
+): ClusterState {
   const { maxReplicas, locationLabels, isolationLevel, strictlyMatchLabel } = cluster.view.config.replication;
   const pdSettings = new Map([
     ['replication.max-replicas', `${maxReplicas}`],
@@ -27,13 +33,16 @@ export function startState(cluster: Description, { before, settings }: Differenc
     const text = valueInForce(cluster.version, change, 'before');
     if (text !== undefined) pdSettings.set(change.key, text);
   }
+  const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((one) =>
+    isTombstone(before, one),
+  );
   return {
     cluster,
     pdSettings,
     sql: sqlEntries(before),
-    topology: storedTopologyOf(before),
+    topology: { ...storedTopologyOf(before), leaving: new Set(tombstones.map(({ id }) => id)) },
     objects: objectsIn(before),
-    dead: new Set(cluster.nodes.flatMap(({ id, isDown }) => (isDown ? id : []))),
+    dead: new Set([...shown, ...presumed].map(({ id }) => id)),
   };
 }
 

@@ -53,7 +53,8 @@ export function broughtBy(version: string, releases: readonly string[]): string 
   );
 }
 
-function isSameLine(a: string, b: string): boolean {
+/** Whether two versions differ at most in their patch. */
+export function isSameLine(a: string, b: string): boolean {
   const [one, two] = [parseVersion(a), parseVersion(b)];
   return one?.major === two?.major && one?.minor === two?.minor;
 }

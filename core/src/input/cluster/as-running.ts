@@ -21,3 +21,8 @@ export function shownStateOf({ running, shown }: Cluster, instance: Instance): R
   const other = shown?.states.get(instance.id)?.state;
   return other !== undefined && isWorse(other, dumped) ? other : dumped;
 }
+
+/** The store has left PD for good. Its deployer may still list it. */
+export function isTombstone(cluster: Cluster, instance: Instance): boolean {
+  return shownStateOf(cluster, instance) === 'Tombstone';
+}

@@ -280,7 +280,7 @@ function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
  * The cluster with the PD members of its dump. The file's stay if the dump has as many, or none of them: then the two
  * more likely spell the same members differently.
  */
-function withDumpedMembers(cluster: Cluster): Cluster {
+export function withDumpedMembers(cluster: Cluster): Cluster {
   const members = cluster.running?.state.members;
   if (members === undefined || cluster.kind === 'tiup-scale-out') return cluster;
   const listed = cluster.instances.filter(({ role }) => role === 'pd');

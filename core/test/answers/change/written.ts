@@ -65,20 +65,30 @@ export interface DumpedStore {
   readonly labels: Readonly<Record<string, string>>;
   readonly state?: string;
   readonly port?: number;
+  readonly version?: string;
+  /** The time of day of its last heartbeat. */
+  readonly heartbeat?: string;
 }
 
 /** `pd-ctl store`. Ids count from 1. */
 export function storeDump(stores: readonly DumpedStore[]): string {
   return JSON.stringify({
     count: stores.length,
-    stores: stores.map(({ host, labels, state = 'Up', port = 20160 }, at) => ({
+    stores: stores.map(({ host, labels, state = 'Up', port = 20160, version, heartbeat }, at) => ({
       store: {
         id: at + 1,
         address: `${host}:${port}`,
         labels: Object.entries(labels).map(([key, value]) => ({ key, value })),
+        version,
         state_name: state,
       },
-      status: { capacity: '500GiB', available: '450GiB', used_size: '50GiB', region_count: 500 },
+      status: {
+        capacity: '500GiB',
+        available: '450GiB',
+        used_size: '50GiB',
+        region_count: 500,
+        last_heartbeat_ts: heartbeat && `2026-03-02T${heartbeat}:00Z`,
+      },
     })),
   });
 }

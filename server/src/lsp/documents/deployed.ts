@@ -113,7 +113,7 @@ async function withDumps(session: Session, { inputs }: OpenDocument, folder: str
     if (text === undefined) return refuse(messages.unreadable, session, uri);
     files.push({ path: session.documents.pathOf(uri), text, state: true, companion: true });
   }
-  return { ok: true, result: { files } };
+  return { ok: true, result: { files, isFromDumps: true } };
 }
 
 function refuse(template: Template, { documents }: Session, uri: string): Result<never> {

@@ -7,7 +7,9 @@ import { type InputFile, withNeighbours } from '#core/workspace';
 import type { Asked } from './asked';
 
 /** The deployed files, or the document's folder as it was then. */
-export type Today = { readonly files: readonly InputFile[] } | { readonly folder: readonly InputFile[] };
+export type Today =
+  | { readonly files: readonly InputFile[]; readonly isFromDumps?: true }
+  | { readonly folder: readonly InputFile[] };
 
 export interface ChangeAsked extends Asked {
   readonly today: Today;
@@ -48,5 +50,7 @@ function* phrases(asked: ChangeAsked): Generator<unknown, Phrase[]> {
 }
 
 function sidesOf({ path, today, wanted }: ChangeAsked): ChangeFiles {
-  return { today: 'files' in today ? today.files : withNeighbours(path, today.folder), wanted };
+  return 'files' in today
+    ? { today: today.files, wanted, isFromDumps: today.isFromDumps === true }
+    : { today: withNeighbours(path, today.folder), wanted };
 }

@@ -1,6 +1,6 @@
 /** What differs between today's cluster and the wanted one. It plays nothing, so that a lens can ask for it. */
 import { groupBy } from '../../../base/collections/maps';
-import { asRunning } from '../../../input/cluster/as-running';
+import { isTombstone } from '../../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sameLabels } from '../../../input/formats/pd/apply';
 import { type ManifestChange, manifestChanges } from './manifests';
@@ -12,6 +12,7 @@ export interface Difference {
   readonly before: Cluster;
   readonly after: Cluster;
   readonly added: readonly Instance[];
+  /** Never a store that only a dump has: no line of the change asks for that. */
   readonly removed: readonly Instance[];
   /** The old one must be gone before the new one can start: it has the same address, port or directory. */
   readonly redeployed: readonly Kept[];
@@ -30,7 +31,10 @@ export interface Difference {
 
 /** Instances are the same if their role and address are. What dumps say of `today` outranks its file. */
 export function differenceOf(today: Cluster, after: Cluster): Difference {
-  const before = asRunning(today);
+  const { absent, unlisted } = today.running ?? {};
+  // The deployer lists a Tombstone until it is pruned.
+  const isDeployed = (one: Instance) => !absent?.has(one) || isTombstone(today, one);
+  const before = absent?.size ? { ...today, instances: today.instances.filter(isDeployed) } : today;
   const kinds = [before, after]
     .map(({ instances }) => instances.find(({ role }) => role === 'tiflash'))
     .map((one) => one && isInS3(one));
@@ -62,7 +66,7 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     before,
     after,
     added: after.instances.filter((one) => !paired.has(one)),
-    removed: before.instances.filter((one) => !paired.has(one)),
+    removed: before.instances.filter((one) => !paired.has(one) && !unlisted?.has(one)),
     redeployed,
     kept: kept.map(([, now]) => now),
     relabelled: kept.flatMap(([was, now]) => (isRelabelled(written.get(was) ?? was, now) ? [now] : [])),

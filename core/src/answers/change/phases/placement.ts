@@ -132,8 +132,9 @@ export const placement: Phase = (book) => {
       ? []
       : [(waits: boolean) => add(book, { kind: unlabelling, args: {}, commands: stale }, waits)]),
   ];
-  for (const move of moves) move(move === moves.at(-1) && leaving.length === 0);
-  book.isMoving = moves.length > 0 && leaving.length > 0;
+  const drains = book.nodesOf(leaving).length > 0;
+  for (const move of moves) move(move === moves.at(-1) && !drains);
+  book.isMoving = moves.length > 0 && drains;
   // Old stores still give room while others are redeployed.
   redeploy(book);
   leave(book, leaving);

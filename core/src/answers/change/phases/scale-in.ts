@@ -2,6 +2,7 @@
 
 import { atLeast } from '../../../base/facts/versions';
 import { message, type Template } from '../../../base/messages/message';
+import { isTombstone } from '../../../input/cluster/as-running';
 import type { Instance } from '../../../input/cluster/cluster';
 import { isForTiflash } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
@@ -122,7 +123,9 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, cluster } = book;
-  const waves = wavesOf(book, instances);
+  // A Tombstone only waits for TiUP's prune. Its Pod still has to be scaled in.
+  const running = instances.filter((one) => cluster.isKubernetes || !isTombstone(difference.before, one));
+  const waves = running.length === 0 ? [] : wavesOf(book, running);
   const isLastCdc =
     first.role === 'ticdc' && difference.after.instances.every(({ role }) => role !== 'ticdc');
   const isWave = waves.length > 1 && isStore(first);
@@ -153,7 +156,7 @@ export function leave(book: Runbook, instances: readonly Instance[]): void {
       at,
     });
   }
-  book.isMoving = false;
+  if (waves.length > 0) book.isMoving = false;
   const commands = deployer.cleanUp(instances);
   if (commands.length > 0) book.add({ kind: cleaning, args: argsOf(instances), commands, at });
 }

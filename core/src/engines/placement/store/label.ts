@@ -38,3 +38,11 @@ export function engineOf(store: Store, profile: Profile): Engine | undefined {
   if (value === 'tiflash') return value;
   return value === 'tiflash_compute' && profile.tiflashComputeEngine ? value : undefined;
 }
+
+/** The keys for which `strictly-match-label` refuses a store: levels without a value, and other labels. Source: `checkStoreLabels`. */
+export function strictMismatches(labels: readonly StoreLabel[], levels: readonly string[]): string[] {
+  return [
+    ...levels.filter((level) => labelValueIn(labels, level) === ''),
+    ...labels.flatMap(({ key }) => (key === engineKey || levels.includes(key) ? [] : key)),
+  ];
+}

@@ -1,0 +1,140 @@
+/** Why the running cluster cannot take a step now. The same step may be safe later, once a dead node has left. */
+
+import type { Role } from '../../../base/facts/roles';
+import type { Arguments } from '../../../base/messages/message';
+import { strictMismatches } from '../../../engines/placement/store/label';
+import type { Node } from '../../../model/description/nodes';
+import { holdsRegions } from '../../../model/description/stores';
+import type { ClusterState } from '../../actions/action';
+import type { Draft, RefusalKind, Runbook } from '../runbook';
+import { storeAhead } from './store-versions';
+
+const refusals = {
+  deadStore: {
+    reason: {
+      en: '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
+      'zh-cn': '{subject} 已宕机。此时重启、缩容或减少副本都可能使 Region 失去多数派。',
+    },
+    instead: {
+      en: 'Bring it back first, or scale it in as a change of its own. Then take new dumps.',
+      'zh-cn': '请先恢复它，或单独将其缩容，然后重新获取转储。',
+    },
+  },
+  deadPd: {
+    reason: {
+      en: 'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
+      'zh-cn': 'PD 成员 {subject} 已宕机。此时重启或变更成员可能使 PD 失去多数派。',
+    },
+    instead: {
+      en: 'Bring it back first, or replace it as a change of its own. Then take new dumps.',
+      'zh-cn': '请先恢复该成员，或单独替换它，然后重新导出状态。',
+    },
+  },
+  doubtful: {
+    reason: {
+      en: 'No dump shows whether {subject} is up, and another node of its machine is down. The safe order depends on that.',
+      'zh-cn':
+        '转储中没有 {subject} 的状态，而同一机器上的其他节点已宕机。安全的执行顺序取决于该节点是否存活。',
+    },
+    instead: {
+      en: 'Save the output of `pd-ctl {dump}` as {dump}.json beside the other dumps.',
+      'zh-cn': '请将 `pd-ctl {dump}` 的输出保存为 {dump}.json，与其他转储放在一起。',
+    },
+  },
+  offline: {
+    reason: {
+      en: '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
+      'zh-cn': '{subject} 仍处于 Offline：同一 Region 的两个 store 将同时下线，且其间存储卷无法扩容。',
+    },
+    instead: {
+      en: 'Wait until it is Tombstone, then take new dumps.',
+      'zh-cn': '请等它变为 Tombstone 后重新获取转储。',
+    },
+  },
+  member: {
+    reason: {
+      en: '{subject} is a PD member already, and only the old file lacks it. A scale-out would fail.',
+      'zh-cn': '{subject} 已是 PD 成员，只是旧文件中没有它。再次扩容会失败。',
+    },
+    instead: { en: 'Add it to the old file.', 'zh-cn': '请将其写入旧文件。' },
+  },
+  ahead: {
+    reason: {
+      en: '{subject} runs {found}, and the old file says {stated}. Nodes could restart in a version that this plan has not checked.',
+      'zh-cn': '{subject} 运行的是 {found}，而旧文件中为 {stated}。节点重启后可能运行本计划未检查过的版本。',
+    },
+    instead: {
+      en: 'If an upgrade to {found} broke off, finish it first, as a change of its own. If the file is old, correct its version.',
+      'zh-cn': '若升级到 {found} 的过程曾中断，请先单独完成升级。若文件已过时，请更正其中的版本。',
+    },
+  },
+  strict: {
+    reason: {
+      en: 'strictly-match-label is on, so PD would refuse {subject}: its labels differ from location-labels in {keys}.',
+      'zh-cn':
+        '已开启 strictly-match-label，PD 会拒绝 {subject}：其标签与 location-labels 在 {keys} 上不一致。',
+    },
+    instead: {
+      en: 'Give it exactly the location labels, or switch strictly-match-label off.',
+      'zh-cn': '请为其设置与 location-labels 完全一致的标签，或关闭 strictly-match-label。',
+    },
+  },
+} satisfies Record<string, RefusalKind>;
+
+export interface Obstacle {
+  readonly kind: RefusalKind;
+  readonly subject: string;
+  readonly args: Arguments;
+}
+
+/** The first obstacle to a step whose actions have led from `before` to `book.state`. `members`: the nodes before it. */
+export function obstacleTo(
+  book: Runbook,
+  { operations = [], at }: Draft,
+  before: ClusterState,
+  members: ReadonlySet<Node>,
+): Obstacle | undefined {
+  const { cluster, sides, difference, deadNodes } = book;
+  const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((part) =>
+    operations.flatMap((one) => one[part]),
+  );
+  const has = (role: Role, nodes: readonly Node[]) => nodes.some((node) => node.role === role);
+  const isDead = ({ id }: Node) => before.dead.has(id);
+  const staying = (role: Role, test: (node: Node) => boolean) =>
+    [...members].filter((node) => node.role === role && !leaves.includes(node) && test(node));
+  const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((one) => one.id === id);
+  const isOffline = ({ id }: Node) =>
+    sides.today.description.stores.some(({ node, state }) => node.id === id && state === 'Offline');
+  const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
+  const takesCopies =
+    has('tikv', [...restarts, ...leaves]) || maxReplicas < before.cluster.view.config.replication.maxReplicas;
+  // etcd takes no new member while one is down ("unhealthy cluster"). A dead member may always leave.
+  const needsMembers = has('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);
+  const growsVolumes = difference.manifests.some((one) => one.what === 'volumes' && at?.includes(one.at));
+  const rows: readonly (readonly [RefusalKind, boolean, () => readonly Node[], Arguments?])[] = [
+    [refusals.deadStore, takesCopies, () => staying('tikv', isDead)],
+    [refusals.deadPd, needsMembers, () => staying('pd', isDead)],
+    [refusals.doubtful, takesCopies, () => staying('tikv', isDoubtful), { dump: 'store' }],
+    [refusals.doubtful, needsMembers, () => staying('pd', isDoubtful), { dump: 'health' }],
+    [refusals.offline, growsVolumes || has('tikv', leaves), () => staying('tikv', isOffline)],
+    [refusals.member, has('pd', joins), () => staying('pd', (node) => joins.includes(node))],
+  ];
+  for (const [kind, applies, nodesOf, args = {}] of rows) {
+    const nodes = applies ? nodesOf() : [];
+    if (nodes.length > 0) return { kind, subject: book.names(nodes), args };
+  }
+  // TiUP copies the new programs to all machines before its first restart. The operator rolls them out by itself.
+  const isUpgraded = cluster.isKubernetes
+    ? difference.manifests.some(({ what }) => what === 'version')
+    : cluster.version !== book.start.cluster.version;
+  const ahead = restarts.length > 0 && !isUpgraded ? storeAhead(sides.today.cluster) : undefined;
+  if (ahead !== undefined)
+    return { kind: refusals.ahead, subject: ahead.id, args: { found: ahead.found, stated: ahead.stated } };
+  // A Pod gets its labels from its Node.
+  const checked = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
+  for (const { node, store } of cluster.stores) {
+    const keys = checked.includes(node) ? strictMismatches(store.labels, locationLabels) : [];
+    if (keys.length > 0) return { kind: refusals.strict, subject: node.id, args: { keys: keys.join(', ') } };
+  }
+  return undefined;
+}
