@@ -6,7 +6,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { setupLines } from '#core/answers/actions/shell';
+import { sharedSetup } from '#core/answers/actions/setup';
+import type { Runbook } from '#core/answers/change/runbook';
+import { printedCommands } from '#core/answers/change/step-result';
 import type { Result } from '#core/base/result';
 import { collect } from '#core/commands/collect';
 import { simulate } from '#core/commands/simulate';
@@ -14,7 +16,7 @@ import { why } from '#core/commands/why';
 import type { SimulateResult } from '#core/model/results/results';
 import type { WhyResult } from '#core/model/results/why-result';
 import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/drawn';
-import { commandsOf, inputFiles, rollbackOf, runbookOf } from '../../core/test/answers/change/written';
+import { inputFiles, runbookOf } from '../../core/test/answers/change/written';
 import { collectText } from '../../server/src/cli/output/collect-text';
 
 const language = 'en';
@@ -39,8 +41,21 @@ function assertClean(scripts: readonly string[]): void {
   assert.equal(status, 0, error?.message ?? stdout + stderr);
 }
 
-function scriptOf(commands: readonly string[]): string[] {
-  return commands.length === 0 ? [] : [[...setupLines(commands), ...commands, ''].join('\n')];
+function scriptOf(lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [[...lines, ''].join('\n')];
+}
+
+/** The steps, and then their rollback. */
+function planScript({ steps }: Runbook): string[] {
+  const blocks = [
+    ...steps,
+    ...steps.toReversed().map(({ rollback, access }) => ({ commands: rollback, access })),
+  ];
+  const { setup, commands } = sharedSetup(
+    blocks.map(({ commands, access }) => ({ commands: printedCommands(commands, access), access })),
+    language,
+  );
+  return scriptOf([...setup, ...commands.flat()]);
 }
 
 /** The files of a sample by their paths in it. `isWanted` chooses among them. */
@@ -56,7 +71,7 @@ function sample(name: string, isWanted = (_: string) => true): Record<string, st
 function nextScripts(answer: Result<WhyResult | SimulateResult>): string[] {
   if (!answer.ok) return [];
   const { next } = 'next' in answer.result ? answer.result : answer.result.verdict;
-  return next.flatMap(({ commands }) => scriptOf(commands));
+  return scriptOf(next.flatMap(({ setup = [], commands }) => [...setup, ...commands]));
 }
 
 describe('shellcheck', function () {
@@ -77,7 +92,7 @@ describe('shellcheck', function () {
       runbookOf(sample('kubernetes'), sample('changes/kubernetes')),
       ...drawn.map(([today, wanted]) => runbookOf(runningFilesOf(today), filesOf(wanted))),
     ];
-    assertClean(books.flatMap((book) => [commandsOf(book), rollbackOf(book)].flatMap(scriptOf)));
+    assertClean(books.flatMap(planScript));
   });
 
   it('passes the script of collect', () => {

@@ -17,7 +17,7 @@ export const changeWords = {
   limit: { en: ', limited by ', 'zh-cn': '，取决于 ' },
   meanwhile: { en: 'Meanwhile', 'zh-cn': '影响' },
   ifSkipped: { en: 'If skipped', 'zh-cn': '若跳过' },
-  setup: { en: 'Set these variables first', 'zh-cn': '请先设置以下变量' },
+  setup: { en: 'Run this first, in the same shell', 'zh-cn': '请先在同一个 shell 中执行' },
   undo: { en: 'Rollback', 'zh-cn': '回退' },
   refused: { en: 'Refused', 'zh-cn': '拒绝' },
   instead: { en: 'Instead', 'zh-cn': '建议' },

@@ -56,7 +56,7 @@ ${table && tableBlock(table, view)}
 <p class="note">${words.fixed[language]}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
-${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${commandList(setup, language)}</section>`}
+${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${commandBlock(setup.join('\n'), language)}</section>`}
 ${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
 ${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumptions[language]}</summary>${list(assumptions)}</details>`}
 </main>`;

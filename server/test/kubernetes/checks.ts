@@ -62,12 +62,15 @@ function plan(from: string, to: string): ChangeResult {
   return answer.result;
 }
 
-/** No Pod runs, so there is no pd-ctl, no SQL and no StatefulSet. */
-function scriptOf(steps: readonly { readonly commands: readonly string[] }[]): string {
-  return steps
-    .flatMap(({ commands }) => commands)
-    .filter((command) => /^kubectl (?!exec|delete .* statefulset)/m.test(command))
-    .join('\n');
+/** No Pod runs, so there is no pd-ctl, no SQL and no StatefulSet. The checks set the variables, or leave them out on purpose. */
+function scriptOf(
+  { setup }: ChangeResult,
+  steps: readonly { readonly commands: readonly string[] }[],
+): string {
+  const commands = steps
+    .flatMap((step) => step.commands)
+    .filter((command) => /^kubectl (?!exec|delete .* statefulset)/m.test(command));
+  return [...setup.filter((line) => !line.startsWith('export ')), ...commands].join('\n');
 }
 
 /** The objects in kubectl's JSON, in any order. */
@@ -107,14 +110,15 @@ export function checks(server: ApiServer): Check[] {
   let plans = 0;
   /** Plans take turns in the two shells. An exhaustive run tries each plan in both. */
   const tryPlan = async (from: string, to: string) => {
-    const { steps, rollback = [] } = plan(from, to);
+    const result = plan(from, to);
+    const { steps, rollback = [] } = result;
     const [old, wanted] = [await asStored(from), await asStored(to)];
     const inShell = async (shell: string) => {
       const NAMESPACE = await deploy(from);
       const options = { shell, variables: { ...secrets, NAMESPACE } };
-      await server.run(scriptOf(steps), options);
+      await server.run(scriptOf(result, steps), options);
       assert.deepEqual(objectsIn(await get(NAMESPACE)), wanted);
-      await server.run(scriptOf(rollback), options);
+      await server.run(scriptOf(result, rollback), options);
       if (steps.every(({ destroys = [] }) => destroys.length === 0))
         assert.deepEqual(objectsIn(await get(NAMESPACE)), old);
     };
@@ -124,8 +128,9 @@ export function checks(server: ApiServer): Check[] {
   const tryWithoutSecret = async (name: string) => {
     const [from, to] = [manifests(v1.base, []), manifests(v1.base, [v1.planned[name] ?? {}])];
     const NAMESPACE = await deploy(from);
+    const result = plan(from, to);
     // As pasted into a terminal, where a failed line does not stop the next.
-    const script = `set +e\n${scriptOf(plan(from, to).steps)}`;
+    const script = `set +e\n${scriptOf(result, result.steps)}`;
     for (const shell of shells)
       await assert.rejects(
         server.run(script, { shell, variables: { NAMESPACE } }),

@@ -87,8 +87,5 @@ function escaped(name: string): string {
 
 /** A secret may hold quotes, backslashes and line ends, which would end or change the JSON string around it. */
 function escapeLines(secrets: Secrets): string[] {
-  const filter = String.raw`sed 's/[\\"]/\\&/g; $!s/$/\\n/' | tr -d '\n'`;
-  return [...secrets.keys()].map(
-    (name) => `${name.toLowerCase()}=$(printf '%s\\n' "\${${name}:?}" | ${filter})`,
-  );
+  return [...secrets.keys()].map((name) => `${name.toLowerCase()}=$(json_text "\${${name}:?}")`);
 }

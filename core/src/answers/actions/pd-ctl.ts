@@ -31,13 +31,14 @@ export function pdCtlOf(access: Access): (command: string) => string {
   return (command) => `${program} ${command}`;
 }
 
-export function pdRead(access: Access, command: string): string {
-  return `${pdCtlOf(access)(command)} </dev/null`;
+/** A call of the shell function `pd`, which `setup.ts` defines for the access. It fails when PD refuses or is not there. */
+export function pdRead(_: Access, command: string): string {
+  return `pd ${command}`;
 }
 
-/** pd-ctl exits with 0 when PD refuses or is not there. So the reply is printed, and must match `success`. */
-export function pdChange(access: Access, command: string, success = '^Success|successfully'): string {
-  return checked(pdRead(access, command), success);
+/** The same for a change. `success`: what the reply must show besides. */
+export function pdChange(access: Access, command: string, success?: string): string {
+  return success === undefined ? pdRead(access, command) : checked(pdRead(access, command), success);
 }
 
 /** A change that reads a JSON list from a file. The file is written where pd-ctl runs. */
@@ -61,17 +62,16 @@ export interface StoreName {
   readonly id?: number | undefined;
 }
 
-/** A command about a store, after one that asks PD for its id where that is not known. */
-export function withStoreId(
-  access: Access,
-  { address, id }: StoreName,
-  command: (id: string) => string,
-): string[] {
-  if (id !== undefined) return [command(`${id}`)];
-  // A Pod's address is its name with that of its Service.
-  const start = shellWord(`"${access.platform === 'kubernetes' ? `${address}.` : `${hostPort(address)}"`}`);
-  const find = `awk -v a=${start} '/"id":/ { id = $2 } /"address":/ && index($2, a) == 1 { sub(/,/, "", id); print id }'`;
-  return [`store=$(${pdRead(access, 'store')} | ${find})`, command(`"\${store:?}"`)];
+/** PD's ids of these stores as one word, joined by commas. The shell function `store_id` asks PD where one is not known. */
+export function storeIds(stores: readonly StoreName[]): string {
+  return stores.every(({ id }) => id !== undefined)
+    ? stores.map(({ id }) => id).join(',')
+    : `"$(store_id ${stores.map(({ address }) => shellWord(hostPort(address))).join(' ')})"`;
+}
+
+/** A command about a store. */
+export function withStoreId(_: Access, store: StoreName, command: (id: string) => string): string[] {
+  return [command(storeIds([store]))];
 }
 
 /** Keeps a store that is still Offline. pd-ctl has `cancel-delete` since v6.1.0. */

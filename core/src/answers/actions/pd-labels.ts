@@ -50,7 +50,7 @@ export function deleteLabel(store: NodeStore, key: string, rest: readonly StoreL
         ? [key, '--delete']
         : [...rest.flatMap((label) => [label.key, label.value]), '--force'];
       return withStoreId(access, store, (id) =>
-        pdChange(access, `store label ${id} ${words.map(shellWord).join(' ')}`, '^Success|is deleted'),
+        pdChange(access, `store label ${id} ${words.map(shellWord).join(' ')}`),
       );
     },
     apply: (state) => {

@@ -50,11 +50,7 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
       const [section, ...rest] = key.split('.');
       if (section === 'controller')
         return [
-          pdChange(
-            access,
-            `resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`,
-            'Success',
-          ),
+          pdChange(access, `resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`),
         ];
       const name =
         section === 'replication-mode'

@@ -35,7 +35,7 @@ export function secretVariable(key: string): string {
 
 /** For a program that exits with 0 on errors: prints its output, and fails unless a line matches `success`. */
 export function checked(command: string, success: string): string {
-  return `${command} | awk '1; /${success}/ { ok = 1 } END { exit !ok }'`;
+  return `${command} | must_show ${shellWord(success)}`;
 }
 
 /** A command that reads these lines from its standard input. None of them may hold a line end. */
@@ -58,14 +58,4 @@ export function withSecretInput(command: string, lines: readonly string[]): stri
     ...lines.map((line) => replaceSecrets(line.replace(/[\\$`]/g, '\\$&'), variable)),
     'EOF',
   ].join('\n');
-}
-
-/** Lines for the top of a script: they stop it until every variable of these commands is set. */
-export function setupLines(commands: readonly string[]): string[] {
-  const names = commands.flatMap((command) =>
-    [...command.replace(/<<'EOF'.*/s, '').matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
-      ([, name]) => name,
-    ),
-  );
-  return [...new Set(names)].map((name) => `export ${name}="\${${name}:?}"`);
 }

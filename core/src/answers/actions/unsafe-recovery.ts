@@ -7,7 +7,7 @@ import { atLeast } from '../../base/facts/versions';
 import { message, type Template } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
 import { kubectl } from './kubectl';
-import { pdChange, pdRead, type StoreName, tlsFlags } from './pd-ctl';
+import { pdChange, pdRead, type StoreName, storeIds, tlsFlags } from './pd-ctl';
 import { destroys, isRunning, pdServes, withRecovery } from './processes';
 import { hostPort, shellWord, wordOr } from './shell';
 
@@ -23,16 +23,6 @@ const messages = {
 } satisfies Record<string, Template>;
 
 export const autoDetectSince = 'v6.3.0';
-
-/** Sets `$stores` to the ids of all these stores, or to nothing if PD lacks one of them. */
-function findStoreIds(access: Access, stores: readonly StoreName[]): string {
-  // A Pod's address is its name with that of its Service.
-  const starts = stores.map(({ address }) =>
-    access.platform === 'kubernetes' ? `"${address}.` : `"${hostPort(address)}"`,
-  );
-  const find = `BEGIN { n = split(a, s) } /"id":/ { id = $2 } /"address":/ { for (i in s) if (index($2, s[i]) == 1) { ids = ids id; found++ } } END { sub(/,$/, "", ids); if (found == n) print ids }`;
-  return `stores=$(${pdRead(access, 'store')} | awk -v a=${shellWord(starts.join(' '))} '${find}')`;
-}
 
 function knownIds(stores: readonly StoreName[]): string | undefined {
   return stores.every(({ id }) => id !== undefined) ? stores.map(({ id }) => id).join(',') : undefined;
@@ -68,12 +58,8 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
 
 /** Names the lost stores to a PD that knows them, and waits until it knows all Regions again. PD makes them Tombstone. */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
-  const ids = knownIds(stores);
   return {
-    commands: (access) => [
-      ...(ids === undefined ? [findStoreIds(access, stores)] : []),
-      ...online(access, ids ?? `"\${stores:?}"`),
-    ],
+    commands: (access) => online(access, storeIds(stores)),
     apply: (state) => {
       const failed = [...state.dead];
       const store = state.recovery?.unregistered?.find((id) => failed.includes(id));
@@ -98,10 +84,8 @@ export function removeUnknownStores(liveStores: number): Action {
 }
 
 /** Prints the ids that `removeFailedStoresOffline` needs; nothing where they are known. */
-export function showStoreIds(access: Access, stores: readonly StoreName[]): string[] {
-  return knownIds(stores) === undefined
-    ? [findStoreIds(access, stores), `echo "STORE_IDS=\${stores:?}"`]
-    : [];
+export function showStoreIds(stores: readonly StoreName[]): string[] {
+  return knownIds(stores) === undefined ? [`echo STORE_IDS=${storeIds(stores)}`] : [];
 }
 
 /** For the machine of each TiKV that is left, while it is stopped. `--data-dir` is there since v5.1. */

@@ -6,7 +6,7 @@ import type { Place } from '../../base/text/tree/node';
 import { printMinutes } from '../../model/results/amounts';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
 import { add } from '../../model/sizing/intervals';
-import { setupLines } from '../actions/shell';
+import { sharedSetup } from '../actions/setup';
 import { assumptionsOf } from '../simulate/assumptions';
 import type { Ending } from '../simulate/ending';
 import { runningScript } from '../simulate/simulate';
@@ -106,9 +106,20 @@ function resultOf(
     lines: linesOf(draft.at),
   }));
   const rollback = (ok ? book.steps : [])
-    .map((step, at) => ({ n: at + 1, commands: printedCommands(step.rollback, step.access) }))
+    .map((step, at) => ({
+      n: at + 1,
+      commands: printedCommands(step.rollback, step.access),
+      access: step.access,
+    }))
     .filter(({ commands }) => commands.length > 0)
     .reverse();
+  const { setup, commands } = sharedSetup(
+    [
+      ...steps.map(({ commands }, at) => ({ commands, access: book.steps[at]?.access ?? book.subject })),
+      ...rollback,
+    ],
+    language,
+  );
   const minutes = add(steps.map((step) => step.minutes));
   const verdict = message(ok ? (steps.length === 1 ? messages.one : messages.several) : messages.refused, {
     count: steps.length,
@@ -133,9 +144,9 @@ function resultOf(
     summary: render(summary, language),
     diff: differenceLines(book.difference),
     minutes: ok ? minutes : null,
-    setup: setupLines([...steps, ...rollback].flatMap(({ commands }) => commands)),
-    steps,
-    rollback,
+    setup,
+    steps: steps.map((step, at) => ({ ...step, commands: commands[at] ?? [] })),
+    rollback: rollback.map(({ n }, at) => ({ n, commands: commands[steps.length + at] ?? [] })),
     refused: book.refusals.map(({ subject, reason, instead, at }) => ({
       reason: render(reason, language),
       subject,

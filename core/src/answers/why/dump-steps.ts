@@ -8,6 +8,7 @@ import type { NextStep } from '../../model/results/next-step';
 import { pdRead } from '../actions/pd-ctl';
 import { resumeScheduler } from '../actions/pd-scheduling';
 import { tikvRead } from '../actions/unsafe-recovery';
+import { withOwnSetup } from '../diagnosis/advice/next-steps';
 import { subjectOf } from '../diagnosis/advice/subject';
 
 const messages = {
@@ -39,7 +40,7 @@ export function dumpSteps(
     const name = schedulerOf(type)?.name ?? type;
     return {
       title: render(message(messages.resume, { name }), language),
-      commands: resumeScheduler(name).commands(access),
+      ...withOwnSetup([resumeScheduler(name)], access, language),
     };
   });
   const answers = (id: number) => {
@@ -51,13 +52,17 @@ export function dumpSteps(
     const id = String(leaderless.id);
     steps.unshift({
       title: render(message(messages.leaderless, { id }), language),
-      commands: [
-        pdRead(access, `region ${id}`),
-        ...leaderless.peers.flatMap(({ storeId }) => {
-          const node = cluster.storeById.get(storeId)?.node;
-          return node?.role === 'tikv' ? tikvRead(access, node.id, `raft region -r ${id}`) : [];
-        }),
-      ],
+      ...withOwnSetup(
+        [
+          pdRead(access, `region ${id}`),
+          ...leaderless.peers.flatMap(({ storeId }) => {
+            const node = cluster.storeById.get(storeId)?.node;
+            return node?.role === 'tikv' ? tikvRead(access, node.id, `raft region -r ${id}`) : [];
+          }),
+        ],
+        access,
+        language,
+      ),
       unless: messages.dataLoss[language],
     });
   }

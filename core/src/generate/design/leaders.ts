@@ -1,7 +1,8 @@
 /** Keeps the leaders of TiKV and PD in the zone of the application: the files that do it, and what it gains. */
 
+import type { Access } from '../../answers/actions/action';
 import { inPod, pdChange } from '../../answers/actions/pd-ctl';
-import { setupLines } from '../../answers/actions/shell';
+import { setupLines } from '../../answers/actions/setup';
 import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
@@ -83,12 +84,13 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
       apart ?? zone,
     ),
   ];
-  const commands = commandsOf(platform, layout.version);
+  const access = { platform, cluster: 'tidb', namespace: 'tidb', version: layout.version };
+  const commands = commandsOf(access);
   const script = [
     '#!/bin/sh',
     ...[messages.purpose, messages[platform]].map((one) => `# ${render(message(one, { zone }), language)}`),
     'set -e',
-    ...setupLines(commands),
+    ...setupLines({ commands, access }, language),
     ...commands,
   ];
   return [
@@ -98,9 +100,8 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
 }
 
 /** TiUP names a member `pd-ADDRESS-PORT`, and TiDB Operator after its Pod. The others keep the priority 0. */
-function commandsOf(platform: 'tiup' | 'kubernetes', version: string): string[] {
-  const access = { platform, cluster: 'tidb', namespace: 'tidb', version };
-  const isPod = platform === 'kubernetes';
+function commandsOf(access: Access): string[] {
+  const isPod = access.platform === 'kubernetes';
   const file = `${isPod ? '/tmp/' : ''}${names.rules}`;
   return [
     ...(isPod ? [`${inPod(access, ' -i')} sh -c 'cat > ${file}' < ${names.rules}`] : []),

@@ -14,7 +14,7 @@ export interface ChangeResult extends Warned {
   readonly diff: readonly DiffLine[];
   /** Of all steps, with the waiting for data to move; null where something is refused. */
   readonly minutes: Interval | null;
-  /** Lines for the top of a script, one for each variable that the commands need. */
+  /** To run before any step: the variables and shell functions that the commands need. */
   readonly setup: readonly string[];
   /** The commands that take back step `n` before the next one has begun, the last step first. */
   readonly rollback: readonly { readonly n: number; readonly commands: readonly string[] }[];

@@ -3,7 +3,7 @@ export interface NextStep {
   readonly title: string;
   /** Ready for a shell. `${NAME}` stands for what no file gives. */
   readonly commands: readonly string[];
-  /** Lines to run before the commands: they fail until each variable is set that no earlier step has needed. */
+  /** Lines to run before the commands: the variables and shell functions that no earlier step has needed. */
   readonly setup?: readonly string[];
   /** When not to do it, or what not to do meanwhile. */
   readonly unless?: string;

@@ -53,8 +53,7 @@ export function linesOf(book: Runbook): string[] {
 
 function shortened(command: string): string {
   return command
-    .replace(/tiup ctl:\S+ pd -u \S+/g, 'pd-ctl')
-    .replace(/ <\/dev\/null( \| awk '1;.*)?/, '')
+    .replace(/^pd /, 'pd-ctl ')
     .replace(/^tiup cluster (\S+) \S+/, 'tiup $1')
     .replace(/^mysql .*? (?:-e|<<'EOF')\s/, 'sql ')
     .replace(/\s+/g, ' ');

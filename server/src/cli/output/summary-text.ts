@@ -126,7 +126,9 @@ function stepLines(
     ...rest,
     // The end of a here-document must start its line.
     ...[...setup, ...commands]
-      .flatMap((command) => (command.includes('\n') ? command.split('\n') : `  ${command}`))
+      .flatMap((command) =>
+        command.split('\n').map((line) => (command.endsWith('\nEOF') ? line : `  ${line}`)),
+      )
       .map(sanitizeLine),
   ];
 }

@@ -1,7 +1,7 @@
 import { type Language, render } from '../../../base/messages/message';
 import type { NextStep } from '../../../model/results/next-step';
-import { commandLines } from '../../actions/action';
-import { setupLines } from '../../actions/shell';
+import { type Access, type Command, commandLines } from '../../actions/action';
+import { setupLines } from '../../actions/setup';
 import { type Advice, type Case, situationOf } from './advice';
 import { diskFull } from './cases/disk-full';
 import { failoverRoom } from './cases/failover-room';
@@ -63,17 +63,27 @@ export function nextSteps(trouble: Trouble, language: Language): readonly NextSt
   return withSetup(
     adviceFor(trouble, language).map(({ title, commands, unless }) => ({
       title: render(title, language),
-      commands: commandLines(commands, { ...trouble, pdAddress }),
+      ...withOwnSetup(commands, { ...trouble, pdAddress }, language),
       ...(unless === undefined ? {} : { unless: render(unless, language) }),
     })),
   );
 }
 
-/** Each variable is asked for once, above the first step that needs it: a later step may never be taken. */
+/** The commands of a step as text, with all that must be defined for them. */
+export function withOwnSetup(
+  actions: readonly Command[],
+  access: Access,
+  language: Language,
+): Pick<NextStep, 'commands' | 'setup'> {
+  const commands = commandLines(actions, access);
+  return { commands, setup: setupLines({ commands, access }, language) };
+}
+
+/** Each name is defined once, above the first step that needs it: a later step may never be taken. */
 export function withSetup(steps: readonly NextStep[]): NextStep[] {
   const asked = new Set<string>();
-  return steps.map(({ setup: _, ...step }) => {
-    const setup = setupLines(step.commands).filter((line) => !asked.has(line));
+  return steps.map(({ setup: needed = [], ...step }) => {
+    const setup = needed.filter((line) => !asked.has(line));
     for (const line of setup) asked.add(line);
     return setup.length === 0 ? step : { ...step, setup };
   });

@@ -1,0 +1,132 @@
+/** What stands above commands: the names that they use, and the shell functions that they call. */
+
+import type { Language, Template } from '../../base/messages/message';
+import { sanitizeLine } from '../../base/messages/sanitize';
+import type { Access } from './action';
+import { pdCtlOf } from './pd-ctl';
+import { hostPort, shellWord } from './shell';
+
+const messages = {
+  pd: { en: 'pd-ctl that fails when PD refuses', 'zh-cn': '调用 pd-ctl，PD 拒绝时返回失败' },
+  storeId: {
+    en: 'the IDs of the stores at these addresses, or a word that PD refuses',
+    'zh-cn': '输出这些地址上 store 的 ID；找不到时输出一个会被 PD 拒绝的值',
+  },
+  noStore: { en: 'PD did not list a store at each of:', 'zh-cn': 'PD 未列出以下全部地址的 store：' },
+  mustShow: {
+    en: 'prints its input, and fails unless a line matches',
+    'zh-cn': '原样输出，没有匹配的行时返回失败',
+  },
+  jsonText: { en: 'escapes a text for a JSON string', 'zh-cn': '将文本转义为 JSON 字符串的内容' },
+  clusterName: {
+    en: 'set it to the name in tiup cluster list, or give regionwise --cluster-name',
+    'zh-cn': '请设为 tiup cluster list 中的名称，或向 regionwise 传入 --cluster-name',
+  },
+} satisfies Record<string, Template>;
+
+/** Commands that reach the cluster in one way. */
+export interface Block {
+  readonly commands: readonly string[];
+  readonly access: Access;
+}
+
+/** Each stands before those that it calls. */
+const helpers: Readonly<
+  Record<string, { about: Template; body: (access: Access, language: Language) => string[] }>
+> = {
+  store_id: {
+    about: messages.storeId,
+    body: ({ platform }, language) => [
+      `pd store | awk -v wanted="$*" 'BEGIN { count = split(wanted, address) }`,
+      '  /"id":/ { id = $2; sub(/,/, "", id) }',
+      // A Pod's address is its name with that of its Service.
+      String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
+      '  END { if (found == count) { print ids; exit }',
+      `    print "${messages.noStore[language]}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
+    ],
+  },
+  // pd-ctl exits with 0 when PD refuses or is not there. It prints "Success" or the JSON of a reply only with status 200.
+  pd: {
+    about: messages.pd,
+    body: (access) => [
+      `${pdCtlOf({ ...access, pdAddress: '', version: '' })('"$@"')} </dev/null |`,
+      String.raw`  awk '1; /^(Success|[{"]|\[]?$|null$)/ { ok = 1 } END { exit !ok }'`,
+    ],
+  },
+  must_show: {
+    about: messages.mustShow,
+    body: () => [`awk -v wanted="$1" '1; $0 ~ wanted { ok = 1 } END { exit !ok }'`],
+  },
+  json_text: {
+    about: messages.jsonText,
+    body: () => [String.raw`printf '%s\n' "$1" | sed 's/[\\"]/\\&/g; $!s/$/\\n/' | tr -d '\n'`],
+  },
+};
+
+/** The shell expands nothing in a here-document with a quoted end. */
+function expanded(command: string): string {
+  return command.replace(/<<'EOF'.*/s, '');
+}
+
+function calls(commands: readonly string[], name: string): boolean {
+  const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&] |\b(?:if|until|while|do|then) )${name} `, 'm');
+  return commands.some((command) => call.test(expanded(command)));
+}
+
+/** The lines that a block needs, by the name that each defines: variables first, then functions. */
+function definitionsOf({ commands, access }: Block, language: Language): Map<string, string> {
+  const functions: [name: string, text: string][] = [];
+  const texts = [...commands];
+  for (const [name, { about, body }] of Object.entries(helpers)) {
+    if (!calls(texts, name)) continue;
+    const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
+    const text = [`${name}() { # ${about[language]}`, ...lines, '}'].join('\n');
+    functions.unshift([name, text]);
+    texts.push(text);
+  }
+  const variables = texts.flatMap((text) =>
+    [...expanded(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
+      ([, name = '']): [string, string] => [name, variableLine(name, access, language)],
+    ),
+  );
+  return new Map([...variables, ...functions]);
+}
+
+/** Sets a variable that the files give. For any other, the line stops a script until it is set. */
+function variableLine(
+  name: string,
+  { pdAddress = '', version, platform }: Access,
+  language: Language,
+): string {
+  const value = name === 'PD' ? hostPort(pdAddress) : name === 'VERSION' ? version : '';
+  if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
+  const hint = name === 'CLUSTER' && platform === 'tiup' ? messages.clusterName[language] : '';
+  return `export ${name}="\${${name}:?${hint}}"`;
+}
+
+/** The lines to run before these commands. */
+export function setupLines(block: Block, language: Language): string[] {
+  return [...definitionsOf(block, language).values()];
+}
+
+/**
+ * The setup that several blocks share, and the commands of each. What differs between them, such as the address of a PD
+ * that is replaced on the way, stands in each block that needs it. So a block never depends on which one ran before it.
+ */
+export function sharedSetup(
+  blocks: readonly Block[],
+  language: Language,
+): { readonly setup: string[]; readonly commands: string[][] } {
+  const needed = blocks.map((block) => [...definitionsOf(block, language)]);
+  const shared = new Map(needed.flat());
+  for (const [name, line] of needed.flat()) if (shared.get(name) !== line) shared.delete(name);
+  const linesOf = (areFunctions: boolean) =>
+    [...shared].flatMap(([name, line]) => (name in helpers === areFunctions ? line : []));
+  return {
+    setup: [...linesOf(false), ...linesOf(true)],
+    commands: blocks.map(({ commands }, at) => [
+      ...(needed[at] ?? []).flatMap(([name, line]) => (shared.has(name) ? [] : line)),
+      ...commands,
+    ]),
+  };
+}
