@@ -6,6 +6,8 @@ import { domainOf } from '../../model/description/nodes';
 import { outageWords } from '../survive/outage-first';
 import { outageNow } from '../survive/outage-now';
 import { byOperator } from './by-operator';
+import { bucketMove } from './procedures/tiflash-bucket';
+import { certificatesByHand, isTlsSwitch } from './procedures/tls';
 import type { Phase, RefusalKind } from './runbook';
 import { deadMachines } from './running/dead-machines';
 import { driftedNodes } from './running/drift';
@@ -59,9 +61,8 @@ const refusals = {
       'zh-cn': 'TiUP 不允许修改已部署集群的 {subject}。',
     },
     instead: {
-      en: 'Keep it. Set directories on single instances, which are then scaled in and out. TLS has tiup cluster tls, versions have tiup cluster upgrade.',
-      'zh-cn':
-        '保持不变。目录可在单个实例上修改（先缩容再扩容）；TLS 请用 tiup cluster tls，版本请用 tiup cluster upgrade。',
+      en: 'Keep it. Set directories on single instances, which are then scaled in and out. Versions have tiup cluster upgrade.',
+      'zh-cn': '保持不变。目录可在单个实例上修改（先缩容再扩容）；版本请用 tiup cluster upgrade。',
     },
   },
   pdMode: {
@@ -195,7 +196,7 @@ const fixedValues: Phase = (book) => {
     if (isPin(field) && pin && oldPin && !atLeast(pin, oldPin))
       book.refuse(refusals.downgrade, name, { from: oldPin, to: pin }, at);
     if (name === 'pd_mode') book.refuse(refusals.pdMode, name, {}, at);
-    if (instance === undefined && !isEditable && !isPin(field))
+    if (instance === undefined && !isEditable && !isPin(field) && !isTlsSwitch(field))
       book.refuse(refusals.immutable, `${owner}.${name}`, {}, at);
   }
 };
@@ -242,6 +243,8 @@ export const duringOutage: Phase = (book) => {
 /** After the steps are written. */
 export const impossible: readonly Phase[] = [
   fixedValues,
+  certificatesByHand,
+  bucketMove,
   ...byOperator,
   counts,
   storeVersions,

@@ -14,6 +14,7 @@ import { serverSettings, sharedFields } from './phases/server-settings';
 import { tiflash } from './phases/tiflash';
 import { upgrade } from './phases/upgrade';
 import { volumes } from './phases/volumes';
+import { tls } from './procedures/tls';
 import type { Phase, RefusalKind, Runbook } from './runbook';
 import { needsForce } from './tiup';
 
@@ -62,6 +63,7 @@ function tasksOf({ state, difference: { kept, added, removed } }: Runbook): Task
       servers(removed).filter((one) => !stranded.includes(one)),
       leave,
     ),
+    { name: 'TLS', run: tls },
     { name: 'record', run: recordPdSettings },
     { name: 'drift', run: revertedLabels },
   ];

@@ -38,6 +38,8 @@ export interface StepKind {
   readonly undo: Template;
   /** `undo` says already what the step destroys. */
   readonly isFinal?: true;
+  /** All nodes are down at once, which the simulator does not run. */
+  readonly stopsCluster?: true;
   /** For its commands, besides what is played. Our assumption. */
   readonly minutes: number;
   /** What takes the time, and what users notice, where the play does not show it. */

@@ -121,7 +121,7 @@ function effectOf(
   const stops = periods.some(({ service }) => stopsService(service));
   const note: readonly (readonly [Template | undefined, number | boolean | null])[] = [
     [templates.stops, stops],
-    [templates.serves, !stops && figures.unavailable === 0],
+    [templates.serves, !stops && !kind.stopsCluster && figures.unavailable === 0],
     [templates.unavailable, figures.unavailable],
     [kind.effect, true],
     [
@@ -140,7 +140,7 @@ function effectOf(
   );
   return {
     ...figures,
-    stopsService: stops,
+    stopsService: stops || kind.stopsCluster === true,
     sentence: messages.map((one) => render(one, language)).join(punctuation[language].sentence),
   };
 }

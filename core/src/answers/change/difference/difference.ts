@@ -5,6 +5,7 @@ import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sameLabels } from '../../../input/formats/pd/apply';
 import { type ManifestChange, manifestChanges } from './manifests';
 import { type PlacementChanges, placementChanges } from './placement';
+import { movedPlace } from './s3-place';
 import { type Kept, type SettingChange, settingChanges } from './settings';
 import { clashes, deployedAs, type FieldChange, fieldChanges } from './tiup-fields';
 
@@ -19,7 +20,7 @@ export interface Difference {
   /** Those that stay, as they are wanted. */
   readonly kept: readonly Instance[];
   readonly relabelled: readonly Instance[];
-  /** TiFlash goes from coupled to disaggregated or back: all its old nodes are removed, and all new ones added. */
+  /** TiFlash changes its architecture or its place in S3: all its old nodes are removed, and all new ones added. */
   readonly switchesTiflash: boolean;
   readonly settings: readonly SettingChange[];
   /** Shared settings that change nothing for the instances that stay: the new ones start with them. */
@@ -38,7 +39,8 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const kinds = [before, after]
     .map(({ instances }) => instances.find(({ role }) => role === 'tiflash'))
     .map((one) => one && isInS3(one));
-  const switchesTiflash = kinds.includes(true) && kinds.includes(false);
+  const switchesTiflash =
+    (kinds.includes(true) && kinds.includes(false)) || movedPlace(before, after) !== undefined;
   const staying = before.instances.filter(({ role }) => role !== 'tiflash' || !switchesTiflash);
   const pairs = pairsOf(staying, after.instances);
   const fields = fieldChanges(before, after, pairs);

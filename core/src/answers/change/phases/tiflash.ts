@@ -7,6 +7,7 @@ import { message, type Template } from '../../../base/messages/message';
 import { holdsRegions } from '../../../model/description/stores';
 import { setTiflashReplicas } from '../../actions/sql';
 import { type Part, tiflashNodes } from '../parts';
+import { bucketConditions } from '../procedures/tiflash-bucket';
 import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
 import { leave, redeploy } from './scale-in';
 import { join } from './scale-out';
@@ -125,6 +126,7 @@ function setReplicas(
   book.add({
     kind,
     args: { most },
+    before: kind === lowering ? bucketConditions(book) : [],
     commands: named.length > 0 ? [...named, query] : [query, ...unnamed],
     operations: [book.configured(kind === lowering && isNeeded ? 'set' : 'apply')],
     at:

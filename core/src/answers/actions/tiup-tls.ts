@@ -1,0 +1,29 @@
+/** `tiup cluster tls`. Source: pingcap/tiup, `Manager.TLS`, `checkTLSEnv` and `buildTLSTask`. */
+
+import { message, type Template } from '../../base/messages/message';
+import type { Action } from './action';
+import { started } from './encryption/starts';
+import { deadNode, edited, tiupCommand } from './tiup';
+
+export const tlsField = { owner: 'global', key: 'enable_tls' } as const;
+
+const severalMembers: Template = {
+  en: 'TiUP switches TLS only while PD has one member, and it has {count}.',
+  'zh-cn': 'TiUP 只能在 PD 仅有一个成员时切换 TLS，而当前有 {count} 个。',
+};
+
+/** Writes the certificates and all configurations, stops the whole cluster, and starts it again. */
+export function switchTls(hasTls: boolean): Action {
+  return {
+    commands: (access) => [tiupCommand(access, 'tls', hasTls ? 'enable' : 'disable')],
+    apply: (state) => {
+      const count = [...state.topology.servers.values()].filter(({ role }) => role === 'pd').length;
+      if (count !== 1) return { refusal: message(severalMembers, { count }) };
+      const switched = edited({ ...state, cluster: { ...state.cluster, hasTls } }, [
+        { ...tlsField, value: `${hasTls}` },
+      ]);
+      return deadNode(state) ?? started(state, switched, () => true);
+    },
+    undo: () => [switchTls(!hasTls)],
+  };
+}

@@ -1,0 +1,73 @@
+import { strict as assert } from 'node:assert';
+import { objectsOf, v1, yamlOf } from '../manifest-pairs';
+import { adding, base, beside, configured, table } from '../table';
+import { healthDump, runbookOf } from '../written';
+
+const secured = (text = base) => `${text}global: { enable_tls: true }\n`;
+const certificates = (folder: string, text = base) =>
+  configured(
+    `tikv: { security: { ca-path: ${folder}/ca, cert-path: ${folder}/crt, key-path: ${folder}/key } }`,
+    text,
+  );
+const onePd = base.replace(/(pd_servers:\n.*\n).*\n.*\n/, '$1');
+const dead = { 'state/health.json': healthDump(['10.0.1.1', '10.0.2.1', '10.0.3.1'], '10.0.3.1') };
+const pods = (config: string) =>
+  yamlOf(objectsOf(v1.base, [{ 'TidbCluster orders': { spec: { tidb: { config } } } }]));
+
+describe('the commands around a switch of TLS', () => {
+  it('have the certificate only while TLS is on', () => {
+    const hasTls = (today: string, wanted: string) =>
+      runbookOf(today, wanted).steps.map(({ access }) => access.hasTls);
+    assert.deepEqual(hasTls(base, secured()), [false, false, false, true]);
+    assert.deepEqual(hasTls(secured(), base), [true, true, true, false]);
+  });
+});
+
+table('TLS between the components', [
+  [
+    'PD shrinks to one member and grows again',
+    base,
+    secured(),
+    [
+      'leader transfer pd-10.0.1.1-2379',
+      'scale-in -N 10.0.2.1:2379',
+      'scale-in -N 10.0.3.1:2379',
+      'maintenance window',
+      'tiup tls enable',
+      'host: 10.0.2.1',
+      'host: 10.0.3.1',
+      'tiup scale-out',
+      'risk: TiUP switches TLS only while PD has one member',
+      'rollback: tiup tls disable',
+    ],
+  ],
+  ['one member stays as it is', secured(onePd), onePd, ['tiup tls disable'], ['scale-', 'risk: ']],
+  [
+    'with a new member',
+    base,
+    secured(adding('pd_servers', 'host: 10.0.4.1')),
+    ['host: 10.0.4.1', 'scale-in -N 10.0.4.1:2379', 'tiup tls enable', 'host: 10.0.4.1'],
+  ],
+  [
+    'with a member on another disk',
+    base,
+    secured(base.replace('host: 10.0.2.1', '{ host: 10.0.2.1, data_dir: /new }')),
+    ['instead: Make it two changes'],
+  ],
+  ['with a dead member', beside(dead), secured(), ['refused: ', '10.0.3.1:2379 is down']],
+  ['certificates without enable_tls', base, certificates('/tls'), ['refused: ', 'change global.enable_tls']],
+  ['certificates that go', certificates('/tls'), base, ['refused: ', 'switches TLS for single nodes']],
+  [
+    'certificates that would outlast enable_tls',
+    secured(certificates('/tls')),
+    certificates('/tls'),
+    ['refused: TiUP does not take security.ca-path out'],
+  ],
+  ['certificates that TiUP overrides', secured(certificates('/tls')), secured(), ['reload -R tikv']],
+  [
+    'certificates on Kubernetes',
+    pods(''),
+    pods('[security]\ncluster-ssl-ca = "/tls/ca"\n'),
+    ['refused: ', 'switches TLS for single Pods'],
+  ],
+]);
