@@ -29,16 +29,16 @@ member stops the cluster.',
   check: function* (cluster, { plan }) {
     // Without a majority no member can be replaced, and `state/offline-now` names them all.
     if (outageIn(cluster, plan)?.members.length) return;
-    for (const instance of cluster.instances) {
-      const member = memberOf(cluster, instance);
-      if (member?.isHealthy !== false) continue;
+    for (const member of cluster.running?.state.members ?? []) {
+      if (member.isHealthy !== false) continue;
+      const instance = cluster.instances.find((one) => memberOf(cluster, one) === member);
       yield {
         at: member.at,
         template: {
           en: 'PD member {id} is down. Start or replace it before you restart another member.',
           'zh-cn': 'PD 成员 {id} 已宕机。请先启动或替换它，再重启其他成员。',
         },
-        args: { id: instance.id },
+        args: { id: instance?.id ?? member.address },
       };
     }
   },
