@@ -64,10 +64,19 @@ export interface Action {
   readonly commands: (access: Access) => readonly string[];
   /** Refuses what PD, TiDB or the deployer would refuse. */
   readonly apply: (state: ClusterState) => Applied;
-  /** The actions that lead back to `before`, or what is destroyed for good. `isData`: files on a disk. */
-  readonly undo: (
-    before: ClusterState,
-  ) => readonly Action[] | { readonly destroys: Message; readonly isData?: true };
+  /** The actions that lead back to `before`, or what is destroyed. */
+  readonly undo: (before: ClusterState) => readonly Action[] | Loss;
+  /** For an action of a rollback: why it works only until its step has ended. */
+  readonly expires?: Message;
+}
+
+/** What no command brings back. */
+export interface Loss {
+  readonly destroys: Message;
+  /** Files on a disk. */
+  readonly isData?: true;
+  /** A value that the user notes before the step, and can set again by hand. */
+  readonly isNoted?: true;
 }
 
 /** Plain text is a command that only reads. */

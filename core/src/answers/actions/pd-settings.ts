@@ -71,7 +71,7 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
     undo: ({ pdSettings }) => {
       const old = pdSettings.get(key);
       return old === undefined
-        ? { destroys: message(messages.unknown, { key }) }
+        ? { destroys: message(messages.unknown, { key }), isNoted: true }
         : [setPdSetting(key, old, `old ${key}`)];
     },
   };

@@ -34,7 +34,7 @@ function statement(
     apply: (state) => ({ state: { ...state, sql: withEntry(state.sql, name, value) } }),
     undo: ({ sql }) => {
       const back = undo(sql.get(name));
-      return back === undefined ? { destroys: message(messages.unknown, { name }) } : [back];
+      return back === undefined ? { destroys: message(messages.unknown, { name }), isNoted: true } : [back];
     },
   };
 }

@@ -29,6 +29,14 @@ const messages = {
     en: 'The data directories of the pruned nodes are deleted.',
     'zh-cn': '被清理节点的数据目录将被删除。',
   },
+  tombstone: {
+    en: 'PD keeps a store only while it is Offline, and never takes back a Tombstone.',
+    'zh-cn': 'PD 只能撤销仍处于 Offline 的 store 的下线，Tombstone 无法恢复。',
+  },
+  unreachable: {
+    en: 'TiUP cannot deploy {node} again while its machine does not answer.',
+    'zh-cn': '机器恢复之前，TiUP 无法重新部署 {node}。',
+  },
   upgraded: { en: 'TiDB has no downgrade.', 'zh-cn': 'TiDB 不支持降级。' },
 } satisfies Record<string, Template>;
 
@@ -247,6 +255,7 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
     undo: (before) => {
       const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
       if (loss !== undefined) return { destroys: message(loss), isData: true };
+      if (isForced) return { destroys: message(messages.unreachable, { node: instances[0]?.id ?? '' }) };
       return [isDrained ? keepStores(instances, before) : scaleOut(instances, 'rollback.yaml')];
     },
   };
@@ -266,6 +275,7 @@ function keepStores(instances: readonly Instance[], before: ClusterState): Actio
       },
     }),
     undo: () => [scaleIn(instances)],
+    expires: message(messages.tombstone),
   };
 }
 

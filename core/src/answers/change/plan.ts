@@ -19,9 +19,11 @@ import type { Checker } from './judge/files';
 import { writeSteps } from './order';
 import { changeOutcome } from './outcome';
 import { prove, type TopologyReader } from './proof';
+import { rollbackResult, withRollback } from './rollback/result';
+import { planRollback } from './rollback/rollback';
 import { type Phase, Runbook } from './runbook';
 import type { Sides } from './sides';
-import { printedCommands, stepResult } from './step-result';
+import { stepResult } from './step-result';
 import { judgingSurvival } from './survival';
 import { judgeSimulation } from './unsafe';
 
@@ -57,7 +59,7 @@ export interface ChangeRequest {
 /** The steps of a change, with their actions applied and the result compared. Nothing is simulated yet. */
 export function writeRunbook(
   sides: Sides,
-  { language, check, read }: Omit<ChangeRequest, 'lineOf'>,
+  { language, check, read, checker }: Omit<ChangeRequest, 'lineOf'>,
 ): Runbook {
   const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster), language);
   writeSteps(book);
@@ -68,6 +70,7 @@ export function writeRunbook(
   check(book);
   duringOutage(book);
   if (book.refusals.length === 0) prove(book, read);
+  if (book.refusals.length === 0) book.rollback = planRollback(book, checker);
   return book;
 }
 
@@ -100,24 +103,15 @@ function resultOf(
     const lines = places.flatMap((place) => (place && lineOf(place)) ?? []);
     return [...new Map(lines.map((one) => [`${one.line} ${one.path}`, one])).values()];
   };
-  const steps = (ok ? book.steps : []).map((draft, at) => ({
-    n: at + 1,
-    ...stepResult(draft, ending, language),
-    lines: linesOf(draft.at),
-  }));
-  const rollback = (ok ? book.steps : [])
-    .map((step, at) => ({
-      n: at + 1,
-      commands: printedCommands(step.rollback, step.access),
-      access: step.access,
-    }))
-    .filter(({ commands }) => commands.length > 0)
-    .reverse();
+  const steps = (ok ? book.steps : []).map((draft, at) =>
+    withRollback({ n: at + 1, ...stepResult(draft, ending, language), lines: linesOf(draft.at) }, book),
+  );
+  const { rollback, noRollback } = ok ? rollbackResult(book) : { rollback: [], noRollback: [] };
   const { setup, commands } = sharedSetup(
-    [
-      ...steps.map(({ commands }, at) => ({ commands, access: book.steps[at]?.access ?? book.subject })),
-      ...rollback,
-    ],
+    [...steps, ...rollback].map(({ n, commands }) => ({
+      commands,
+      access: book.steps[n - 1]?.access ?? book.subject,
+    })),
     language,
   );
   const minutes = add(steps.map((step) => step.minutes));
@@ -147,6 +141,7 @@ function resultOf(
     setup,
     steps: steps.map((step, at) => ({ ...step, commands: commands[at] ?? [] })),
     rollback: rollback.map(({ n }, at) => ({ n, commands: commands[steps.length + at] ?? [] })),
+    noRollback,
     refused: book.refusals.map(({ subject, reason, instead, at }) => ({
       reason: render(reason, language),
       subject,

@@ -14,7 +14,7 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { withNodesOf } from '../../model/description/with-stores';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
-import type { Access, Action, ClusterState, Command } from '../actions/action';
+import type { Access, Action, ClusterState, Command, Loss } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
 import { pdRead } from '../actions/pd-ctl';
 import { type Subject, subjectOf } from '../diagnosis/advice/subject';
@@ -67,7 +67,21 @@ export interface WrittenStep extends Draft {
   /** The actions that take the step back, in their order, and what they cannot bring back. */
   readonly rollback: readonly Action[];
   readonly destroys: readonly Message[];
+  /** Those of `destroys` that the user cannot bring back by hand either. */
+  readonly lost: readonly Message[];
   readonly deletesData: boolean;
+}
+
+/** How one step is taken back. */
+export interface StepRollback {
+  /** None where they are refused. */
+  readonly actions: readonly Action[];
+  /** Why the actions would fail or do harm. */
+  readonly refusal?: Message;
+  /** What they leave as the step has made it, such as a master key. */
+  readonly keeps: readonly string[];
+  /** Why nothing leads to the old cluster once the step has ended. Empty where something does. */
+  readonly ends: readonly Message[];
 }
 
 export interface RefusalKind {
@@ -110,6 +124,8 @@ export class Runbook {
   state: ClusterState;
   /** After each step. */
   readonly states: ClusterState[] = [];
+  /** Of each step, once the plan is proved. */
+  rollback: readonly StepRollback[] = [];
   /** A step has started PD moving copies, and left the waiting to a later one. */
   isMoving = false;
   private readonly first: Pick<Script, 'start' | 'cluster'>;
@@ -175,17 +191,14 @@ export class Runbook {
   /** Applies the step's actions. What one of them refuses, the plan refuses. */
   add(draft: Draft): void {
     const access = this.subject;
-    const [rollback, destroys]: [Action[], Message[]] = [[], []];
+    const [rollback, losses]: [Action[], Loss[]] = [[], []];
     const { rules } = this.cluster;
     const [before, refused] = [this.state, this.refusals.length];
-    let deletesData = false;
     for (const action of draft.commands) {
       if (typeof action === 'string') continue;
       const undo = action.undo(this.state);
-      if ('destroys' in undo) {
-        destroys.push(undo.destroys);
-        deletesData ||= undo.isData === true;
-      } else rollback.unshift(...undo);
+      if ('destroys' in undo) losses.push(undo);
+      else rollback.unshift(...undo);
       const applied = action.apply(this.state);
       if ('state' in applied) this.state = applied.state;
       else
@@ -209,7 +222,15 @@ export class Runbook {
       ...(draft.operations ?? []),
       ...(draft.configures === undefined ? [] : [this.configured(draft.configures)]),
     ];
-    this.steps.push({ ...draft, operations, access, rollback, destroys, deletesData });
+    this.steps.push({
+      ...draft,
+      operations,
+      access,
+      rollback,
+      destroys: losses.map(({ destroys }) => destroys),
+      lost: losses.flatMap(({ destroys, isNoted }) => (isNoted ? [] : destroys)),
+      deletesData: losses.some(({ isData }) => isData),
+    });
     this.states.push(this.state);
     for (const { joins, leaves } of draft.operations ?? []) {
       for (const node of joins) this.members.add(node);

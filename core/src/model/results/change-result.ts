@@ -18,6 +18,8 @@ export interface ChangeResult extends Warned {
   readonly setup: readonly string[];
   /** The commands that take back step `n` before the next one has begun, the last step first. */
   readonly rollback: readonly { readonly n: number; readonly commands: readonly string[] }[];
+  /** The steps after which no rollback leads to the old cluster, the last first. The rollback of later steps stops there. */
+  readonly noRollback: readonly { readonly n: number; readonly reason: string }[];
   /** Empty where something is refused. */
   readonly steps: readonly ChangeStep[];
   readonly refused: readonly RefusedChange[];

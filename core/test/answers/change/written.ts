@@ -1,6 +1,7 @@
 /** Plans for TiUP clusters as `writeRunbook` leaves them: proved, and not simulated. */
 
 import { writeRunbook } from '#core/answers/change/plan';
+import { rollbackResult } from '#core/answers/change/rollback/result';
 import type { Runbook } from '#core/answers/change/runbook';
 import { printedCommands } from '#core/answers/change/step-result';
 import { type Message, message, render } from '#core/base/messages/message';
@@ -27,8 +28,8 @@ export function commandsOf({ steps }: Runbook): string[] {
 }
 
 /** The last step first. */
-export function rollbackOf({ steps }: Runbook): string[] {
-  return steps.toReversed().flatMap(({ rollback, access }) => printedCommands(rollback, access));
+export function rollbackOf(book: Runbook): string[] {
+  return rollbackResult(book).rollback.flatMap(({ commands }) => commands);
 }
 
 /** A plan as lines, without what all commands of a program share. Each line that is no command has a prefix. */
@@ -48,6 +49,7 @@ export function linesOf(book: Runbook): string[] {
     ]),
     ...book.risks.map(text('risk')),
     ...rollbackOf(book).map((command) => `rollback: ${shortened(command)}`),
+    ...rollbackResult(book).noRollback.map(({ reason }) => `no rollback: ${reason}`),
   ];
 }
 

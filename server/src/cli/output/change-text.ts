@@ -1,5 +1,5 @@
 import { punctuation, sanitizeLine } from '#core/base';
-import type { ChangeResult } from '#core/model';
+import type { ChangeResult, ChangeStep } from '#core/model';
 import { changeSummary, changeWords, stepFacts } from '#core/present';
 import type { Print } from './check-text';
 import { summaryText } from './summary-text';
@@ -11,6 +11,15 @@ export function changeText(result: ChangeResult, { style, language }: Print): st
   const labelled = (label: string, text: string) => `   ${style.faint(label + colon)}${sanitizeLine(text)}`;
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', style.strong(title), ...items.map((item) => `  - ${sanitizeLine(item)}`)];
+  const rollbackLines = ({ n, title }: ChangeStep) => {
+    const parts = [
+      ...result.noRollback.filter((one) => one.n === n).map(({ reason }) => [`   ${sanitizeLine(reason)}`]),
+      ...result.rollback.filter((one) => one.n === n).map(({ commands }) => ['', ...commands]),
+    ];
+    return parts.length === 0
+      ? []
+      : ['', style.strong(`${word('undo')}${colon}${n}. ${title}`), ...parts.flat()];
+  };
   const lines = [
     summaryText(changeSummary(result, language), { style, language, all: true }).trimEnd(),
     ...result.refused.flatMap(({ subject, reason, instead }) => [
@@ -29,12 +38,7 @@ export function changeText(result: ChangeResult, { style, language }: Print): st
       labelled(word('waitFor'), step.waitFor),
       ...stepFacts(step, language).map(([label, text]) => labelled(label, text)),
     ]),
-    ...result.rollback.flatMap(({ n, commands }) => [
-      '',
-      style.strong(`${word('undo')}${colon}${n}. ${result.steps[n - 1]?.title}`),
-      '',
-      ...commands,
-    ]),
+    ...result.steps.toReversed().flatMap(rollbackLines),
     ...list(word('assumptions'), result.assumptions),
   ];
   return `${lines.join('\n')}\n`;

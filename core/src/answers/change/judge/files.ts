@@ -29,14 +29,19 @@ const noPump: Template = {
 /** The errors of these families are the validation of TiUP and of the servers. */
 const validation = /^(?:tiup|config)\//;
 
+/** The topology or the manifests of a state, as a file. */
+export function storedText({ cluster, topology, objects }: ClusterState): string {
+  return cluster.isKubernetes
+    ? [...objects.values()].map((object) => JSON.stringify(object)).join('\n---\n')
+    : topologyText(topology);
+}
+
 /** `nodesOf`: the ids of the nodes that serve. */
 export function filesJudge({ sides, start }: Runbook, { read, findings }: Checker) {
   const { isKubernetes } = start.cluster;
   const known = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
-  const stored = ({ topology, objects, cluster: { version } }: ClusterState) => {
-    const text = isKubernetes
-      ? [...objects.values()].map((object) => JSON.stringify(object)).join('\n---\n')
-      : topologyText(topology);
+  const stored = (state: ClusterState) => {
+    const [text, version] = [storedText(state), state.cluster.version];
     const cluster = once(() => read(text, version));
     const entry = known.get(version + text) ?? { cluster, flaws: once(() => flawsIn(cluster())) };
     known.set(version + text, entry);

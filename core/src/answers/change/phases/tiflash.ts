@@ -122,7 +122,9 @@ function setReplicas(
   for (const part of changed) part.now = { ...part.now, tiflash: countOf(part) };
   const query = book.sql(kind === lowering ? `${replicas} WHERE replica_count > ${most}` : replicas);
   const isCovered = changed.length === 0 && book.parts.some(({ now }) => now.tiflash > 0);
-  const unnamed = isCovered ? [] : [setTiflashReplicas(undefined, most)];
+  // Without TiFlash no table had a replica, and the new nodes can leave again only when none has.
+  const old = kind === raising && tiflashNodes(book.sides.today) === 0 ? 0 : undefined;
+  const unnamed = isCovered ? [] : [setTiflashReplicas(undefined, most, old)];
   book.add({
     kind,
     args: { most },

@@ -1,0 +1,99 @@
+/** Taking a step back is a change too. It is asked the refusals of a change, and its state goes to the same judge. */
+
+import { remembered } from '../../../base/collections/remembered';
+import type { Message } from '../../../base/messages/message';
+import type { Cluster } from '../../../input/cluster/cluster';
+import type { Description } from '../../../model/description/describe';
+import { withStores } from '../../../model/description/with-stores';
+import type { ClusterState } from '../../actions/action';
+import { type Difference, differenceOf } from '../difference/difference';
+import { impossible } from '../impossible';
+import { type Checker, storedText } from '../judge/files';
+import { stateJudge } from '../judge/state';
+import { Runbook, type WrittenStep } from '../runbook';
+
+/** One step of a rollback. `to` is `old`, the state before the step, unless the rollback keeps something. */
+export interface StepBack {
+  readonly step: WrittenStep;
+  readonly from: ClusterState;
+  readonly to: ClusterState;
+  readonly old: ClusterState;
+}
+
+/** Gives the reason why a step of the rollback would fail or do harm. */
+export function rollbackJudge(book: Runbook, checker: Checker): (back: StepBack) => Message | undefined {
+  const read = remembered((state: ClusterState) => checker.read(storedText(state), state.cluster.version));
+  const newFlaw = ({ to, old }: StepBack) => {
+    const judge = stateJudge(book, checker);
+    return judge(to).find(({ key }) => judge(old).every((one) => one.key !== key));
+  };
+  return (back) => {
+    const reversed = reversedStep(book, back, read);
+    for (const phase of impossible) phase(reversed);
+    // The states of the plan have been judged, and their flaws are its risks.
+    return reversed.refusals[0]?.reason ?? (back.to === back.old ? undefined : newFlaw(back)?.why);
+  };
+}
+
+/** A change of one step, in which the nodes that joined leave. */
+function reversedStep(
+  book: Runbook,
+  { step, from, to }: StepBack,
+  read: (state: ClusterState) => Cluster | undefined,
+): Runbook {
+  const { sides, steps, language } = book;
+  const at = steps.indexOf(step);
+  const [now, then] = [membersAfter(book, at + 1), membersAfter(book, at)];
+  const operations = (step.operations ?? []).map((one) => ({ ...one, joins: one.leaves, leaves: one.joins }));
+  // What a step writes besides a scale-out is for the new nodes alone, and they leave first.
+  const isEdit =
+    operations.every(({ joins, leaves }) => joins.length + leaves.length === 0) &&
+    (from.topology.maps !== to.topology.maps || from.objects !== to.objects);
+  const [before, after] = isEdit ? [read(from), read(to)] : [];
+  const difference = before && after ? differenceOf(before, after) : nodesOnly(book.difference, now, then);
+  const reversed = new Runbook(
+    {
+      today: { ...sides.wanted, cluster: difference.before, description: withOnly(from.cluster, now) },
+      wanted: { ...sides.today, cluster: difference.after, description: withOnly(to.cluster, then) },
+    },
+    difference,
+    language,
+  );
+  reversed.state = to;
+  reversed.steps.push({ ...step, commands: step.rollback, operations });
+  return reversed;
+}
+
+/** The ids of the nodes after so many steps. */
+function membersAfter({ sides, steps }: Runbook, count: number): Set<string> {
+  const ids = new Set(sides.today.description.nodes.map(({ id }) => id));
+  for (const { joins, leaves } of steps.slice(0, count).flatMap(({ operations = [] }) => operations)) {
+    for (const { id } of joins) ids.add(id);
+    for (const { id } of leaves) ids.delete(id);
+  }
+  return ids;
+}
+
+function withOnly(cluster: Description, ids: ReadonlySet<string>): Description {
+  return withStores(
+    { ...cluster, nodes: cluster.nodes.filter(({ id }) => ids.has(id)) },
+    cluster.stores.filter(({ node }) => ids.has(node.id)),
+  );
+}
+
+/** No file is read for a step that edits none. */
+function nodesOnly(whole: Difference, now: ReadonlySet<string>, then: ReadonlySet<string>): Difference {
+  const all = [
+    ...new Map([...whole.before.instances, ...whole.after.instances].map((one) => [one.id, one])).values(),
+  ];
+  const [had, has] = [all.filter(({ id }) => now.has(id)), all.filter(({ id }) => then.has(id))];
+  return {
+    ...whole,
+    before: { ...whole.after, instances: had },
+    after: { ...whole.after, instances: has },
+    added: has.filter(({ id }) => !now.has(id)),
+    removed: had.filter(({ id }) => !then.has(id)),
+    kept: has.filter(({ id }) => now.has(id)),
+    ...{ redeployed: [], relabelled: [], settings: [], inherited: [], fields: [], manifests: [] },
+  };
+}
