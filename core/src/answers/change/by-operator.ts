@@ -51,8 +51,9 @@ const refusals = {
       'zh-cn': '无法通过滚动重启切换组件间 TLS：已重启的 Pod 将无法与其余 Pod 通信。',
     },
     instead: {
-      en: 'Create a new cluster with it and bring the data over, or switch it by hand in a maintenance window.',
-      'zh-cn': '请用新设置创建集群并迁移数据，或在维护窗口内手动切换。',
+      en: 'Create a new cluster with it and bring the data over. Or follow “Enable TLS between TiDB Components” in TiDB Operator’s manual by hand, in a maintenance window: PD’s peer URLs must change too.',
+      'zh-cn':
+        '请用新设置创建集群并迁移数据；或在维护窗口内参照 TiDB Operator 文档“为 TiDB 组件间开启 TLS”手动切换，PD 的 peer URL 也须一并修改。',
     },
   },
   suspended: {

@@ -22,7 +22,7 @@ export const noKey: MasterKey = new Map();
 const exposed: MasterKey = new Map([['type', 'plaintext']]);
 
 /** The other fields only say how a key is reached. */
-const identity = ['type', 'path', 'vendor', 'region', 'key-id'];
+const identity = ['type', 'path', 'vendor', 'region', 'key-id', 'azure.keyvault-url', 'azure.hsm-url'];
 
 /** The entries below a path that ends with a dot, by the rest of theirs. */
 export function below(values: Iterable<readonly [string, string]>, path: string): Values {

@@ -13,9 +13,13 @@ const messages = {
     'zh-cn': '{to} 所在的 bucket 已存在，TiFlash 节点有读写权限，且没有其他集群使用该 root。',
   },
   unavailable: {
-    en: 'TiFlash serves no query until its replicas are built anew in {to}. Meanwhile TiKV takes those queries, and sends all data of the tables again.',
+    en: 'TiFlash serves no query until its replicas are built anew in {to}. Meanwhile TiKV takes those queries, and sends all data of the tables again. Give the replicas back also to tables that no step names.',
     'zh-cn':
-      '在 {to} 中重建副本之前，TiFlash 无法提供查询。其间这些查询由 TiKV 承担，TiKV 还要重新发送各表的全部数据。',
+      '在 {to} 中重建副本之前，TiFlash 无法提供查询。其间这些查询由 TiKV 承担，TiKV 还要重新发送各表的全部数据。步骤中未列出的表也须恢复副本。',
+  },
+  readers: {
+    en: 'These files have only Compute Nodes. They find data in the new place only once the Write Nodes have moved there.',
+    'zh-cn': '这些文件中只有 Compute Node。只有 Write Node 迁移到新位置之后，它们才能在那里读到数据。',
   },
   leftOver: {
     en: 'No step deletes the objects in {from}. Delete them once the new replicas are available, unless {to} is another address of the same place.',
@@ -46,9 +50,11 @@ export const bucketMove: Phase = (book) => {
   const move = movedPlace(before, after);
   if (move !== undefined)
     book.risks.push(message(messages.unavailable, move), message(messages.leftOver, move));
-  const open = settings.find(
-    ({ key, before: old, after: now, instances }) =>
-      placeKeys.includes(key) &&
+  const changed = settings.filter(({ key }) => placeKeys.includes(key));
+  if (changed.length > 0 && after.instances.every(({ tiflashMode }) => tiflashMode !== 'write'))
+    book.risks.push(message(messages.readers));
+  const open = changed.find(
+    ({ before: old, after: now, instances }) =>
       (old === undefined || now === undefined) &&
       instances.some(({ tiflashMode }) => tiflashMode === 'write'),
   );

@@ -32,6 +32,12 @@ table('encryption at rest on TiUP', [
   ['a new key alone', tikv(aes, file('a')), tikv(aes, file('b')), needsPrevious],
   ['a wrong previous key', tikv(aes, file('a')), tikv(aes, file('b'), previous('c')), needsPrevious],
   ['another key of the KMS', tikv(aes, kms('key-id: a')), tikv(aes, kms('key-id: b')), needsPrevious],
+  [
+    'the same name in another vault',
+    tikv(aes, kms('key-id: a, vendor: azure, azure.keyvault-url: one')),
+    tikv(aes, kms('key-id: a, vendor: azure, azure.keyvault-url: two')),
+    needsPrevious,
+  ],
   ['a new key while it is off', tikv(file('a')), tikv(file('b')), needsPrevious],
   ['a new key for one store', firstStore(aes, file('a')), firstStore(aes, file('b')), needsPrevious],
   ['a new key for TiFlash', learner(aes, file('a')), learner(aes, file('b')), needsPrevious],

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { objectsOf, v1, yamlOf } from '../manifest-pairs';
+import { objectsOf, v1, v2, yamlOf } from '../manifest-pairs';
 import { adding, base, beside, configured, table } from '../table';
 import { healthDump, runbookOf } from '../written';
 
@@ -64,6 +64,12 @@ table('TLS between the components', [
     ['refused: TiUP does not take security.ca-path out'],
   ],
   ['certificates that TiUP overrides', secured(certificates('/tls')), secured(), ['reload -R tikv']],
+  [
+    'Operator v2 keeps tlsCluster as it is',
+    yamlOf(objectsOf(v2.base, [])),
+    yamlOf(objectsOf(v2.base, [{ 'Cluster orders': { spec: { tlsCluster: { enabled: true } } } }])),
+    ['refused: ', 'tlsCluster'],
+  ],
   [
     'certificates on Kubernetes',
     pods(''),

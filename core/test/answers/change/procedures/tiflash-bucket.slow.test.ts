@@ -39,6 +39,13 @@ table('TiFlash’s place in S3', [
     today,
     ['refused: Only one of the files has storage.s3.bucket'],
   ],
+  [
+    'Compute Nodes whose Write Nodes are in another file',
+    inV1('old').replace('_write', '_compute'),
+    inV1('new').replace('_write', '_compute'),
+    ['risk: These files have only Compute Nodes'],
+    ['REPLICA'],
+  ],
   ['Operator v1', inV1('old'), inV1('new'), rebuilt('"replicas":0', ' pvc ', 'bucket = \\"new')],
   ['Operator v2', inV2('old'), inV2('new'), rebuilt('"replicas":0', 'bucket = \\"new')],
 ]);
