@@ -290,16 +290,7 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
   };
 }
 
-/** With the rules that are TiUP's own validation. */
-export const readTopology: TopologyReader = (text, version) => {
-  const [read] = analyseFile('topology.yaml', text).read.clusters;
-  const cluster = read && { ...read, version };
-  const rules = catalogue.filter(({ code, severity }) => code.startsWith('tiup/') && severity === 'error');
-  return (
-    cluster && {
-      cluster,
-      errors: () =>
-        runRulesOn(cluster, { clusters: [] }, rules).filter(({ severity }) => severity === 'error'),
-    }
-  );
+const readTopology: TopologyReader = (text, version) => {
+  const [cluster] = analyseFile('topology.yaml', text).read.clusters;
+  return cluster && { ...cluster, version };
 };

@@ -24,6 +24,10 @@ const messages = {
     en: '{node} is down. TiUP must reach every machine before it restarts anything, whatever -R or -N say.',
     'zh-cn': '{node} 已宕机。无论是否指定 -R 或 -N，TiUP 都必须先连通所有机器才会开始重启。',
   },
+  unhealthy: {
+    en: 'PD takes no new member while the member {node} is down.',
+    'zh-cn': '成员 {node} 宕机期间，PD 不接受新成员加入。',
+  },
   taken: { en: 'TiUP still has a node {node}.', 'zh-cn': 'TiUP 中仍有节点 {node}。' },
   pruned: {
     en: 'The data directories of the pruned nodes are deleted.',
@@ -194,6 +198,10 @@ export function scaleOut(
     apply: (state) => {
       const taken = instances.find(({ id }) => state.topology.servers.has(id));
       if (taken !== undefined) return { refusal: message(messages.taken, { node: taken.id }) };
+      // Source: etcd, mayAddMember.
+      const node = [...state.dead].find((id) => state.topology.servers.get(id)?.role === 'pd');
+      if (node !== undefined && instances.some(({ role }) => role === 'pd'))
+        return { refusal: message(messages.unhealthy, { node }) };
       const labels = new Map(instances.map((instance) => [instance.id, storeLabels(instance)]));
       const cluster = withFigures(state.cluster, ({ node, store }) => ({
         labels: labels.get(node.id) ?? store.labels,

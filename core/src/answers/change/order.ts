@@ -1,9 +1,12 @@
-/** The parts of a change, each after those that it needs. */
+/** The tasks of a change in the order that we prefer. The search leaves that order where it is not safe. */
 
 import { groupBy } from '../../base/collections/maps';
-import { atLeast } from '../../base/facts/versions';
-import type { Instance } from '../../input/cluster/cluster';
+import type { Steps } from '../../base/steps';
+import type { Instance, Role } from '../../input/cluster/cluster';
 import type { SettingChange } from './difference/settings';
+import { passingFlaws } from './judge/passing';
+import { type Task, writingInOrder } from './judge/search';
+import type { StateJudge } from './judge/state';
 import { revertedLabels } from './phases/labels';
 import { pdSettings, recordPdSettings } from './phases/pd-settings';
 import { placement } from './phases/placement';
@@ -15,114 +18,119 @@ import { tiflash } from './phases/tiflash';
 import { upgrade } from './phases/upgrade';
 import { volumes } from './phases/volumes';
 import { tls } from './procedures/tls';
-import type { Phase, RefusalKind, Runbook } from './runbook';
+import type { Runbook } from './runbook';
 import { needsForce } from './tiup';
 
-interface Task {
-  readonly name: string;
-  readonly run: Phase;
+/** Writes all steps, and notes the flaws that are left on the way. */
+export function* writingSteps(book: Runbook, judge: StateJudge): Steps<void> {
+  yield* writingInOrder(book, tasksOf(book), judge);
+  if (book.refusals.length === 0) book.passing.push(...passingFlaws(book.states, judge));
+  recordPdSettings(book);
+  revertedLabels(book);
 }
 
-const circular: RefusalKind = {
-  reason: {
-    en: 'These parts of the change each need another one first: {subject}.',
-    'zh-cn': '变更的这些部分相互依赖，无法排序：{subject}。',
-  },
-  instead: {
-    en: 'Make it two changes, with the upgrade as one of them.',
-    'zh-cn': '请拆分为两次变更，将升级单独进行。',
-  },
-};
-
-/** Where nothing else is needed: make room, restart while no data moves, and add before anything is taken away. */
-function tasksOf({ state, difference: { kept, added, removed } }: Runbook): Task[] {
-  const each = (
-    verb: string,
-    instances: readonly Instance[],
-    run: (book: Runbook, own: readonly [Instance, ...Instance[]]) => void,
-  ) =>
-    [...groupBy(instances, ({ role }) => role)].map(
-      ([role, own]): Task => ({ name: `${verb} ${role}`, run: (book) => run(book, own) }),
-    );
-  const servers = (instances: readonly Instance[]) => instances.filter((one) => !isStore(one));
+/** Make room, restart while no data moves, and add before anything is taken away. */
+function tasksOf(book: Runbook): Task[] {
+  const { state, sides, difference } = book;
+  const { added, removed, kept, settings } = difference;
+  const [joining = [], leaving = []] = [added, removed].map((all) => all.filter((one) => !isStore(one)));
+  const [oldPd = [], oldServers = []] = [true, false].map((isPd) =>
+    leaving.filter(({ role }) => (role === 'pd') === isPd),
+  );
+  // TiDB Operator chooses the Pods itself, so their members leave in one step.
+  const isDead = ({ id }: Instance) => state.dead.has(id);
+  const deadPd = oldPd.filter((one) => (state.cluster.isKubernetes ? oldPd.some(isDead) : isDead(one)));
+  const livePd = oldPd.filter((one) => !deadPd.includes(one));
+  const replacesPd = joining.some(({ role }) => role === 'pd');
   // Each later command of TiUP would end with an error at a dead machine that still has one of these.
-  const stranded = removed.filter((one) => one.role !== 'pd' && needsForce(state, one));
+  const stranded = oldServers.filter((one) => needsForce(state, one));
+  const retiring = [...(replacesPd ? [] : livePd), ...oldServers.filter((one) => !stranded.includes(one))];
+  const configuring = (moment: ReturnType<typeof momentOf>) =>
+    byRole(kept).flatMap(([role]) => (momentOf(book, role) === moment ? [configure(book, role)] : []));
+  const removing = (verb: string, instances: readonly Instance[]) =>
+    byRole(instances, ['drainer', 'monitoring']).map(
+      ([role, own]): Task => ({
+        name: `${verb} ${role}`,
+        follows: [`add ${role}`],
+        run: () => leave(book, own),
+      }),
+    );
+  // DR auto-sync needs the stores and the rules of both sites.
+  const placing =
+    sides.wanted.description.requests.drAutoSync === undefined
+      ? [replicationMode, placement]
+      : [placement, replicationMode];
+  const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(book, one));
   return [
+    { name: 'remove dead pd', run: () => leave(book, deadPd) },
     { name: 'volumes', run: volumes },
     { name: 'shared fields', run: sharedFields },
-    ...each('configure', kept, (book, [{ role }]) => serverSettings(book, role)),
+    ...configuring('first'),
     { name: 'upgrade', run: upgrade },
-    { name: 'PD settings', run: pdSettings },
-    { name: 'replication mode', run: replicationMode },
-    ...each('add', servers(added), join),
-    ...each('force out', stranded, leave),
-    { name: 'placement', run: placement },
-    { name: 'TiFlash', run: tiflash },
-    ...each(
-      'remove',
-      servers(removed).filter((one) => !stranded.includes(one)),
-      leave,
+    ...configuring('upgraded'),
+    { name: 'PD settings', run: pdSettings, follows: hasNewPdKey ? ['upgrade'] : [] },
+    ...byRole(joining).map(
+      ([role, own]): Task => ({
+        name: `add ${role}`,
+        run: () => {
+          join(book, own);
+          // Until the old members have left, one place may have half of all.
+          if (role === 'pd') leave(book, livePd);
+        },
+      }),
     ),
-    { name: 'TLS', run: tls },
-    { name: 'record', run: recordPdSettings },
-    { name: 'drift', run: revertedLabels },
+    ...removing('force out', stranded),
+    {
+      name: 'placement',
+      run: () => {
+        for (const phase of placing) phase(book);
+      },
+    },
+    { name: 'TiFlash', run: tiflash },
+    ...configuring('joined'),
+    ...removing('remove', retiring),
+    { name: 'TLS', follows: ['remove dead pd', 'add pd', 'remove pd'], run: tls },
   ];
 }
 
-/** Pairs of a task and one that must come before it. */
-function needsOf({ difference, state, sides }: Runbook): (readonly [task: string, needs: string])[] {
-  const { before, after, settings, removed } = difference;
-  const isNew = ({ known, after: value }: SettingChange) =>
-    value !== undefined && known?.presence(before.version.value) !== 'present';
-  const switches = ({ key }: SettingChange) => key === 'binlog.enable' || key === 'disaggregated-tiflash';
-  const newKeys =
-    before.version.value === after.version.value
-      ? []
-      : settings.filter((one) => !switches(one) && isNew(one));
-  const sets = (key: string) => settings.some((one) => one.key === key);
-  const isOnlyTidb = before.instances.filter(({ role }) => role === 'tidb').length === 1;
-  const dropsBinlog = atLeast(after.version.value, 'v8.4.0');
-  const rows: readonly (readonly [string, string, boolean])[] = [
-    ...newKeys.map(({ role }) => [`configure ${role}`, 'upgrade', true] as const),
-    ['configure tidb', 'TiFlash', sets('disaggregated-tiflash')],
-    // TiDB does not start with Binlog and no Pump. And replication must not stop before its successor is there.
-    ['configure tidb', 'add pump', sets('binlog.enable')],
-    ['configure tidb', 'add ticdc', sets('binlog.enable')],
-    // TiUP cannot write Grafana's files without a Prometheus, and every scale-in or scale-out writes them.
-    ['add grafana', 'add monitoring', true],
-    ['remove monitoring', 'remove grafana', true],
-    ['add drainer', 'add pump', true],
-    ['remove pump', 'configure tidb', true],
-    ['remove drainer', 'remove pump', true],
-    // An upgrade fetches the new version of every instance, and Binlog has none since v8.4.
-    ['upgrade', 'remove pump', dropsBinlog],
-    ['upgrade', 'remove drainer', dropsBinlog],
-    // A second server takes the connections while the first restarts.
-    ...['shared fields', 'configure tidb', 'upgrade'].map((task) => [task, 'add tidb', isOnlyTidb] as const),
-    // A new member raises the majority, and a dead one never votes.
-    [
-      'add pd',
-      'remove pd',
-      removed.some(({ id }) => state.dead.has(id)) &&
-        removed.every(({ id, role }) => role !== 'pd' || state.dead.has(id)),
+/** In the order of the files, but for the roles in `last`. Drainer reads what Pump has, so it joins and leaves after Pump. */
+function byRole(instances: readonly Instance[], last: readonly Role[] = ['drainer']) {
+  return [...groupBy(instances, ({ role }) => role)].sort(([a], [b]) => last.indexOf(a) - last.indexOf(b));
+}
+
+/** A key that comes with the upgrade. */
+function isNewKey({ difference: { before, after } }: Runbook, change: SettingChange): boolean {
+  return (
+    before.version.value !== after.version.value &&
+    change.after !== undefined &&
+    change.known?.presence(before.version.value) !== 'present'
+  );
+}
+
+/** Settings that switch over to other nodes go after those have joined, and new keys after the upgrade. */
+function momentOf(book: Runbook, role: Role): 'first' | 'upgraded' | 'joined' {
+  const own = book.difference.settings.filter((one) => one.role === role);
+  if (own.some(({ key }) => key === 'binlog.enable' || key === 'disaggregated-tiflash')) return 'joined';
+  return own.some((one) => isNewKey(book, one)) ? 'upgraded' : 'first';
+}
+
+/** Old keys may have to go before an upgrade, and new ones after it. A manifest has all in one value. */
+function configure(book: Runbook, role: Role): Task {
+  const own = book.difference.settings.filter((one) => one.role === role);
+  const newKeys = own.filter((one) => isNewKey(book, one));
+  const others = own.filter((one) => !newKeys.includes(one));
+  const name = `configure ${role}`;
+  const whole = { name, run: () => serverSettings(book, role) };
+  if (book.cluster.isKubernetes || newKeys.length === 0 || others.length === 0) return whole;
+  return {
+    ...whole,
+    parts: [
+      { name, run: () => serverSettings(book, role, { ...book.difference, settings: others }) },
+      {
+        name: `new keys of ${role}`,
+        follows: ['upgrade'],
+        run: () => serverSettings(book, role, { ...book.difference, settings: newKeys, fields: [] }),
+      },
     ],
-    ['placement', 'remove pd', removed.some(({ id, role }) => role === 'pd' && state.dead.has(id))],
-    // DR auto-sync needs the stores and the rules of both sites.
-    ['replication mode', 'placement', sides.wanted.description.requests.drAutoSync !== undefined],
-  ];
-  return rows.flatMap(([task, needs, applies]) => (applies ? [[task, needs] as const] : []));
+  };
 }
-
-/** Writes all steps. Of the tasks whose needs are met, the first in the usual order goes next. */
-export const writeSteps: Phase = (book) => {
-  const needs = needsOf(book);
-  const open = new Map(tasksOf(book).map(({ name, run }) => [name, run]));
-  while (open.size > 0) {
-    const next = [...open].find(
-      ([name]) => !needs.some(([task, needed]) => task === name && open.has(needed)),
-    );
-    if (next === undefined) return book.refuse(circular, [...open.keys()].join(', '));
-    open.delete(next[0]);
-    next[1](book);
-  }
-};

@@ -2,6 +2,7 @@
 
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { type Steps, toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import { printMinutes } from '../../model/results/amounts';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
@@ -16,7 +17,9 @@ import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
 import { duringOutage, impossible } from './impossible';
 import type { Checker } from './judge/files';
-import { writeSteps } from './order';
+import { noOrder, passingRisk } from './judge/passing';
+import { stateJudge } from './judge/state';
+import { writingSteps } from './order';
 import { changeOutcome } from './outcome';
 import { prove, type TopologyReader } from './proof';
 import { rollbackResult, withRollback } from './rollback/result';
@@ -57,12 +60,16 @@ export interface ChangeRequest {
 }
 
 /** The steps of a change, with their actions applied and the result compared. Nothing is simulated yet. */
-export function writeRunbook(
+export function writeRunbook(sides: Sides, request: Omit<ChangeRequest, 'lineOf'>): Runbook {
+  return toEnd(writingRunbook(sides, request));
+}
+
+function* writingRunbook(
   sides: Sides,
   { language, check, read, checker }: Omit<ChangeRequest, 'lineOf'>,
-): Runbook {
+): Steps<Runbook> {
   const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster), language);
-  writeSteps(book);
+  yield* writingSteps(book, stateJudge(book, checker));
   // A command is often refused because of something that has a refusal with a better way out.
   const ofCommands = book.refusals.splice(0);
   for (const phase of impossible) phase(book);
@@ -70,6 +77,8 @@ export function writeRunbook(
   check(book);
   duringOutage(book);
   if (book.refusals.length === 0) prove(book, read);
+  const error = book.passing.find(({ harm }) => harm === 'refused');
+  if (book.refusals.length === 0 && error !== undefined) book.refuse(noOrder, error.key, { why: error.why });
   if (book.refusals.length === 0) book.rollback = planRollback(book, checker);
   return book;
 }
@@ -77,7 +86,7 @@ export function writeRunbook(
 /** In steps of some milliseconds, most of which tell the share that is done. */
 export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Result<ChangeResult>> {
   const { language } = request;
-  const book = writeRunbook(sides, request);
+  const book = yield* writingRunbook(sides, request);
   if (book.refusals.length === 0) yield* judgingSurvival(book);
   const { script } = book;
   const played =
@@ -114,6 +123,8 @@ function resultOf(
     })),
     language,
   );
+  const stepMinutes = steps.map((step) => step.minutes.mid);
+  book.risks.unshift(...book.passing.map((flaw) => passingRisk(flaw, stepMinutes, language)));
   const minutes = add(steps.map((step) => step.minutes));
   const verdict = message(ok ? (steps.length === 1 ? messages.one : messages.several) : messages.refused, {
     count: steps.length,

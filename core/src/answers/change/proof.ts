@@ -1,6 +1,5 @@
 /** Whether the actions of a plan lead to the wanted cluster. What they leave over is refused as not planned. */
 
-import type { Finding } from '../../base/findings/finding';
 import type { Config } from '../../engines/placement/model/config';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../engines/placement/store/label';
@@ -8,14 +7,13 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { objectChanges } from '../../input/formats/operator/update/stored-object';
 import { pdConfigOf, scheduleRows } from '../../model/description/settings/pd-config';
 import { holdsRegions } from '../../model/description/stores';
-import type { ClusterState } from '../actions/action';
 import { objectKey } from '../actions/kubectl-objects';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
 import { type Difference, differenceOf } from './difference/difference';
 import { fullPath, type ManifestChange, objectsIn } from './difference/manifests';
 import { unwrittenLabels } from './phases/labels';
-import { type RefusalKind, type Runbook, refusedCommand } from './runbook';
+import type { RefusalKind, Runbook } from './runbook';
 import { ruleTexts, sqlEntries, writtenRules } from './state';
 
 const notPlanned: RefusalKind = {
@@ -29,11 +27,8 @@ const notPlanned: RefusalKind = {
   },
 };
 
-/** Reads a topology as TiUP would: the cluster, and what its validation refuses. */
-export type TopologyReader = (
-  text: string,
-  version: Cluster['version'],
-) => { readonly cluster: Cluster; readonly errors: () => readonly Finding[] } | undefined;
+/** Reads a topology as TiUP would. */
+export type TopologyReader = (text: string, version: Cluster['version']) => Cluster | undefined;
 
 export function prove(book: Runbook, read: TopologyReader): void {
   const left = [
@@ -42,7 +37,6 @@ export function prove(book: Runbook, read: TopologyReader): void {
     ...(book.cluster.isKubernetes ? objectLeftovers(book) : topologyLeftovers(book, read)),
   ];
   for (const subject of new Set(left)) book.refuse(notPlanned, subject);
-  if (!book.cluster.isKubernetes) validateJoins(book, read);
 }
 
 /** What the files change must be as the new one has it. All else must be as it was, also where it has drifted. */
@@ -125,7 +119,7 @@ function topologyLeftovers(
   { state, difference: { before, after } }: Runbook,
   read: TopologyReader,
 ): string[] {
-  const end = read(topologyText(state.topology), after.version)?.cluster;
+  const end = read(topologyText(state.topology), after.version);
   if (end === undefined) return [after.path];
   const { added, removed, redeployed, relabelled, settings, fields } = differenceOf(
     { ...end, kind: before.kind },
@@ -143,22 +137,6 @@ function topologyLeftovers(
     ...settings.map(({ section, key }) => `${section} > ${key}`),
     ...fields.map(({ owner, name }) => `${owner} > ${name}`),
   ];
-}
-
-/** TiUP validates old and new nodes together, so two valid files can still clash on the way from one to the other. */
-function validateJoins(book: Runbook, read: TopologyReader): void {
-  const { states, difference } = book;
-  const errorsIn = ({ topology }: ClusterState) =>
-    read(topologyText(topology), difference.before.version)?.errors() ?? [];
-  const sizeAt = (at: number) => states[at]?.topology.servers.size ?? Number.POSITIVE_INFINITY;
-  const errors = states
-    .filter((_, at) => sizeAt(at + 1) < sizeAt(at) && difference.added.length > 0)
-    .flatMap(errorsIn);
-  const known = new Set(
-    errors.length === 0 ? [] : [book.start, book.state].flatMap(errorsIn).map(({ code }) => code),
-  );
-  const error = errors.find(({ code }) => !known.has(code));
-  if (error !== undefined) book.refuse(refusedCommand, error.code, { problem: error.message });
 }
 
 /** The Kubernetes objects and fields that differ from the wanted manifests after the last command. */

@@ -21,6 +21,7 @@ import { type Subject, subjectOf } from '../diagnosis/advice/subject';
 import { listed } from '../survive/messages';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
+import type { PassingFlaw } from './judge/passing';
 import { kubectlDeployer } from './kubectl';
 import { followRules, type Part, partsOf, withParts } from './parts';
 import { type DeadNodes, deadNodesOf } from './running/dead-machines';
@@ -116,6 +117,8 @@ export class Runbook {
   readonly steps: WrittenStep[] = [];
   readonly refusals: Refusal[] = [];
   readonly risks: Message[] = [];
+  /** What is wrong on the way in the best order. */
+  readonly passing: PassingFlaw[] = [];
   readonly parts: readonly Part[];
   readonly deployer: Deployer;
   readonly start: ClusterState;
@@ -129,7 +132,7 @@ export class Runbook {
   /** A step has started PD moving copies, and left the waiting to a later one. */
   isMoving = false;
   private readonly first: Pick<Script, 'start' | 'cluster'>;
-  private readonly members: Set<Node>;
+  private members: Set<Node>;
 
   constructor(
     readonly sides: Sides,
@@ -236,6 +239,27 @@ export class Runbook {
       for (const node of joins) this.members.add(node);
       for (const node of leaves) this.members.delete(node);
     }
+  }
+
+  /** Returns a function that takes back all that is written from now on. It may be called often. */
+  checkpoint(): () => void {
+    const { state, isMoving } = this;
+    const members = [...this.members];
+    const lists = [this.steps, this.states, this.refusals, this.risks].map(
+      (all) => [all, all.length] as const,
+    );
+    const parts = this.parts.map((part) => [part, part.now] as const);
+    return () => {
+      [this.state, this.isMoving, this.members] = [state, isMoving, new Set(members)];
+      for (const [all, length] of lists) all.length = length;
+      for (const [part, now] of parts) part.now = now;
+    };
+  }
+
+  /** Those among the instances that are there at this step. */
+  present(instances: readonly Instance[]): Instance[] {
+    const ids = new Set([...this.members].map(({ id }) => id));
+    return instances.filter(({ id }) => ids.has(id));
   }
 
   refuse({ reason, instead }: RefusalKind, subject: string, args: Arguments = {}, at?: Place): void {

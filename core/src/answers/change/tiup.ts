@@ -51,7 +51,7 @@ export function tiupDeployer(
   const chosen = (instances: readonly Instance[]) => {
     const sections = new Set(instances.map(({ section }) => section));
     const components = new Set(instances.map((instance) => deployedAs(after, instance)?.section.component));
-    const isWhole = kept.filter(({ section }) => sections.has(section)).length === instances.length;
+    const isWhole = kept.every((one) => !sections.has(one.section) || instances.includes(one));
     const all = [...state().topology.servers.values()].filter(({ section }) => sections.has(section));
     const nodes = (isWhole ? all : instances).map(({ id }) => id);
     return { flags: isWhole ? `-R ${[...components].join(',')}` : nodesFlag(nodes), nodes };

@@ -2,7 +2,9 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { message, type Template } from '../../../base/messages/message';
+import { asMap } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../../input/cluster/cluster';
+import { findPath } from '../../../input/formats/keys';
 import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
 import { withoutSecrets } from '../../../model/results/secrets';
@@ -74,11 +76,18 @@ export function sharedFields(book: Runbook): void {
   });
 }
 
-/** The settings and fields of the instances of one role that stay. */
-export function serverSettings(book: Runbook, role: Role): void {
-  const { difference, deployer } = book;
-  const kept = difference.kept.filter((one) => one.role === role);
-  const settings = difference.settings.filter((one) => one.role === role && !isPersisted(one));
+/** The settings and fields of the instances of one role that stay. `difference` may be a part of the change. */
+export function serverSettings(book: Runbook, role: Role, difference = book.difference): void {
+  const { deployer } = book;
+  // Those that have joined already started with the old shared values.
+  const joined = book.present(difference.added.filter((one) => one.role === role));
+  const kept = [...difference.kept.filter((one) => one.role === role), ...joined];
+  const settings = difference.settings
+    .filter((one) => one.role === role && !isPersisted(one))
+    .map((one) => {
+      const late = joined.filter(({ config }) => !one.isOwn && !findPath(asMap(config), one.key));
+      return { ...one, instances: [...one.instances, ...late] };
+    });
   const fields = difference.fields.filter(
     ({ name, instance }) => kept.some((one) => one === instance) && reloaded.test(name),
   );

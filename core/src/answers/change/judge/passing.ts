@@ -1,0 +1,55 @@
+/** The flaws that are left in the chosen order: each is a risk with its duration, or refuses the change. */
+
+import { type Language, type Message, message, type Template } from '../../../base/messages/message';
+import { printMinutes } from '../../../model/results/amounts';
+import type { ClusterState } from '../../actions/action';
+import type { RefusalKind } from '../runbook';
+import type { Flaw } from './flaw';
+import type { StateJudge } from './state';
+
+export interface PassingFlaw extends Flaw {
+  /** The numbers of the step that brings it and of the step that ends it. */
+  readonly from: number;
+  readonly to: number;
+}
+
+const risk: Template = {
+  en: 'From step {from} until step {to} ends, for about {time}: {why} Regionwise found no order that avoids this.',
+  'zh-cn': '从第 {from} 步起至第 {to} 步结束，约 {time}：{why}未找到可避免此情况的执行顺序。',
+};
+
+export const noOrder: RefusalKind = {
+  reason: {
+    en: 'Regionwise found no order of the steps that avoids this error: {why}',
+    'zh-cn': '未找到可避免以下错误的执行顺序：{why}',
+  },
+  instead: {
+    en: 'Make it two changes, with a file between them that `regionwise check` accepts.',
+    'zh-cn': '请拆分为两次变更，并确保中间状态的文件能通过 `regionwise check`。',
+  },
+};
+
+/** One entry for each run of states with the same flaw. `states`: after each step; the last is the end of the change. */
+export function passingFlaws(states: readonly ClusterState[], judge: StateJudge): PassingFlaw[] {
+  const found: PassingFlaw[] = [];
+  for (const [at, state] of states.slice(0, -1).entries()) {
+    const n = at + 1;
+    for (const flaw of judge(state)) {
+      const index = found.findIndex(({ key, harm, to }) => key === flaw.key && harm === flaw.harm && to >= n);
+      const begun = found[index];
+      if (begun === undefined) found.push({ ...flaw, from: n, to: n + 1 });
+      else found[index] = { ...begun, to: n + 1 };
+    }
+  }
+  return found;
+}
+
+/** `minutes`: of each step of the plan. */
+export function passingRisk(
+  { from, to, why }: PassingFlaw,
+  minutes: readonly number[],
+  language: Language,
+): Message {
+  const time = minutes.slice(from - 1, to).reduce((sum, one) => sum + one, 0);
+  return message(risk, { from, to, why, time: printMinutes(time, language) });
+}
