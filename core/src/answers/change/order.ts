@@ -15,9 +15,9 @@ import { leave } from './phases/scale-in';
 import { isStore, join } from './phases/scale-out';
 import { serverSettings, sharedFields } from './phases/server-settings';
 import { tiflash } from './phases/tiflash';
+import { tls } from './phases/tls';
 import { upgrade } from './phases/upgrade';
 import { volumes } from './phases/volumes';
-import { tls } from './procedures/tls';
 import type { Runbook } from './runbook';
 import { needsForce } from './tiup';
 
