@@ -10,9 +10,7 @@ import { isTlsSwitch } from './phases/tls';
 import { certificatesByHand } from './procedures/certificates';
 import { bucketMove } from './procedures/tiflash-bucket';
 import type { Phase, RefusalKind } from './runbook';
-import { deadMachines } from './running/dead-machines';
-import { driftedNodes } from './running/drift';
-import { storeVersions } from './running/store-versions';
+import { byRunningState } from './running/whole-change';
 import { isPin } from './tiup';
 
 const newCluster = {
@@ -248,7 +246,5 @@ export const impossible: readonly Phase[] = [
   bucketMove,
   ...byOperator,
   counts,
-  storeVersions,
-  driftedNodes,
-  deadMachines,
+  ...byRunningState,
 ];

@@ -24,11 +24,14 @@ import type { Difference } from './difference/difference';
 import type { PassingFlaw } from './judge/passing';
 import { kubectlDeployer } from './kubectl';
 import { followRules, type Part, partsOf, withParts } from './parts';
+import type { RefusalKind } from './refusal-kind';
 import { type DeadNodes, deadNodesOf } from './running/dead-machines';
 import { obstacleTo } from './running/obstacles';
 import type { Sides } from './sides';
 import { startState } from './state';
 import { tiupDeployer } from './tiup';
+
+export type { RefusalKind };
 
 /** What every step of one kind says. */
 export interface StepKind {
@@ -83,11 +86,6 @@ export interface StepRollback {
   readonly keeps: readonly string[];
   /** Why nothing leads to the old cluster once the step has ended. Empty where something does. */
   readonly ends: readonly Message[];
-}
-
-export interface RefusalKind {
-  readonly reason: Template;
-  readonly instead: Template;
 }
 
 export interface Refusal {

@@ -1,24 +1,10 @@
 /** Which nodes do not answer. A dump shows only stores or only PD members, so their neighbours are judged by their machine. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { message, type Template } from '../../../base/messages/message';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions, isSilentStore } from '../../../model/description/stores';
 import type { Difference } from '../difference/difference';
-import type { Phase } from '../runbook';
 import type { Side } from '../sides';
-
-const risks = {
-  taken: {
-    en: 'No dump shows the state of {names}. This plan counts them as down, like the other nodes of their machine.',
-    'zh-cn': '转储中没有 {names} 的状态。同一机器上的其他节点已宕机，本计划按它们也已宕机处理。',
-  },
-  staying: {
-    en: 'No dump shows the state of {names}, and other nodes of their machine are down. If the machine is dead, replace these too: TiUP must reach every machine.',
-    'zh-cn':
-      '转储中没有 {names} 的状态，而同一机器上的其他节点已宕机。若整机宕机，请一并替换这些节点：TiUP 必须能连通所有机器。',
-  },
-} satisfies Record<string, Template>;
 
 export interface DeadNodes {
   /** A dump or a comment shows that they do not answer. */
@@ -48,11 +34,3 @@ export function deadNodesOf({ cluster, description }: Side, { removed }: Differe
   const presumed = givenUp.filter(({ role }) => role !== 'pd' || mayBeDead);
   return { shown, presumed, doubtful: unseen.filter((node) => !presumed.includes(node)) };
 }
-
-/** Says what the plan assumes of the nodes on dead machines. */
-export const deadMachines: Phase = (book) => {
-  const { presumed, doubtful } = book.deadNodes;
-  if (book.steps.length === 0) return;
-  if (presumed.length > 0) book.risks.push(message(risks.taken, { names: book.names(presumed) }));
-  if (doubtful.length > 0) book.risks.push(message(risks.staying, { names: book.names(doubtful) }));
-};

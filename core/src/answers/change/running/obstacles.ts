@@ -2,11 +2,16 @@
 
 import type { Role } from '../../../base/facts/roles';
 import type { Arguments } from '../../../base/messages/message';
+import type { Place } from '../../../base/text/tree/node';
 import { strictMismatches } from '../../../engines/placement/store/label';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
+import type { Operation } from '../../../simulator/simulation/script/script';
 import type { ClusterState } from '../../actions/action';
-import type { Draft, RefusalKind, Runbook } from '../runbook';
+import type { Difference } from '../difference/difference';
+import type { RefusalKind } from '../refusal-kind';
+import type { Sides } from '../sides';
+import type { DeadNodes } from './dead-machines';
 import { storeAhead } from './store-versions';
 
 const refusals = {
@@ -87,14 +92,30 @@ export interface Obstacle {
   readonly args: Arguments;
 }
 
+/** The plan so far. */
+interface Progress {
+  readonly sides: Sides;
+  readonly difference: Difference;
+  readonly deadNodes: DeadNodes;
+  readonly start: ClusterState;
+  readonly state: ClusterState;
+  readonly names: (nodes: readonly Node[]) => string;
+}
+
+interface Step {
+  readonly operations?: readonly Operation[];
+  readonly at?: readonly (Place | undefined)[];
+}
+
 /** The first obstacle to a step whose actions have led from `before` to `book.state`. `members`: the nodes before it. */
 export function obstacleTo(
-  book: Runbook,
-  { operations = [], at }: Draft,
+  book: Progress,
+  { operations = [], at }: Step,
   before: ClusterState,
   members: ReadonlySet<Node>,
 ): Obstacle | undefined {
-  const { cluster, sides, difference, deadNodes } = book;
+  const { sides, difference, deadNodes } = book;
+  const { cluster } = book.state;
   const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((part) =>
     operations.flatMap((one) => one[part]),
   );

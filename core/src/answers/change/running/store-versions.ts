@@ -3,32 +3,13 @@
  * so it does not notice one that broke off. Source: pingcap/tiup, Manager.Upgrade.
  */
 
-import { groupBy } from '../../../base/collections/maps';
 import { atLeast, isSameLine, parseVersion } from '../../../base/facts/versions';
-import { message, type Template } from '../../../base/messages/message';
 import { asMap, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { RunningStore } from '../../../input/cluster/running';
 import { isDownState } from '../../../input/cluster/shown';
 import { textAt } from '../../../input/formats/operator/detect';
 import { podsOf } from '../kubectl';
-import type { Phase, RefusalKind } from '../runbook';
-
-const downgrade: RefusalKind = {
-  reason: {
-    en: 'The dump shows {found} on {subject}. For them {to} is a downgrade, and TiDB supports none.',
-    'zh-cn': '转储显示 {subject} 已运行 {found}。对它们而言 {to} 属于降级，而 TiDB 不支持降级。',
-  },
-  instead: {
-    en: 'Write {found} or a later version into the new file. That also finishes an upgrade that broke off.',
-    'zh-cn': '请在新文件中写入 {found} 或更高版本，这样也会完成中断的升级。',
-  },
-};
-
-const otherVersion: Template = {
-  en: 'The dump shows {found} on {names}, and the files say {stated}. This plan does not change that.',
-  'zh-cn': '转储显示 {names} 运行的是 {found}，而文件中为 {stated}。本计划不会改变其版本。',
-};
 
 interface Reported {
   readonly id: string;
@@ -40,7 +21,7 @@ interface Reported {
 }
 
 /** A component or a group may have a version of its own. Undefined for a Pod that the manifests lack. */
-function statedVersion(cluster: Cluster, instance: Instance): string | undefined {
+export function statedVersion(cluster: Cluster, instance: Instance): string | undefined {
   if (cluster.kubernetes === undefined)
     return (
       textAt(asMap(find(asMap(cluster.root), 'component_versions')?.value), instance.role) ||
@@ -53,7 +34,7 @@ function statedVersion(cluster: Cluster, instance: Instance): string | undefined
 }
 
 /** The stores whose versions compare with the files', the oldest first. */
-function reported(today: Cluster): Reported[] {
+export function reported(today: Cluster): Reported[] {
   return [...(today.running?.storeOf ?? [])]
     .flatMap(([instance, store]) => {
       const [found, stated = ''] = [`v${store.version?.replace(/^v/, '')}`, statedVersion(today, instance)];
@@ -83,25 +64,3 @@ export function storeAhead(today: Cluster): Reported | undefined {
     ({ found, stated }) => !atLeast(stated, found) && !isSameLine(found, stated),
   );
 }
-
-/** Refuses a version that is older than a store's. Names the stores that keep another version than their file's. */
-export const storeVersions: Phase = (book) => {
-  const { after } = book.difference;
-  const stores = reported(book.sides.today.cluster).map((one) => ({
-    ...one,
-    to: statedVersion(after, one.instance) ?? one.stated,
-  }));
-  // A downgrade from file to file has a refusal of its own.
-  const newer = stores.filter(({ found, stated, to }) => !atLeast(stated, to) && !atLeast(to, found));
-  const newest = newer.at(-1);
-  if (newest !== undefined) {
-    const { found, to } = newest;
-    const names = book.names(newer.filter((one) => one.found === found));
-    book.refuse(downgrade, names, { found, to }, after.version.at);
-  }
-  const others = stores.filter(
-    ({ found, stated, to }) => to === stated && !(atLeast(found, to) && atLeast(to, found)),
-  );
-  for (const [found, own] of groupBy(others, (one) => one.found))
-    book.risks.push(message(otherVersion, { found, names: book.names(own), stated: own[0].stated }));
-};
