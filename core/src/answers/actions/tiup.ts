@@ -178,11 +178,15 @@ export function scaleOutCommands(access: Access, file: string): string[] {
   return [tiupCommand(access, 'check', `${file} --cluster`), tiupCommand(access, 'scale-out', file)];
 }
 
-/** Writes `file` and scales out by it. TiUP ignores `server_configs` there, and takes `component_versions`. */
+/**
+ * Writes `file` and scales out by it. TiUP ignores `server_configs` there, and takes `component_versions`. A rollback takes
+ * the nodes out in `waves`.
+ */
 export function scaleOut(
   instances: readonly Instance[],
   file: string,
   versions: readonly TopologyEdit[] = [],
+  waves: readonly (readonly Instance[])[] = [instances],
 ): Action {
   const lines = [
     ...(versions.length === 0
@@ -214,12 +218,10 @@ export function scaleOut(
         ),
       };
     },
-    undo: () => [
-      scaleIn(instances),
-      ...(instances.some(({ role }) => drainedRoles.includes(role))
-        ? [untilDrained(instances), prune()]
-        : []),
-    ],
+    undo: () =>
+      instances.some(({ role }) => drainedRoles.includes(role))
+        ? [...waves.flatMap((wave) => [scaleIn(wave), untilDrained(wave)]), prune()]
+        : waves.map((wave) => scaleIn(wave)),
   };
 }
 

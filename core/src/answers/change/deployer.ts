@@ -8,8 +8,12 @@ export type Edits = Partial<Pick<Difference, 'settings' | 'fields' | 'manifests'
 /** TiUP or TiDB Operator: the actions of a change. The instances of one call have one role. */
 export interface Deployer {
   readonly show: string;
-  /** `n`: the number of the step, for the name of its file. */
-  readonly scaleOut: (instances: readonly Instance[], n: number) => Command[];
+  /** `n`: the number of the step, for the name of its file. `waves`: how the nodes leave again in a rollback. */
+  readonly scaleOut: (
+    instances: readonly Instance[],
+    n: number,
+    waves: readonly (readonly Instance[])[],
+  ) => Command[];
   readonly scaleIn: (instances: readonly Instance[]) => Command[];
   /** Once they are gone or Tombstone. */
   readonly cleanUp: (instances: readonly Instance[]) => Command[];

@@ -66,11 +66,11 @@ export function tiupDeployer(
   const isDead = ({ id }: Instance) => state().dead.has(id);
   return {
     show: tiupCommand(subject, 'display'),
-    scaleOut: (instances, n) => {
+    scaleOut: (instances, n, waves) => {
       const isOwn = ({ key }: TopologyEdit) => instances.some((one) => versionKeyOf(one) === key);
       return [
         ...edit({ settings: inherited.filter(({ role }) => role === instances[0]?.role) }, []),
-        scaleOut(instances, `scale-out-step-${n}.yaml`, pins().filter(isOwn)),
+        scaleOut(instances, `scale-out-step-${n}.yaml`, pins().filter(isOwn), waves),
       ];
     },
     scaleIn: (instances) => [

@@ -142,8 +142,8 @@ export function topologyOf(shape: Shape) {
   };
 }
 
-export function filesOf(shape: Shape): Record<string, string> {
-  const sections = Object.entries(topologyOf(shape)).map(
+export function filesOf(shape: Shape, topology: object = topologyOf(shape)): Record<string, string> {
+  const sections = Object.entries(topology).map(
     ([key, value]) => `${key}: ${JSON.stringify(value, null, 1).replace(/\s*\n\s*/g, ' ')}`,
   );
   const policy = `CREATE PLACEMENT POLICY p FOLLOWERS=${shape.followers};\nALTER TABLE d.t PLACEMENT POLICY = p;\n`;

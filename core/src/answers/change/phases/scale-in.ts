@@ -4,15 +4,14 @@ import { atLeast } from '../../../base/facts/versions';
 import { message, type Template } from '../../../base/messages/message';
 import { isTombstone } from '../../../input/cluster/as-running';
 import type { Instance } from '../../../input/cluster/cluster';
-import { isForTiflash } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
-import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Action } from '../../actions/action';
 import { transferPdLeader } from '../../actions/pd-settings';
 import { drainedRoles } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 import { isStore, join } from './scale-out';
+import { wavesOf } from './waves';
 
 const servers: StepKind = {
   title: { en: 'Remove {nodes}', 'zh-cn': '缩容 {nodes}' },
@@ -176,47 +175,6 @@ function leaderAway(book: Runbook): Action[] {
     [...kept, ...added].filter(({ id, role }) => role === 'pd' && !book.state.dead.has(id)),
   );
   return next === undefined || book.cluster.isKubernetes ? [] : [transferPdLeader(next.name)];
-}
-
-/** Stores leave together only if no Region has a copy on two of them: PD keeps its copies in different places. */
-function wavesOf(book: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
-  const role = instances[0]?.role;
-  if (book.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
-  const placeFor = role === 'tikv' ? separatingDomain(book) : undefined;
-  const waves = new Map<string, Instance[]>();
-  for (const instance of instances) {
-    const [node] = book.nodesOf([instance]);
-    // Stores that are down or leaving already hold no copy that a later wave could count on.
-    const isUp =
-      !book.state.dead.has(instance.id) &&
-      book.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
-    const place = isUp ? ((node && placeFor?.(node)) ?? instance.id) : '';
-    waves.set(place, [...(waves.get(place) ?? []), instance]);
-  }
-  return [...waves].sort(([a], [b]) => Number(b === '') - Number(a === '')).map(([, wave]) => wave);
-}
-
-/** By the coarsest label that has a place for each copy, today and in the wanted cluster. None under rules of your own. */
-function separatingDomain({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
-  const both = [today.description, wanted.description];
-  const rules = both
-    .flatMap(({ classes }) => classes.flatMap((one) => one.rules))
-    .filter((rule) => !isForTiflash(rule));
-  if (
-    rules.some(
-      ({ groupId, id, labelConstraints }) =>
-        groupId !== 'pd' || id !== 'default' || labelConstraints.length > 0,
-    )
-  )
-    return undefined;
-  const copies = Math.max(...rules.map(({ count }) => count));
-  const { levels, nodes } = today.description;
-  return levels
-    .map(
-      (_, depth) => (node: Node) =>
-        `/${levels.slice(0, depth + 1).map((level) => domainOf(node, level)?.toLowerCase())}`,
-    )
-    .find((place) => new Set(nodes.filter(({ role }) => role === 'tikv').map(place)).size >= copies);
 }
 
 /** TiUP cannot change a directory or a port: each such instance leaves and joins again, one at a time. */

@@ -6,6 +6,7 @@ import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
 import type { Runbook, StepKind } from '../runbook';
 import { restarting } from './server-settings';
+import { wavesOf } from './waves';
 
 const servers: StepKind = {
   title: { en: 'Add {nodes}', 'zh-cn': '扩容 {nodes}' },
@@ -96,7 +97,7 @@ export function join(book: Runbook, instances: readonly Instance[], waits = true
   book.add({
     kind: isStore(first) && waits ? stores : isGateway ? gateways : servers,
     args: { nodes: countedNodes(difference, instances), names: book.names(instances) },
-    commands: [...deployer.scaleOut(instances, steps.length + 1), deployer.show],
+    commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(book, instances)), deployer.show],
     before: [
       message(cluster.isKubernetes ? ready.pods : ready.machines),
       ...dead.map(({ id }) => message(scaleOutEndsWithError, { id })),

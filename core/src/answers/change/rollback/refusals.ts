@@ -10,7 +10,8 @@ import { type Difference, differenceOf } from '../difference/difference';
 import { impossible } from '../impossible';
 import { type Checker, storedText } from '../judge/files';
 import { stateJudge } from '../judge/state';
-import { Runbook, type WrittenStep } from '../runbook';
+import { type Refusal, Runbook, type WrittenStep } from '../runbook';
+import { obstacleTo } from '../running/obstacles';
 
 /** One step of a rollback. `to` is `old`, the state before the step, unless the rollback keeps something. */
 export interface StepBack {
@@ -28,19 +29,18 @@ export function rollbackJudge(book: Runbook, checker: Checker): (back: StepBack)
     return judge(to).find(({ key }) => judge(old).every((one) => one.key !== key));
   };
   return (back) => {
-    const reversed = reversedStep(book, back, read);
-    for (const phase of impossible) phase(reversed);
+    const [refusal] = refusalsOf(book, back, read);
     // The states of the plan have been judged, and their flaws are its risks.
-    return reversed.refusals[0]?.reason ?? (back.to === back.old ? undefined : newFlaw(back)?.why);
+    return refusal?.reason ?? (back.to === back.old ? undefined : newFlaw(back)?.why);
   };
 }
 
-/** A change of one step, in which the nodes that joined leave. */
-function reversedStep(
+/** Of a change of one step, in which the nodes that joined leave. */
+function refusalsOf(
   book: Runbook,
   { step, from, to }: StepBack,
   read: (state: ClusterState) => Cluster | undefined,
-): Runbook {
+): Refusal[] {
   const { sides, steps, language } = book;
   const at = steps.indexOf(step);
   const [now, then] = [membersAfter(book, at + 1), membersAfter(book, at)];
@@ -60,8 +60,12 @@ function reversedStep(
     language,
   );
   reversed.state = to;
-  reversed.steps.push({ ...step, commands: step.rollback, operations });
-  return reversed;
+  const draft = { ...step, commands: step.rollback, operations };
+  reversed.steps.push(draft);
+  for (const phase of impossible) phase(reversed);
+  const obstacle = obstacleTo(reversed, draft, from, new Set(reversed.sides.today.description.nodes));
+  if (obstacle !== undefined) reversed.refuse(obstacle.kind, obstacle.subject, obstacle.args);
+  return reversed.refusals;
 }
 
 /** The ids of the nodes after so many steps. */
