@@ -6,21 +6,13 @@ import { domainOf } from '../../model/description/nodes';
 import { outageWords } from '../survive/outage-first';
 import { outageNow } from '../survive/outage-now';
 import { byOperator } from './by-operator';
+import { refuseByClass } from './classes/refusals';
 import { isTlsSwitch } from './phases/tls';
 import { certificatesByHand } from './procedures/certificates';
 import { bucketMove } from './procedures/tiflash-bucket';
 import type { Phase, RefusalKind } from './runbook';
 import { byRunningState } from './running/whole-change';
 import { isPin } from './tiup';
-
-const newCluster = {
-  en: 'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
-  'zh-cn': '保持不变；或用新值创建新集群，再通过导出导入（Dumpling、TiDB Lightning）迁移数据。',
-};
-const newStores = {
-  en: 'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
-  'zh-cn': '保持不变。如需修改，请用新值扩容新节点，再缩容旧节点。',
-};
 
 const refusals = {
   downgrade: {
@@ -32,27 +24,6 @@ const refusals = {
       en: 'Stay at {from}, or create a new cluster of {to} and fill it from an export, or from a backup of that version.',
       'zh-cn': '保持 {from}；或新建 {to} 集群，通过导出的数据或该版本的备份恢复。',
     },
-  },
-  bootstrap: {
-    reason: {
-      en: '{subject} is read only when a cluster is created. A restart would change nothing.',
-      'zh-cn': '{subject} 只在集群创建时读取，重启也不会生效。',
-    },
-    instead: newCluster,
-  },
-  format: {
-    reason: {
-      en: '{subject} decides how data is stored, and cannot change for data that exists.',
-      'zh-cn': '{subject} 决定数据的存储格式，已有数据时不能修改。',
-    },
-    instead: newCluster,
-  },
-  onDisk: {
-    reason: {
-      en: 'TiKV does not start if {subject} differs from what its data was written with.',
-      'zh-cn': '{subject} 与写入数据时的值不同，TiKV 将无法启动。',
-    },
-    instead: newStores,
   },
   immutable: {
     reason: {
@@ -82,17 +53,6 @@ const refusals = {
     instead: {
       en: 'Do it by hand in a maintenance window: stop TiFlash, upgrade with --offline, then reload the cluster.',
       'zh-cn': '请在维护窗口手动操作：停止 TiFlash，使用 --offline 升级，再 reload 集群。',
-    },
-  },
-  titan: {
-    reason: {
-      en: 'TiKV does not start without Titan while blob files are left.',
-      'zh-cn': '仍有 blob 文件时，关闭 Titan 会导致 TiKV 无法启动。',
-    },
-    instead: {
-      en: 'Set rocksdb.defaultcf.titan.blob-run-mode to fallback. Switch Titan off by hand once compaction has removed all blob files.',
-      'zh-cn':
-        '请将 rocksdb.defaultcf.titan.blob-run-mode 设为 fallback，待 compaction 清除全部 blob 文件后再手动关闭 Titan。',
     },
   },
   rulesOff: {
@@ -149,34 +109,10 @@ const refusals = {
   },
 } satisfies Record<string, RefusalKind>;
 
-/** Source: TiDB's and TiKV's configuration pages, and TiKV's check against `last_tikv.toml`. */
-const fixedSettings: readonly (readonly [RegExp, RefusalKind])[] = [
-  [
-    /^tidb (?:new_collations_enabled_on_first_bootstrap|initialize-sql-file|security\.secure-bootstrap)=|^pd initial-cluster/,
-    refusals.bootstrap,
-  ],
-  [/^tikv storage\.(?:engine|enable-ttl|api-version)=/, refusals.format],
-  [
-    /^tikv (?:storage\.data-dir|raftstore\.raftdb-path|(?:rocksdb|raftdb)\.wal-dir|raft-engine\.dir)=/,
-    refusals.onDisk,
-  ],
-  [/^tikv rocksdb\.titan\.enabled=true/, refusals.titan],
-];
-
 const fixedValues: Phase = (book) => {
-  const { before, after, settings, inherited, fields } = book.difference;
+  const { before, after, settings, fields } = book.difference;
   const [from, to] = [before.version.value, after.version.value];
   if (!atLeast(to, from)) book.refuse(refusals.downgrade, to, { from, to }, after.version.at);
-  for (const change of [...settings, ...inherited]) {
-    const kind = fixedSettings.find(([pattern]) =>
-      pattern.test(`${change.section} ${change.key}=${change.before}`),
-    )?.[1];
-    if (
-      kind !== undefined &&
-      ((kind !== refusals.onDisk && kind !== refusals.titan) || settings.includes(change))
-    )
-      book.refuse(kind, change.key, {}, change.at);
-  }
   const off = settings.find(({ key }) => key === 'replication.enable-placement-rules');
   if (off?.after === 'false' && before.instances.some(({ role }) => role === 'tiflash'))
     book.refuse(refusals.rulesOff, off.key, {}, off.at);
@@ -242,6 +178,7 @@ export const duringOutage: Phase = (book) => {
 /** After the steps are written. */
 export const impossible: readonly Phase[] = [
   fixedValues,
+  refuseByClass,
   certificatesByHand,
   bucketMove,
   ...byOperator,

@@ -7,6 +7,8 @@ import { type ChangeStep, interrupts } from '../../model/results/change-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions } from '../conditions/assumptions';
+import { listed } from '../survive/messages';
+import { unclassifiedKeys } from './classes/refusals';
 import type { Runbook } from './runbook';
 
 const messages = {
@@ -16,6 +18,11 @@ const messages = {
   deletes: { en: '{verdict}; step {n} deletes data', 'zh-cn': '{verdict}；第 {n} 步会删除数据' },
   final: { en: '{verdict}; step {n} has no rollback', 'zh-cn': '{verdict}；第 {n} 步无法回退' },
   risks: { en: '{verdict}; read the risks first', 'zh-cn': '{verdict}；请先阅读风险' },
+  unclassified: {
+    en: '{verdict}, if {keys} can change like this: that is unknown',
+    'zh-cn': '{verdict}（前提是 {keys} 可以这样修改：这一点未知）',
+  },
+  unclassifiedShort: { en: 'It is unknown how {keys} can change', 'zh-cn': '{keys} 的修改方式未知' },
   room: {
     en: '{verdict}, if the data fits: the disk usage is unknown',
     'zh-cn': '{verdict}（前提是数据放得下：磁盘使用率未知）',
@@ -51,8 +58,13 @@ export function changeOutcome(
     risks.length === 0 ? [whole] : [whole, service].map((one) => message(messages.risks, { verdict: one }));
   const warning = (isTrue: boolean) => (isTrue ? trouble('warning', ...headlines, service) : undefined);
   const isRoomOpen = shrinks && !knowsFill({ cluster: today });
+  const unknown = unclassifiedKeys(difference);
+  const doubts = [messages.unclassified, messages.unclassifiedShort].map((one) =>
+    message(one, { verdict, keys: listed(unknown, language) }),
+  );
   const checks = [
     { what: 'order' },
+    ...(unknown.length === 0 ? [] : [{ what: 'settings', trouble: trouble('unknown', ...doubts) }]),
     {
       what: 'service',
       trouble: warning(outage !== undefined),

@@ -2,6 +2,7 @@
 
 import { type Arguments, type Language, render, type Template } from '../../base/messages/message';
 import type { ConfigHelp } from '../../input/config/help';
+import { dependenceWords, directionWords, procedureWords } from '../../input/schemas/changes/words';
 import type { ConfigComponent, ConfigDefault } from '../../input/schemas/config/catalogue';
 
 const words = {
@@ -24,10 +25,6 @@ const words = {
     en: 'Used only when the cluster starts for the first time. Later PD keeps its own value; change it \
 with `pd-ctl` or `SET CONFIG`.',
     'zh-cn': '仅在集群初始化时生效：之后以 PD 保存的值为准，用 `pd-ctl` 或 `SET CONFIG` 修改。',
-  },
-  never: {
-    en: 'Stored on the disk at the first start. A later change is refused or does harm.',
-    'zh-cn': '首次启动后即记录在磁盘上：之后修改会被拒绝或造成损害。',
   },
   hidden: { en: 'Undocumented, for developers.', 'zh-cn': '未公开，供开发者使用。' },
   source: {
@@ -61,9 +58,25 @@ export function configParagraphs(help: ConfigHelp, version: string, language: La
     ...presence,
     ...(help.meaning === undefined ? [] : [meaningIn(help.meaning, language)]),
     factsOf(help, language, format).join(' · '),
-    [format(help.change, { component }), ...(help.hidden ? [format('hidden')] : [])].join(' '),
+    [...changeOf(help, language, format), ...(help.hidden ? [format('hidden')] : [])].join(' '),
     format('source', { component }),
   ];
+}
+
+function changeOf(
+  { change, persisted, component, key }: ConfigHelp,
+  language: Language,
+  format: (word: keyof typeof words, args?: Arguments) => string,
+): string[] {
+  if (change === undefined) return [];
+  const sentences = (...templates: (Template | undefined)[]) =>
+    templates.flatMap((template) =>
+      template ? render({ template, args: { subject: code(key) } }, language) : [],
+    );
+  const exception = change.except && directionWords[change.except];
+  if (change.how === 'never') return sentences(dependenceWords[change.because], exception);
+  if (change.how === 'procedure') return sentences(procedureWords[change.procedure], exception);
+  return [format(persisted ? 'bootstrap' : change.how, { component: names[component] })];
 }
 
 function factsOf(

@@ -2,6 +2,8 @@
 
 import { parseVersion } from '../../base/facts/versions';
 import type { Template } from '../../base/messages/message';
+import type { SettingClass } from '../schemas/changes/change-class';
+import { settingClass } from '../schemas/changes/settings';
 import {
   allowedWords,
   type ConfigComponent,
@@ -34,8 +36,10 @@ export interface ConfigHelp {
   readonly replacedBy?: Template;
   /** Absent where the version is not known. */
   readonly presence?: Presence;
-  /** How a change comes into force. */
-  readonly change: 'online' | 'restart' | 'bootstrap' | 'never';
+  /** How it changes. Absent in a list of candidates, which has to be quick. */
+  readonly change?: SettingClass | undefined;
+  /** PD reads it from the file only when the cluster is created. */
+  readonly persisted: boolean;
   readonly hidden: boolean;
 }
 
@@ -46,7 +50,7 @@ export function configHelp(
   version: string,
 ): ConfigHelp | undefined {
   const key = configKey(component, path);
-  return key === undefined ? undefined : helpOf(key, version);
+  return key === undefined ? undefined : { ...helpOf(key, version), change: settingClass(component, path) };
 }
 
 /** The keys to offer below `section` (empty for all): those of the version that are for users. */
@@ -89,7 +93,7 @@ function helpOf(key: ConfigKey, version: string): ConfigHelp {
     ...(key.removed === undefined ? {} : { removed: key.removed }),
     ...(key.replacedBy === undefined ? {} : { replacedBy: inBothLanguages(key.replacedBy) }),
     ...(parseVersion(version) === undefined ? {} : { presence: key.presence(version) }),
-    change: key.sticky ? 'never' : key.persisted ? 'bootstrap' : key.online ? 'online' : 'restart',
+    persisted: key.persisted,
     hidden: key.hidden,
   };
 }

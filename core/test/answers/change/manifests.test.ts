@@ -107,6 +107,14 @@ describe('the commands for manifests', () => {
       pods('TiKVGroup kv', { overlay: { pod: { spec: { nodeSelector: { [zone]: 'a' } } } } }),
       /^refused: .*stay Pending/,
     ],
+    [
+      v2,
+      pods('PDGroup pd', { server: { ports: { peer: { port: 2380 } } } }),
+      pods('PDGroup pd', { server: { ports: { peer: { port: 2390 } } } }),
+      /^refused: .*find each other by/,
+    ],
+    [v1, {}, tc({ tikv: { dataSubDir: 'kv' } }), /^refused: .*files depend on tikv\.dataSubDir/],
+    [v1, {}, tc({ clusterDomain: 'cluster.local' }), /^refused: .*find each other by clusterDomain/],
     ...[v1, v2].flatMap((one) =>
       Object.values(one.unknown).map((edit) => [one, {}, edit, /^refused: Not planned: /] as const),
     ),

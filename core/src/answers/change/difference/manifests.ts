@@ -6,6 +6,7 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { textAt } from '../../../input/formats/operator/detect';
 import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/update/stored-object';
+import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';
 import type { Json } from '../../../input/schemas/operator/schema';
 import { type ObjectName, type Objects, objectKey, valueAt } from '../../actions/kubectl-objects';
 
@@ -27,6 +28,8 @@ export interface ManifestChange {
    * that restarts them. `quiet`: nothing restarts. `unknown`: we know no safe procedure, so no step writes it.
    */
   readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet' | 'unknown';
+  /** The class of the field; undefined for a whole object, and for a monitor. */
+  readonly way?: OperatorClass | undefined;
   /** A volume in a list gets another StorageClass, or one names its class for the first time. */
   readonly changesClass?: boolean;
   /** The Pods that it is about. */
@@ -34,43 +37,17 @@ export interface ManifestChange {
   readonly at: Place | undefined;
 }
 
-function fields(names: string): RegExp {
-  return new RegExp(`^(?:${names.trim().split(/\s+/).join('|').replaceAll('.', '\\.')})(?:\\.|$)`);
-}
-
-/**
- * By the path below a component; the first that fits. Sources: the Pod templates of TiDB Operator v1.6 (pkg/manager/member), and
- * pkg/reloadable of v2.0.
- */
-const meanings: readonly (readonly [RegExp, ManifestChange['what']])[] = [
-  [/^replicas$/, 'replicas'],
-  [/^(?:version|image|baseImage)$/, 'version'],
-  [/^(?:(?:requests|limits)\.storage|storageClaims|storageVolumes|volumes)$/, 'volumes'],
-  [fields('config proxyConfig'), 'config'],
-  // The operator takes these as orders, or selects Pods by them.
-  [/^metadata\.(?:annotations\..*pingcap\.com\/|labels\.app\.kubernetes\.io\/instance$)/, 'unknown'],
-  [
-    fields(`metadata maxFailoverCount recoverFailover failover evictLeaderTimeout waitLeaderTransferBackTimeout
-      gracefulShutdownTimeout spareVolReplaceReplicas scalePolicy schedulePolicies service services pvReclaimPolicy
-      enablePVReclaim paused discovery storageClassName storeLabels initializer configUpdateStrategy updateStrategy
-      upgradePolicy revisionHistoryLimit minReadySeconds maxSurge bootstrapSQL server.labels overlay.pod.metadata
-      overlay.volumeClaims`),
-    'quiet',
-  ],
-  [
-    fields(`requests limits resources env envFrom labels annotations template.metadata overlay affinity nodeSelector
-      tolerations topologySpreadConstraints schedulerName priorityClassName claims additionalContainers initContainers
-      additionalVolumes additionalVolumeMounts imagePullPolicy imagePullSecrets helper timezone setTimeZone dnsConfig
-      dnsPolicy hostNetwork serviceAccount automountServiceAccountToken podSecurityContext securityContext privileged
-      terminationGracePeriodSeconds lifecycle preStop probes readinessProbe customizedStartupProbe initWaitTime
-      startTimeout startScriptVersion startScriptV2FeatureFlags startUpScriptVersion enableDynamicConfiguration
-      arguments plugins binlogEnabled logTailer slowLog slowLogTailer separateSlowLog separateRaftLog separateRocksDBLog
-      slowLogVolumeName raftLogVolumeName rocksDBLogVolumeName enableNamedStatusPort enableDashboardInternalProxy
-      mountClusterClientSecret security tlsClient tlsClientSecretName tlsClientSecretNames sslEnableTiDB
-      tokenBasedAuthEnabled`),
-    'pods',
-  ],
-];
+const meanings: Readonly<Record<OperatorClass['how'], ManifestChange['what']>> = {
+  replicas: 'replicas',
+  version: 'version',
+  volumes: 'volumes',
+  config: 'config',
+  online: 'quiet',
+  restart: 'pods',
+  procedure: 'unknown',
+  manual: 'unknown',
+  never: 'unknown',
+};
 
 /** Of a TidbMonitor and its like. Their other fields restart nothing of the cluster. */
 const monitorVolumes = /(?:^|\.)(?:persistent|storage\w*)$/;
@@ -157,6 +134,7 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
       value,
       old,
       changesClass,
+      way: isMonitor ? undefined : operatorClass(below),
       what: isMonitor ? (monitorVolumes.test(below) ? 'unknown' : 'quiet') : isIdle ? idle : usual,
       sets,
       at: full.reduce<YamlNode | undefined>((node, key) => find(asMap(node), key)?.value, manifest.root),
@@ -166,11 +144,11 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
 
 /** A map that comes or goes as a whole means as much as the weightiest of its fields. */
 function meaningOf(path: string, old: Json | undefined, value: Json): ManifestChange['what'] {
-  const own = meanings.find(([pattern]) => pattern.test(path))?.[1];
+  const own = meanings[operatorClass(path)?.how ?? 'manual'];
   const inside = /^(?:server|overlay(?:\.pod)?)$/.test(path)
     ? leaves(old ?? {}, value ?? {}, [], undefined).map(([[key = ''], inner]) =>
         meaningOf(`${path}.${key}`, valueAt(old, [key]), inner),
       )
-    : [own ?? 'unknown'];
+    : [own];
   return inside.find((one) => one === 'unknown') ?? inside.find((one) => one !== 'quiet') ?? 'quiet';
 }

@@ -10,6 +10,8 @@ import { valueText } from '../../../input/config/same';
 import { amountOfText } from '../../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../../input/config/walk';
 import { findPath } from '../../../input/formats/keys';
+import type { SettingClass } from '../../../input/schemas/changes/change-class';
+import { classOfChange } from '../../../input/schemas/changes/settings';
 import { type ConfigComponent, type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
 import { serverSections } from '../../../input/schemas/tiup/topology';
 
@@ -20,6 +22,8 @@ export interface SettingChange {
   readonly key: string;
   /** What the catalogue knows of it. */
   readonly known: ConfigKey | undefined;
+  /** How this change goes, by its direction and today's defaults. Undefined where that is unknown. */
+  readonly way: SettingClass | undefined;
   /** As pd-ctl and SQL take them; undefined where the file leaves it to the default. */
   readonly before: string | undefined;
   readonly after: string | undefined;
@@ -89,6 +93,7 @@ function changesIn(
         section,
         key,
         known,
+        way: component && classOfChange(component, key, texts, judgedBy(before, component).version),
         ...texts,
         isInForce: isSame(texts, known, config),
         written: wanted && flowText(wanted.value),

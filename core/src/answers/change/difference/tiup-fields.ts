@@ -11,7 +11,8 @@ import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
 import { isEditable } from '../../../input/formats/tiup/immutable-fields';
 import { topologyOf } from '../../../input/formats/tiup/of-cluster';
 import { plain, plainMap, samePlain } from '../../../input/formats/tiup/values';
-import type { Field } from '../../../input/schemas/tiup/field';
+import { type FieldClass, fieldClass } from '../../../input/schemas/changes/tiup-fields';
+import type { MapSection } from '../../../input/schemas/tiup/field';
 import {
   componentSources,
   componentVersions,
@@ -29,6 +30,7 @@ export interface FieldChange {
   readonly written: string | undefined;
   /** `tiup cluster edit-config` accepts the change. */
   readonly isEditable: boolean;
+  readonly way: FieldClass | undefined;
   readonly at: Place | undefined;
 }
 
@@ -63,7 +65,7 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
       values: deployed(cluster)[key],
       node: asMap(find(asMap(cluster.root), name)?.value),
     });
-    return changesOf(fields, levelOf(before), levelOf(after), isMeta).map((change) => ({
+    return changesOf({ name, fields }, levelOf(before), levelOf(after), isMeta).map((change) => ({
       ...change,
       owner: name,
       instance: undefined,
@@ -71,8 +73,7 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
   });
   const own = kept.flatMap(([old, instance]) => {
     const [was, is] = [deployedAs(before, old), deployedAs(after, instance)];
-    const changes =
-      was === undefined || is === undefined ? [] : changesOf(is.section.fields, was, is, isMeta);
+    const changes = was === undefined || is === undefined ? [] : changesOf(is.section, was, is, isMeta);
     return changes.map((change) => ({
       ...change,
       isEditable:
@@ -88,9 +89,11 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
       values: Object.fromEntries(Object.entries(plainMap(node)).map(([key, value]) => [key, String(value)])),
     };
   };
-  const sources = changesOf(componentSources.fields, sourcesOf(before), sourcesOf(after), isMeta).map(
-    (change) => ({ ...change, owner: componentSources.name, instance: undefined }),
-  );
+  const sources = changesOf(componentSources, sourcesOf(before), sourcesOf(after), isMeta).map((change) => ({
+    ...change,
+    owner: componentSources.name,
+    instance: undefined,
+  }));
   // TiFlash has not used this port since v7.1.
   const isUsed = ({ name, instance }: FieldChange) =>
     name !== 'http_port' || instance?.role !== 'tiflash' || !atLeast(after.version.value, 'v7.1.0');
@@ -113,12 +116,12 @@ function keepsDirectories(
 
 /** `isMeta`: the old file is TiUP's own, which also has what TiUP found out or derived. Only what the new file writes counts then. */
 function changesOf(
-  fields: readonly Field[],
+  section: MapSection,
   was: Level,
   is: Level,
   isMeta: boolean,
 ): Omit<FieldChange, 'owner' | 'instance'>[] {
-  return fields.flatMap((field) => {
+  return section.fields.flatMap((field) => {
     const { name } = field;
     const [old, now] = [find(was.node, name), find(is.node, name)];
     const [before, after] = [was.values[name], is.values[name]];
@@ -129,7 +132,13 @@ function changesOf(
     const isLeftOut = now === undefined && (isMeta || (old === undefined && name !== 'data_dir'));
     if (isSame || isLeftOut || name === 'config' || name === 'learner_config') return [];
     return [
-      { name, written: now && flowText(now.value), isEditable: isEditable(field, before, after), at: now },
+      {
+        name,
+        written: now && flowText(now.value),
+        isEditable: isEditable(field, before, after),
+        way: fieldClass(section.name, field),
+        at: now,
+      },
     ];
   });
 }

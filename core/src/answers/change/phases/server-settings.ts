@@ -11,6 +11,8 @@ import { withoutSecrets } from '../../../model/results/secrets';
 import type { Action } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
+import { prerequisites } from '../classes/prerequisites';
+import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, valueInForce } from '../difference/settings';
@@ -56,22 +58,15 @@ const binlogEnds: Template = {
   'zh-cn': '各 Drainer 的同步已由 TiCDC changefeed 接管，或下游不再需要这些数据。Binlog 同步将在此步骤终止。',
 };
 
-/** Fields that only TiUP itself reads. */
-const ofTiup = ['ssh_port', 'ssh_type', 'manage_host', 'custom'];
-
-/** Fields that a reload puts in force. A change of any other is not planned. */
-const reloaded =
-  /^(?:additional_\w+|anonymous_enable|config_file|dashboard_dir|default_theme|domain|external_alertmanagers|java_home|listen_host|ng_\w+|numa_\w+|org_\w+|password|pushgateway_addrs|remote_config|resource_control|root_url|rule_dir|scrape_\w+|spark_\w+|storage_retention\w*|tz|username|data_dir)$/;
-
 /** What restarts nothing, then what restarts every component. */
 export function sharedFields(book: Runbook): void {
   const { fields, manifests, kept } = book.difference;
   add(book, quiet, [], {
-    fields: fields.filter(({ name }) => ofTiup.includes(name)),
+    fields: fields.filter(({ way }) => way?.how === 'online'),
     manifests: manifests.filter(({ what }) => what === 'quiet'),
   });
   add(book, restarting, kept, {
-    fields: fields.filter(({ name, instance }) => instance === undefined && reloaded.test(name)),
+    fields: fields.filter(({ way, instance }) => instance === undefined && way?.how === 'restart'),
     manifests: manifests.filter(({ what, sets }) => what === 'pods' && sets.length !== 1),
   });
 }
@@ -89,7 +84,7 @@ export function serverSettings(book: Runbook, role: Role, difference = book.diff
       return { ...one, instances: [...one.instances, ...late] };
     });
   const fields = difference.fields.filter(
-    ({ name, instance }) => kept.some((one) => one === instance) && reloaded.test(name),
+    ({ way, instance }) => kept.some((one) => one === instance) && way?.how === 'restart',
   );
   const isIn = (instances: readonly Instance[], ids: readonly string[] = []) =>
     instances.some(({ id }) => ids.includes(id));
@@ -137,7 +132,7 @@ function onlineStatements(book: Runbook, change: SettingChange, all: number): Ac
   }
   const switchesPool = key === 'raftstore.store-io-pool-size' && [before, text].includes('0');
   if (
-    known?.online !== true ||
+    change.way?.how !== 'online' ||
     (role !== 'tikv' && role !== 'pd') ||
     text === undefined ||
     switchesPool ||
@@ -194,8 +189,9 @@ function add(
         ? [message(binlogEnds)]
         : []),
       ...encryptionConditions(settings),
+      ...prerequisites(settings, manifests),
     ],
-    commands: [...first, ...book.deployer.edit(edits, restarted)],
+    commands: [...first, ...book.deployer.edit(edits, restarted), ...expiredMetrics(book.difference, edits)],
     operations: [...book.restart(restarted), ...(snapshots || resizes ? [book.configured('set')] : [])],
     at: [...settings, ...fields, ...manifests].map(({ at }) => at),
   });

@@ -54,7 +54,7 @@ export const certificatesByHand: Phase = (book) => {
   const [had, has] = [book.sides.today, book.sides.wanted].map(({ description }) => description.hasTls);
   if (had && has) return;
   const switched = [...settings, ...inherited].find(
-    (one) => certificateKeys[one.section]?.includes(one.key) && !one.before !== !one.after,
+    ({ way }) => way?.how === 'procedure' && way.procedure === 'tls',
   );
   const [left] = Object.entries(had ? certificateKeys : {}).flatMap(([section, keys]) =>
     keys.filter((key) => findPath(sharedConfig(before, section), key) !== undefined),

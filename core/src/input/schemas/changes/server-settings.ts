@@ -22,7 +22,10 @@ export const pdRows = (): Rows => [
     keyspace.* micro-service.* controller.* controller.request-unit.*`,
     restart('PD: PersistOptions; docs: pd-control'),
   ],
-  ['* log.* log.file.* log.sampling.* metric.* security.* security.encryption.* dashboard.*', restart(pdManual)],
+  [
+    '* log.* log.file.* log.sampling.* metric.* security.* security.encryption.* dashboard.*',
+    restart(pdManual),
+  ],
 ];
 
 const tidbManual = 'docs: tidb-configuration-file';

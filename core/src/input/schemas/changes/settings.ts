@@ -29,7 +29,7 @@ function mapAbove(component: ConfigComponent, path: string): ConfigKey | undefin
   const end = path.lastIndexOf('.');
   if (end < 0) return undefined;
   const key = configKey(component, path.slice(0, end)) ?? mapAbove(component, path.slice(0, end));
-  return key?.type === 'map' || key?.type === 'object' ? key : undefined;
+  return key?.type === 'object' ? key : undefined;
 }
 
 /** The texts of a value; undefined where the file leaves it to the default. The items of a list are apart by commas. */

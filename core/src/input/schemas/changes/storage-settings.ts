@@ -16,7 +16,10 @@ export const tikvRows = (): Rows => [
   ['raft-engine.spill-dir', never('files', 'Raft Engine: DualPipesBuilder::scan', 'first-set')],
   ['*.titan.dirname', never('files', 'TiKV: TikvConfig::titan_data_exists')],
   ['*.titan.enabled', never('blobs', 'TiKV: optional_default_cfg_adjust_with, validate', 'switched-on')],
-  ['rocksdb.*.num-levels raftdb.*.num-levels', never('files', 'RocksDB: CheckConsistencyForNumLevels', 'raised')],
+  [
+    'rocksdb.*.num-levels raftdb.*.num-levels',
+    never('files', 'RocksDB: CheckConsistencyForNumLevels', 'raised'),
+  ],
   // The styles arrange the files differently, and FIFO deletes the oldest.
   ['rocksdb.*.compaction-style raftdb.*.compaction-style', never('files', 'RocksDB wiki: Compaction')],
   ['raft-engine.enable', restart('TiKV: RaftDataStateMachine moves the logs at the start')],

@@ -1,0 +1,79 @@
+/** Prometheus deletes the metrics beyond a new retention, and no rollback brings them back. */
+
+import { message, type Template } from '../../../base/messages/message';
+import { asMap } from '../../../base/text/tree/walk';
+import { parseReadableSize } from '../../../base/units/bytes';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { findPath } from '../../../input/formats/keys';
+import { textAt } from '../../../input/formats/operator/detect';
+import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
+import type { Action } from '../../actions/action';
+import type { Edits } from '../deployer';
+import type { Difference } from '../difference/difference';
+import { counterpart, type Manifest, manifestsOf } from '../difference/manifests';
+import { deployedAs } from '../difference/tiup-fields';
+
+const lost: Template = {
+  en: 'Prometheus deletes the metrics beyond the new retention for good.',
+  'zh-cn': 'Prometheus 会永久删除超出新保留范围的监控数据。',
+};
+
+/** It has no command: Prometheus does this by itself after its restart. */
+const expiry: Action = {
+  commands: () => [],
+  apply: (state) => ({ state }),
+  undo: () => ({ destroys: message(lost), isData: true }),
+};
+
+/** Infinite where there is no such limit. */
+interface Retention {
+  readonly days: number;
+  readonly bytes: number;
+}
+
+const noLimit = Number.POSITIVE_INFINITY;
+
+/** The deletion that these edits cause, if one of them tightens a limit. */
+export function expiredMetrics(
+  { before, after }: Difference,
+  { fields = [], manifests = [] }: Edits,
+): Action[] {
+  const pairs = [
+    ...fields
+      .filter(({ name }) => name.startsWith('storage_retention'))
+      .map(({ owner }) => [ofServer(before, owner), ofServer(after, owner)] as const),
+    ...manifests
+      .filter(({ manifest, path }) => manifest.kind === 'tidbmonitor' && path[0] === 'prometheus')
+      .map(
+        ({ manifest }) =>
+          [ofMonitor(counterpart(manifest, manifestsOf(before))), ofMonitor(manifest)] as const,
+      ),
+  ];
+  return pairs.some(([old, now]) => now.days < old.days || now.bytes < old.bytes) ? [expiry] : [];
+}
+
+/** With a size, Prometheus gets no time. Source: TiUP, run_prometheus.sh.tpl. */
+function ofServer(cluster: Cluster, id: string): Retention {
+  const instance = cluster.instances.find((one) => one.id === id);
+  const text = (name: string) => String((instance && deployedAs(cluster, instance))?.values[name] ?? '');
+  const bytes = parseReadableSize(retentionSize(text('storage_retention_size')));
+  const time = retentionTime(text('storage_retention_time') || text('storage_retention'));
+  return bytes ? { days: noLimit, bytes } : { days: daysOf(time), bytes: noLimit };
+}
+
+/** With 0, Prometheus keeps 15 days. Source: TiDB Operator v1.6, pkg/monitor/monitor/util.go. */
+function ofMonitor(monitor: Manifest | undefined): Retention {
+  const prometheus = asMap(findPath(monitor?.root, 'spec.prometheus')?.value);
+  const time = textAt(prometheus, 'retentionTime') ?? `${textAt(prometheus, 'reserveDays') ?? 0}d`;
+  return { days: daysOf(time) || 15, bytes: noLimit };
+}
+
+const unitDays: Readonly<Record<string, number>> = { y: 365, w: 7, d: 1, h: 1 / 24, m: 1 / 1440 };
+
+/** A duration of Prometheus, such as `1w3d`. */
+function daysOf(time: string): number {
+  return [...time.matchAll(/(\d+)(ms|[a-z])/g)].reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (unitDays[unit] ?? 0),
+    0,
+  );
+}
