@@ -20,7 +20,7 @@ function dump(shown: Shown, all: Partial<DumpedStore> = {}): string {
 const running = (shown: Shown, text = base, all: Partial<DumpedStore> = {}) =>
   beside({ 'state/store.json': dump(shown, all) }, text);
 const at = (version: string, text = base) => text.replace('v8.5.1', version);
-const slowLog = (text = base) => configured('tidb: { token-limit: 2000 }', text);
+const tuned = (text = base) => configured('tidb: { token-limit: 2000 }', text);
 const without = (host: string) => base.replace(new RegExp(`  - host: ${host}\n    config:\n.*\n`), '');
 const members = ['10.0.1.1', '10.0.2.1', '10.0.3.1'];
 
@@ -36,7 +36,7 @@ table('an upgrade that broke off', [
   ['goes to no older patch', halfway(at('v7.5.6')), at('v8.5.0'), ['refused', 'v8.5.0 is a downgrade']],
   ['is run again', halfway(at('v7.5.6')), base, ['tiup upgrade v8.5.1']],
   ['is finished although the old file has the version', halfway(base), base, ['tiup upgrade v8.5.1']],
-  ['allows no restart', halfway(at('v7.5.6')), slowLog(at('v7.5.6')), ['refused', 'finish it first']],
+  ['allows no restart', halfway(at('v7.5.6')), tuned(at('v7.5.6')), ['refused', 'finish it first']],
   [
     'is named where nothing changes',
     halfway(at('v7.5.6')),
@@ -53,7 +53,7 @@ table('an upgrade that broke off', [
   [
     'is not made up from stores that are all behind',
     running({}, base, { version: '8.5.0' }),
-    slowLog(),
+    tuned(),
     ['tiup reload', 'risk: The dump shows v8.5.0'],
     ['tiup upgrade'],
   ],
@@ -118,6 +118,33 @@ table('a dead machine', [
   ],
 ]);
 
+table('a repair together with another change', [
+  [
+    'a dead store is gone before the upgrade',
+    running({ '10.0.3.2': dead }, at('v8.1.2')),
+    base.replace('10.0.3.2', '10.0.3.9'),
+    ['tiup scale-out', 'tiup prune --force', 'tiup upgrade v8.5.1'],
+  ],
+  [
+    'a dead machine is gone before the upgrade',
+    running({ '10.0.3.1': dead }, at('v8.1.2')),
+    replaced,
+    ['tiup scale-in -N 10.0.3.1:2379 --force', 'tiup prune --force', 'tiup upgrade v8.5.1'],
+  ],
+  [
+    'a dead member leaves first, and a healthy one after a new one has joined',
+    withHealth(running({}), '10.0.1.1'),
+    base.replace('10.0.1.1', '10.0.1.8').replace('10.0.2.1', '10.0.2.8'),
+    ['tiup scale-in -N 10.0.1.1:2379 --force', 'tiup scale-out', 'tiup scale-in -N 10.0.2.1:2379\n'],
+  ],
+  [
+    'an upgrade that broke off ends before a restart',
+    halfway(at('v7.5.6')),
+    tuned(),
+    ['tiup upgrade v8.5.1', 'tiup reload -R tidb'],
+  ],
+]);
+
 const extra = { '10.0.1.7': {}, '10.0.2.7': {}, '10.0.3.7': {} };
 const fourMembers = beside({ 'state/health.json': healthDump([...members, '10.0.4.1'], '') });
 
@@ -125,7 +152,7 @@ table('a node that only a dump has', [
   [
     'stays',
     running(extra),
-    slowLog(),
+    tuned(),
     ['tiup reload', 'risk: Only the dumps have 10.0.1.7'],
     ['scale-in', 'prune'],
   ],
@@ -139,7 +166,7 @@ table('a node that only a dump has', [
   [
     'stays if it is a PD member',
     fourMembers,
-    slowLog(),
+    tuned(),
     ['risk: Only the dumps have 10.0.4.1:2379'],
     ['scale-in'],
   ],
@@ -153,7 +180,7 @@ table('a node that only a dump has', [
 
 describe('a store that only a dump has', () => {
   it('counts in the cluster after the change', () =>
-    assert.equal(runbookOf(running(extra), slowLog()).sides.wanted.description.stores.length, 9));
+    assert.equal(runbookOf(running(extra), tuned()).sides.wanted.description.stores.length, 9));
 
   it('is removed where the file is compared with the dumps alone', () => {
     const files = { today: inputFiles(running(extra)), wanted: inputFiles(base), isFromDumps: true };
@@ -173,7 +200,7 @@ table('a store that has begun to leave', [
   [
     'is not deployed again unasked',
     tombstone,
-    slowLog(),
+    tuned(),
     ['tiup reload', 'PD shows Tombstone'],
     ['scale-out', 'tiup prune'],
   ],
@@ -182,7 +209,7 @@ table('a store that has begun to leave', [
   [
     'is named if the new file keeps it',
     offline('10:00'),
-    slowLog(),
+    tuned(),
     ['risk: The new file keeps 10.0.1.2:20160'],
   ],
   [
@@ -261,6 +288,18 @@ for (const [name, manifest] of Object.entries({ v1, v2 })) {
       pods(4, {}, dead, {}, {}),
       manifest('v8.5.2', 4),
       ['refused', 'is down'],
+    ],
+    [
+      'the Pod of a Tombstone is scaled in',
+      pods(4, {}, {}, {}, { state: 'Tombstone' }),
+      manifest('v8.5.1', 3),
+      ['"replicas":3'],
+    ],
+    [
+      'no volume grows while a store is Offline',
+      pods(4, {}, {}, {}, { state: 'Offline' }),
+      manifest('v8.5.1', 4).replaceAll('500Gi', '800Gi'),
+      ['refused', 'is still Offline'],
     ],
   ]);
 }
