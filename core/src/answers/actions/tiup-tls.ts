@@ -12,18 +12,18 @@ const severalMembers: Template = {
   'zh-cn': 'TiUP 只能在 PD 仅有一个成员时切换 TLS，而当前有 {count} 个。',
 };
 
-/** Writes the certificates and all configurations, stops the whole cluster, and starts it again. */
-export function switchTls(hasTls: boolean): Action {
+/** Writes the certificates and all configurations, stops the whole cluster, and starts it again. `written`: `enable_tls` afterwards. */
+export function switchTls(hasTls: boolean, written: string | undefined): Action {
   return {
     commands: (access) => [tiupCommand(access, 'tls', hasTls ? 'enable' : 'disable')],
     apply: (state) => {
       const count = [...state.topology.servers.values()].filter(({ role }) => role === 'pd').length;
       if (count !== 1) return { refusal: message(severalMembers, { count }) };
       const switched = edited({ ...state, cluster: { ...state.cluster, hasTls } }, [
-        { ...tlsField, value: `${hasTls}` },
+        { ...tlsField, value: written },
       ]);
       return deadNode(state) ?? started(state, switched, () => true);
     },
-    undo: () => [switchTls(!hasTls)],
+    undo: ({ topology }) => [switchTls(!hasTls, topology.maps.get(tlsField.owner)?.get(tlsField.key))],
   };
 }

@@ -17,7 +17,7 @@ import type { Edits } from '../deployer';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, valueInForce } from '../difference/settings';
 import { deployedAs } from '../difference/tiup-fields';
-import { encryptionConditions } from '../procedures/encryption';
+import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
 export const restarting: StepKind = {
@@ -182,7 +182,7 @@ function add(
   const resizes = settings.some(({ key }) => key === 'raftstore.capacity');
   if (resizes) takeWantedCapacities(book);
   book.add({
-    kind,
+    kind: { ...kind, undo: encryptionUndo(settings) ?? kind.undo },
     args: { keys: book.names([...keys].map((id) => ({ id }))), role: [...roles].join(', ') },
     before: [
       ...(settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')

@@ -96,7 +96,7 @@ export const tls: Phase = (book) => {
   book.add({
     kind: hasTls ? enabling : disabling,
     args: {},
-    commands: [switchTls(hasTls), book.deployer.show],
+    commands: [switchTls(hasTls, field.written), book.deployer.show],
     at: [field.at],
   });
   join(book, others);

@@ -37,6 +37,32 @@ const conditions = {
   },
 } satisfies Record<string, Template>;
 
+const undoing = {
+  on: {
+    en: 'Keep the master key, set the method to plaintext, and restart again. Without the key the stores do not start.',
+    'zh-cn': '保留主密钥，将加密方法设为 plaintext 后再次重启。缺少该密钥时 store 无法启动。',
+  },
+  rotation: {
+    en: 'Write the old values, name the new key in previous-master-key, and restart again. With the old key alone the stores do not start.',
+    'zh-cn': '写回原值，在 previous-master-key 中指定新密钥，然后再次重启。仅有旧密钥时 store 无法启动。',
+  },
+} satisfies Record<string, Template>;
+
+/** How a restart with these settings is taken back, where the old values are not enough. */
+export function encryptionUndo(settings: readonly SettingChange[]): Template | undefined {
+  const keys = settings.filter(
+    ({ role, key }) => role !== 'pd' && key.startsWith(`${encryptionPrefix}master-key.`),
+  );
+  if (keys.every(({ after }) => after === undefined)) return undefined;
+  const isFirst = keys.some(
+    ({ key, before = 'plaintext' }) => key.endsWith('.type') && before === 'plaintext',
+  );
+  if (isFirst) return undoing.on;
+  return settings.some(({ key }) => key.startsWith(`${encryptionPrefix}previous-master-key.`))
+    ? undoing.rotation
+    : undefined;
+}
+
 /** For the step that restarts one role with these settings. */
 export function encryptionConditions(settings: readonly SettingChange[]): Message[] {
   const changesOf = (name: string) => settings.filter(({ key }) => key.startsWith(encryptionPrefix + name));

@@ -119,6 +119,14 @@ for (const [name, manifest] of Object.entries(places))
   ]);
 
 describe('the key that the data needs', () => {
+  it('is in the words of the rollback too', () => {
+    const undoOf = (today: string, wanted: string) => runbookOf(today, wanted).steps[0]?.kind.undo.en ?? '';
+    const on = tikv(aes, file('a'));
+    assert.match(undoOf(base, on), /^Keep the master key/);
+    assert.match(undoOf(on, tikv(aes, file('b'), previous('a'))), /new key in previous-master-key/);
+    assert.match(undoOf(on, tikv(file('a'))), /with the old values/);
+  });
+
   it('makes the restart refuse the old configuration after a rotation', () => {
     const [old, rotated] = [tikv(aes, file('a')), tikv(aes, file('b'), previous('a'))];
     const { state } = runbookOf(old, rotated);

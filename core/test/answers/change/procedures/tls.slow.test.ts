@@ -15,6 +15,14 @@ const pods = (config: string) =>
   yamlOf(objectsOf(v1.base, [{ 'TidbCluster orders': { spec: { tidb: { config } } } }]));
 
 describe('the commands around a switch of TLS', () => {
+  it('lead back to the old topology', () => {
+    const { rollback } = runbookOf(base, secured());
+    assert.deepEqual(
+      rollback.map(({ keeps, ends }) => [...keeps, ...ends]),
+      [[], [], [], []],
+    );
+  });
+
   it('have the certificate only while TLS is on', () => {
     const hasTls = (today: string, wanted: string) =>
       runbookOf(today, wanted).steps.map(({ access }) => access.hasTls);
