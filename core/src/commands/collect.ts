@@ -27,8 +27,15 @@ export function collect(files: readonly InputFile[], options: CollectOptions): R
   return { ok: true, result: { ...resultFor(subject, options), cluster: cluster.name, path: cluster.path } };
 }
 
-function resultFor(subject: Subject, { folder, language, clusterVersion }: CollectOptions): CollectResult {
-  const known = clusterVersion === undefined ? subject : { ...subject, version: clusterVersion };
+function resultFor(
+  subject: Subject,
+  { folder, language, clusterVersion, clusterName }: CollectOptions,
+): CollectResult {
+  const known = {
+    ...subject,
+    version: clusterVersion ?? subject.version,
+    cluster: subject.cluster || (clusterName ?? ''),
+  };
   return {
     schema: 'regionwise/collect/1',
     folder,

@@ -48,10 +48,12 @@ export interface Workspace {
   readonly findings: readonly Finding[];
 }
 
-/** Versions that outrank the files, and that stand in where no file says one. */
+/** A version and a name that outrank the files, and a version that stands in where no file says one. */
 export interface VersionOptions {
   /** `--cluster-version`. */
   readonly clusterVersion?: string;
+  /** `--cluster-name`. */
+  readonly clusterName?: string | undefined;
   /** The workspace's setting. */
   readonly defaultVersion?: string;
 }
@@ -122,7 +124,10 @@ export function openWorkspace(
   const versioned = joined.clusters.map((cluster) => {
     const own = settled(governed.get(cluster.path) ?? [], settings, (set) => set.clusterVersion);
     return withVersion(
-      withShownStates(cluster, files),
+      withShownStates(
+        options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName },
+        files,
+      ),
       own === undefined ? options : { ...options, defaultVersion: own },
     );
   });

@@ -74,6 +74,16 @@ export const clusterFlag: Flag = {
   },
 };
 
+export const clusterNameFlag: Flag = {
+  name: 'cluster-name',
+  type: 'text',
+  placeholder: 'NAME',
+  about: {
+    en: 'what TiUP calls the cluster, for the printed commands; overrides the files',
+    'zh-cn': '集群在 TiUP 中的名称，用于输出的命令；优先于文件中的说明',
+  },
+};
+
 export const clusterVersionFlag: Flag = {
   name: 'cluster-version',
   type: 'text',

@@ -3,7 +3,7 @@
 import { type Language, punctuation, type Template } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
 import { changeSummary, changeWords, linksMost, stepFacts } from '#core/present';
-import { commandBlock } from './command';
+import { commandBlock, nameFields } from './command';
 import { placeLink } from './links';
 import { html, type Markup } from './markup';
 import { wholePage } from './page';
@@ -56,7 +56,7 @@ ${table && tableBlock(table, view)}
 <p class="note">${words.fixed[language]}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
-${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${commandBlock(setup.join('\n'), language)}</section>`}
+${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${nameFields(setup, language)}${commandBlock(setup.join('\n'), language)}</section>`}
 ${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
 ${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumptions[language]}</summary>${list(assumptions)}</details>`}
 </main>`;

@@ -112,6 +112,9 @@ h4 + .tiles { margin-top: 0; }
 .next b, .steps b { font-weight: 600; }
 .steps { padding-left: 24px; }
 .steps li + li { margin-top: 14px; }
+.names label { display: inline-flex; gap: 8px; align-items: center; margin: 8px 16px 0 0; font-size: 13px; }
+.names input { width: 18ch; height: 26px; padding: 0 7px; font: inherit; border: 1px solid var(--faint); border-radius: 4px; background: var(--bg); color: var(--fg); }
+.names [aria-invalid=true] { border-color: var(--red); outline-color: var(--red); }
 .command { display: flex; align-items: start; margin-top: 8px; border: 1px solid var(--line); border-radius: 6px; background: var(--bg); }
 .command code { flex: 1; min-width: 0; padding: 7px 10px; font-size: 12.5px; line-height: 18px; white-space: pre-wrap; }
 .command button { padding: 7px 12px; color: var(--link); font-size: 12px; line-height: 18px; }

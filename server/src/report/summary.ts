@@ -10,7 +10,7 @@ import {
   type Table,
   toValue,
 } from '#core/present';
-import { commandBlock } from './command';
+import { commandBlock, nameFields } from './command';
 import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
@@ -88,7 +88,7 @@ function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | 
 function nextSteps([first, ...later]: readonly NextStep[], { id, language }: View): Markup | undefined {
   if (first === undefined) return undefined;
   const step = ({ title, setup = [], commands, unless }: NextStep) =>
-    html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`}</p>${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
+    html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`}</p>${nameFields(setup, language)}${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
   const steps = html`<ol class="steps" start="2">${later.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
   return html`<div class="next"><h4>${messages.next[language]}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, messages.later[language], later.length, steps)}`;
 }

@@ -166,7 +166,14 @@ export class Runbook {
     const servers = [...this.members].filter(
       ({ id, role }) => (role === 'pd' || role === 'tidb') && !this.state.dead.has(id),
     );
-    return subjectOf({ ...this.cluster, nodes: servers.sort((a, b) => stays(b) - stays(a)) }, []);
+    return subjectOf(
+      {
+        ...this.cluster,
+        deployedAs: this.sides.today.description.deployedAs || this.sides.wanted.description.deployedAs,
+        nodes: servers.sort((a, b) => stays(b) - stays(a)),
+      },
+      [],
+    );
   }
 
   get script(): Script {

@@ -20,6 +20,8 @@ export interface CommonOptions {
 export interface ClusterOptions extends CommonOptions {
   /** The name or path of a cluster, if the files hold several. */
   readonly cluster?: string | undefined;
+  /** What TiUP calls the cluster, for the printed commands. It overrides the name in the files. */
+  readonly clusterName?: string | undefined;
 }
 
 export interface ProgressOptions<Result = never> {

@@ -78,7 +78,7 @@ const clusterVersion = kind(
 );
 
 const common = { language: oneOf(['en', 'zh-cn']), clusterVersion };
-const cluster = { ...common, cluster: text };
+const cluster = { ...common, cluster: text, clusterName: text };
 const simulation = { ...cluster, onStep: callback, seed: count, untilMs: time, writes: oneOf([true, false]) };
 
 const calls = {

@@ -17,6 +17,7 @@ const version = /^regionwise:.*\bversion=([\w.]*)$/;
 
 const about = {
   'regionwise: version=': { en: 'The version of the cluster', 'zh-cn': '集群的版本' },
+  'regionwise: name=': { en: 'What TiUP calls the cluster', 'zh-cn': '集群在 TiUP 中的名称' },
   'regionwise: base=': {
     en: 'The file that this one adds to, or replaces',
     'zh-cn': '本文件所扩展或替换的文件',

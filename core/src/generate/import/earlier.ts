@@ -51,7 +51,7 @@ export function readEarlier({ topology, files }: EarlierImport): Earlier {
 }
 
 function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
-  const { instances, kubernetes, name, shown } = cluster;
+  const { instances, kubernetes, name, tiupName, shown } = cluster;
   const machines = new Map<string, Labels>();
   const nodes = instances.map((instance): ImportedNode => {
     const { role, id, tiflashMode } = instance;
@@ -70,7 +70,11 @@ function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
       ...((tiflashMode === 'write' || tiflashMode === 'compute') && { tiflashMode }),
     };
   });
-  return { nodes, ...(kubernetes && { name, namespace: kubernetes.namespace, machines }) };
+  return {
+    nodes,
+    ...(tiupName !== undefined && { name: tiupName }),
+    ...(kubernetes && { name, namespace: kubernetes.namespace, machines }),
+  };
 }
 
 /** PD and SQL know a TiFlash by its service port. */

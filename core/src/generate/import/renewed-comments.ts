@@ -17,12 +17,16 @@ export function withoutOutdatedNotes(text: string, before: string, after: string
     .join('\n');
 }
 
-/** A topology with the comments `unknown`, `seen-states`, `pd-leader` and `state` of the text `after`. What the user has declared as known stays so. */
+/** A topology with the comments `name`, `unknown`, `seen-states`, `pd-leader` and `state` of the text `after`. What the user has declared as known stays so. */
 export function withShownOf(after: string, text: string): string {
   const [own, wanted] = [clusterOf(text), clusterOf(after)];
   if (own === undefined || wanted === undefined) return text;
   const unknown = [...(own.shown?.unseen ?? [])].filter((word) => wanted.shown?.unseen.has(word));
-  const stated = withStates(text, own, after, wanted);
+  const placed = withStates(text, own, after, wanted);
+  const stated =
+    own.tiupName === undefined && wanted.tiupName !== undefined
+      ? withList(placed, 'name', [wanted.tiupName])
+      : placed;
   const { seenRoles = [], pdLeader } = wanted.shown ?? {};
   const seen = withList(withList(stated, 'unknown', unknown), 'seen-states', [...seenRoles]);
   return withList(seen, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);

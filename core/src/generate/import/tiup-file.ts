@@ -58,6 +58,8 @@ export function tiupFile(found: Found, language: Language): string {
   });
   return [
     commentLine(about[language]),
+    // TiUP allows no other characters in a name.
+    ...(/^[\w.-]+$/.test(found.name ?? '') ? [`# regionwise: name=${found.name}`] : []),
     ...shownLines(found, language),
     'global:',
     '  user: tidb',

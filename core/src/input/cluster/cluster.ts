@@ -144,6 +144,8 @@ export interface Cluster {
   readonly kind: DocumentKind;
   readonly path: string;
   readonly name: string;
+  /** What TiUP calls the cluster, where a comment or a flag gives it. A topology has no key for it. */
+  readonly tiupName?: string | undefined;
   readonly version: Sourced<string>;
   readonly instances: readonly Instance[];
   readonly replication: Replication;

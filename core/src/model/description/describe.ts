@@ -183,7 +183,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     hasTls: hasTls(cluster),
     isKubernetes: cluster.kubernetes !== undefined,
     ...(cluster.kubernetes === undefined ? {} : { namespace: cluster.kubernetes.namespace }),
-    deployedAs: cluster.kubernetes === undefined ? '' : cluster.name,
+    deployedAs: cluster.kubernetes === undefined ? (cluster.tiupName ?? '') : cluster.name,
     failoverPods: failoverPodsOf(cluster),
     missing: cluster.missing,
     standings,

@@ -7,4 +7,6 @@ export interface NextStep {
   readonly setup?: readonly string[];
   /** When not to do it, or what not to do meanwhile. */
   readonly unless?: string;
+  /** Only for a zone or a rack that never comes back. A short answer leaves it out. */
+  readonly isFallback?: true;
 }

@@ -11,7 +11,7 @@ import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
 import { readRevision, revisionOf } from '../files/revision';
 import { readStateFiles } from '../files/state';
-import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
@@ -42,6 +42,7 @@ export const change: Command = {
   flags: [
     formatFlag('text', 'json', 'markdown'),
     clusterFlag,
+    clusterNameFlag,
     stateFlag,
     {
       ...clusterVersionFlag,
@@ -82,7 +83,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const answer = planChange(
     [...today.filter(isOther), ...dumps.files.map(({ file }) => file)],
     wanted.filter(isOther),
-    { language, cluster, onStep: (share) => progress.reached(share), ...versions },
+    {
+      language,
+      cluster,
+      onStep: (share) => progress.reached(share),
+      clusterName: flags.text('cluster-name'),
+      ...versions,
+    },
   );
   if (!answer.ok) return refuse(answer.problem);
   const result = { ...answer.result, from, to };

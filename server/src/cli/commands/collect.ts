@@ -3,7 +3,7 @@ import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
-import { clusterFlag, clusterVersionFlag, formatFlag } from '../flags';
+import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
 import { collectText } from '../output/collect-text';
 
 const defaultFolder = 'state';
@@ -38,6 +38,7 @@ export const collect: Command = {
     },
     formatFlag('text', 'json'),
     clusterFlag,
+    clusterNameFlag,
     clusterVersionFlag,
   ],
   exits: {
@@ -57,6 +58,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   const answer = collectFrom(input.files, {
     language,
     folder: flags.text('to') ?? defaultFolder,
+    clusterName: flags.text('cluster-name'),
     ...versions,
     ...(cluster === undefined ? {} : { cluster }),
   });

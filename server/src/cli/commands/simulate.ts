@@ -16,7 +16,15 @@ import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
-import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
+import {
+  allFlag,
+  clusterFlag,
+  clusterNameFlag,
+  clusterVersionFlag,
+  formatFlag,
+  htmlFlag,
+  stateFlag,
+} from '../flags';
 import { words } from '../messages';
 import { reportTitle, writtenTo } from '../output/messages';
 import { AnswerPrinter } from '../output/print-answer';
@@ -118,6 +126,7 @@ export const simulate: Command = {
     },
     allFlag,
     clusterFlag,
+    clusterNameFlag,
     stateFlag,
     clusterVersionFlag,
     formatFlag('text', 'json'),
@@ -179,6 +188,7 @@ function answerOf(
     untilMs: times.until === undefined ? undefined : Math.max(0, times.until - (times.at ?? 0)),
     cluster: flags.text('cluster'),
     writes: flags.has('writes'),
+    clusterName: flags.text('cluster-name'),
     ...versions,
   };
   if (fail !== undefined && flags.text('scenario') === undefined) {

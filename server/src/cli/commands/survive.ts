@@ -5,7 +5,7 @@ import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
-import { clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
@@ -35,6 +35,7 @@ export const survive: Command = {
   flags: [
     formatFlag('text', 'json'),
     clusterFlag,
+    clusterNameFlag,
     {
       name: 'all',
       type: 'switch',
@@ -103,6 +104,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     require: level,
     top,
     cluster: flags.text('cluster'),
+    clusterName: flags.text('cluster-name'),
     ...versions,
   });
   if (!answer.ok) return refuse(answer.problem);

@@ -5,7 +5,7 @@ import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
-import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 
@@ -73,6 +73,7 @@ export const why: Command = {
     },
     allFlag,
     clusterFlag,
+    clusterNameFlag,
     stateFlag,
     clusterVersionFlag,
     formatFlag('text', 'json'),
@@ -96,6 +97,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(input)) return input;
   const answer = answerWhy(input.files, {
     language,
+    clusterName: flags.text('cluster-name'),
     ...versions,
     store: flags.text('store'),
     region: flags.text('region'),

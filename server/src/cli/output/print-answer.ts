@@ -5,7 +5,7 @@ import { summaryHead, summaryText } from './summary-text';
 import { printWarnings } from './warnings';
 
 /** The flags that say which cluster is meant. */
-const inputFlags = ['state', 'cluster', 'cluster-version'];
+const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version'];
 
 type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
 

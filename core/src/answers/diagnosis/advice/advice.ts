@@ -8,6 +8,9 @@ export interface Advice {
   readonly title: Message;
   readonly commands: readonly Command[];
   readonly unless?: Message;
+  readonly isFallback?: true;
+  /** The ids of the nodes, where the step only starts them again. */
+  readonly bringsBack?: readonly string[];
 }
 
 /** What every case looks at. */

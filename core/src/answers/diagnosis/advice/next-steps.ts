@@ -24,6 +24,7 @@ import { tidb } from './cases/tidb';
 import { tiflashReplicas } from './cases/tiflash-replicas';
 import { silentStores } from './silent-stores';
 import type { Trouble, TroubleObstacle } from './trouble';
+import { namedByDomain, withDomainsBack } from './whole-domains';
 
 /** In the order of doing: first what serves, then what makes it safe again. */
 const cases: readonly Case[] = [
@@ -51,8 +52,10 @@ const ofDisks: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'd
 
 /** What to do now, in order; nothing where nothing is wrong. */
 export function adviceFor(trouble: Trouble, language: Language): readonly Advice[] {
-  const situation = situationOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
-  return (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one(situation));
+  const plain = situationOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
+  const names = (ids: readonly string[]) => namedByDomain(trouble, ids, language) ?? plain.names(ids);
+  const advice = (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one({ ...plain, names }));
+  return withDomainsBack(advice, trouble, language);
 }
 
 /** The advice as text and commands. */
@@ -61,10 +64,11 @@ export function nextSteps(trouble: Trouble, language: Language): readonly NextSt
   const [pdAddress = ''] =
     trouble.pd === 'lost' && survivorOf(trouble) === undefined ? emptyMembers(trouble) : [trouble.pdAddress];
   return withSetup(
-    adviceFor(trouble, language).map(({ title, commands, unless }) => ({
+    adviceFor(trouble, language).map(({ title, commands, unless, isFallback }) => ({
       title: render(title, language),
       ...withOwnSetup(commands, { ...trouble, pdAddress }, language),
       ...(unless === undefined ? {} : { unless: render(unless, language) }),
+      ...(isFallback && { isFallback }),
     })),
   );
 }

@@ -13,6 +13,7 @@ import { failedStores, silentStores } from './silent-stores';
 import { siteRules } from './site-rules';
 import { subjectOf } from './subject';
 import type { Trouble, TroubledStore, TroubleObstacle } from './trouble';
+import { wideDomains } from './whole-domains';
 
 /** Shares are 0..1, as in `Trouble`. */
 export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' | 'obstacles'> {
@@ -43,6 +44,7 @@ export function troubleOf(reached: Reached): Trouble {
     ...subjectOf(cluster, domains),
     ...reached.hindsight,
     ...whatIsLeft(reached),
+    wideDomains: wideDomains(domains),
     pd: service.pd,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
     stores,

@@ -35,7 +35,7 @@ export function subjectOf(cluster: Description, domains: readonly FailedDomain[]
   return {
     platform: cluster.isKubernetes ? 'kubernetes' : 'tiup',
     ...(isSecond ? { operator: 'v2' } : {}),
-    cluster: cluster.isKubernetes ? deployedAs : (tiupName.exec(path)?.[1] ?? deployedAs),
+    cluster: cluster.isKubernetes || deployedAs !== '' ? deployedAs : (tiupName.exec(path)?.[1] ?? ''),
     ...(namespace === undefined ? {} : { namespace }),
     hasTls: cluster.hasTls,
     version: cluster.isVersionAssumed ? '' : cluster.version,

@@ -1,3 +1,4 @@
+import type { FailedDomain } from '../../../model/description/failures/failure-domain';
 import type { Access } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';
 import type { SiteRules } from './site-rules';
@@ -15,6 +16,8 @@ export interface Trouble extends Access {
   readonly liveNodes: readonly NodeName[];
   /** Those that do not answer, and that the deployer knows. */
   readonly deadNodes: readonly NodeName[];
+  /** The zones, racks and their like that have failed as a whole. */
+  readonly wideDomains?: readonly FailedDomain[];
   /** Where Regions have no quorum, and the rules ask for voters on stores that are all gone. */
   readonly siteRules?: SiteRules | undefined;
   /** Under DR auto-sync, the stores that are left are all at one site. */

@@ -29,6 +29,7 @@ export function readTopology(parsed: ParsedFile, detected: Detected, place: Plac
     kind,
     path: parsed.path,
     name: nameOf(parsed.path, kind),
+    tiupName: parsed.directives.find(({ name }) => name === 'name')?.value,
     version: versionOf(parsed, metaVersion(meta)),
     instances,
     replication: readReplication(pdConfigs(shared, instances)),

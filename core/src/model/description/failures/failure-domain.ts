@@ -25,7 +25,7 @@ export interface FailedDomain {
 }
 
 /** Kinds of domain that every cluster has, beside its location labels. */
-const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
+export const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
 
 const messages = {
   ambiguous: {

@@ -108,7 +108,7 @@ const next: FixtureCommand = ({ args }) => {
   return nextSteps(trouble, args.has('zh-cn') ? 'zh-cn' : 'en')
     .flatMap(({ title, setup = [], commands, unless }) => [
       `- ${title}`,
-      ...[...setup, ...commands].map((command) => `    ${command}`),
+      ...[...setup, ...commands].flatMap((command) => command.split('\n')).map((command) => `    ${command}`),
       ...(unless === undefined ? [] : [`  ! ${unless}`]),
     ])
     .join('\n');

@@ -23,7 +23,9 @@ export const pdMajority: Case = ({ trouble, names }) => {
   if (pd === 'quorum') return [];
   if (pd === 'lost' && pdFailed.length > 0) {
     const title = message(messages.start, { members: names(pdFailed) });
-    return [{ title, commands: [bringBack(pdFailed)], unless: message(messages.refused) }];
+    return [
+      { title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.refused) },
+    ];
   }
   return [{ title: message(messages.look), commands: [showNodes(trouble, 'pd')] }];
 };

@@ -17,5 +17,5 @@ export const pdSpare: Case = ({ trouble, names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'lost' || pdFailed.length === 0) return [];
   const title = message(messages.start, { members: names(pdFailed) });
-  return [{ title, commands: [bringBack(pdFailed)], unless: message(messages.others) }];
+  return [{ title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.others) }];
 };

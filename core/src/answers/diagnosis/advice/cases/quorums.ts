@@ -34,6 +34,7 @@ export const quorums: Case = ({ trouble, names }) => {
       {
         title: message(messages.start, { stores: names(silent) }),
         commands: [bringBack(silent, forgottenStores(trouble))],
+        bringsBack: silent,
         unless,
       },
     ];

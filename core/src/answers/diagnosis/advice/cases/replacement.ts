@@ -84,7 +84,7 @@ export const replacement: Case = ({ trouble, names }) => {
     commands: [...forAny(servers, dropNodes), addNodes('tikv', 'replacements.yaml')],
     unless: message(pruned.length === 0 ? messages.canReturn : messages.endsWithError),
   };
-  return [
+  const steps: Advice[] = [
     ...removal(forgotten, messages.forgotten, messages.notInFile),
     ...removal(emptied, messages.emptied, messages.orBack),
     ...(needsNew ? [replace] : []),
@@ -93,4 +93,6 @@ export const replacement: Case = ({ trouble, names }) => {
       ? []
       : [{ title: message(messages.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),
   ];
+  // A zone nearly always comes back.
+  return trouble.wideDomains?.length ? steps.map((step) => ({ ...step, isFallback: true })) : steps;
 };

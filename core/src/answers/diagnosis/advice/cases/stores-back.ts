@@ -24,9 +24,9 @@ export const storesBack: Case = ({ trouble, names }) => {
     isForgotten === true || isEmptied === true ? [] : [address],
   );
   if (trouble.noQuorum > 0 || silent.length === 0) return [];
-  const commands = [bringBack(silent)];
+  const step = { commands: [bringBack(silent)], bringsBack: silent };
   const args = { stores: names(silent) };
   return trouble.missing > 0
-    ? [{ title: message(messages.missing, args), commands, unless: message(messages.others) }]
-    : [{ title: message(messages.replaced, args), commands }];
+    ? [{ title: message(messages.missing, args), ...step, unless: message(messages.others) }]
+    : [{ title: message(messages.replaced, args), ...step }];
 };

@@ -9,6 +9,12 @@ const messages = {
 export const tidb: Case = ({ trouble }) => {
   const servers = trouble.deadNodes.filter(({ role }) => role === 'tidb');
   return trouble.tidbLost
-    ? [{ title: message(messages.start), commands: forAny(idsOf(servers), bringBack) }]
+    ? [
+        {
+          title: message(messages.start),
+          commands: forAny(idsOf(servers), bringBack),
+          bringsBack: idsOf(servers),
+        },
+      ]
     : [];
 };

@@ -1,0 +1,83 @@
+/** After the loss of a zone or a rack, advice names it in place of its nodes. */
+
+import { type Language, message, type Template } from '../../../base/messages/message';
+import { joinList } from '../../../base/messages/punctuation';
+import { isMachineLevel } from '../../../input/cluster/level-names';
+import { type FailedDomain, fixedKinds } from '../../../model/description/failures/failure-domain';
+import { domainName } from '../../../model/results/names';
+import { bringBack, idsOf } from '../../actions/processes';
+import type { Advice } from './advice';
+import { forgottenStores } from './silent-stores';
+import { isStore, type Trouble } from './trouble';
+
+const messages = {
+  start: { en: 'Bring back {domains}.', 'zh-cn': '恢复 {domains}。' },
+  forQuorum: {
+    en: 'Bring back {domains} to restore the quorum.',
+    'zh-cn': '恢复 {domains}，使 Region 重获多数派。',
+  },
+  forPd: {
+    en: 'Bring back {domains}. Nothing else works without PD’s majority.',
+    'zh-cn': '恢复 {domains}。PD 失去多数派时，其他操作都无法进行。',
+  },
+  others: {
+    en: 'Do not stop or remove another node before that.',
+    'zh-cn': '在此之前不要停止或下线其他节点。',
+  },
+  keep: {
+    en: 'Do not stop, add or remove a node before that.',
+    'zh-cn': '在此之前不要停止、扩容或下线任何节点。',
+  },
+  stores: { en: 'the {count} stores of {domains}', 'zh-cn': '{domains} 的 {count} 个 store' },
+} satisfies Record<string, Template>;
+
+/** Those that are named by a location label above the machines. */
+export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
+  return domains.filter(({ path }) => {
+    const level = /([^/=]+)=[^=]*$/.exec(path)?.[1]?.toLowerCase();
+    return level !== undefined && !isMachineLevel(level) && !fixedKinds.some((kind) => kind === level);
+  });
+}
+
+/** The names of the failed domains that hold these nodes. Undefined if a node is in none of them. */
+function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[], language: Language) {
+  const own = all.filter(({ nodes }) => nodes.some(({ id }) => ids.includes(id)));
+  const nodes = own.flatMap((domain) => domain.nodes);
+  const held = new Set(idsOf(nodes));
+  if (own.length === 0 || !ids.every((id) => held.has(id))) return undefined;
+  const names = own.map(({ path }) => domainName(path));
+  return { nodes, domains: joinList(names, language) };
+}
+
+/** The words for several nodes that are all the stores of failed domains. */
+export function namedByDomain(trouble: Trouble, ids: readonly string[], language: Language) {
+  const found = ids.length < 2 ? undefined : domainsOf(trouble, ids, language);
+  if (found === undefined) return undefined;
+  const stores = idsOf(found.nodes.filter(isStore));
+  const isAllStores = stores.length === ids.length && stores.every((id) => ids.includes(id));
+  return isAllStores ? message(messages.stores, { count: ids.length, domains: found.domains }) : undefined;
+}
+
+/** One step in place of those that bring back PD, the stores and TiDB of failed domains. TiUP starts them in the right order. */
+export function withDomainsBack(
+  advice: readonly Advice[],
+  trouble: Trouble,
+  language: Language,
+): readonly Advice[] {
+  const parts = advice.filter(
+    ({ bringsBack = [] }) => domainsOf(trouble, bringsBack, language) !== undefined,
+  );
+  const asked = parts.flatMap(({ bringsBack = [] }) => bringsBack);
+  const found = domainsOf(trouble, asked, language);
+  if (found === undefined) return advice;
+  const dead = new Set(idsOf(trouble.deadNodes));
+  const servers = idsOf(found.nodes.filter((node) => !isStore(node) && dead.has(node.id)));
+  const title =
+    trouble.pd === 'lost' ? messages.forPd : trouble.noQuorum > 0 ? messages.forQuorum : messages.start;
+  const whole: Advice = {
+    title: message(title, { domains: found.domains }),
+    commands: [bringBack([...new Set([...asked, ...servers])], forgottenStores(trouble))],
+    unless: message(title === messages.start ? messages.others : messages.keep),
+  };
+  return advice.flatMap((one) => (one === parts[0] ? whole : parts.includes(one) ? [] : one));
+}
