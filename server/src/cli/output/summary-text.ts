@@ -62,7 +62,9 @@ function oneScreen(summary: Summary, print: Print): Block[] {
   const room = screen.lines - 1 - size(head);
   const kept = size([noteLines(summary, print, notesLeast)]);
   const all = summary.next.map((step, at) => stepLines(step, at, print));
-  const count = summary.next.findIndex(({ isFallback }, at) => (isFallback && at > 0) || size([all.slice(0, at + 1).flat()]) > room - kept);
+  const count = summary.next.findIndex(
+    ({ isFallback }, at) => (isFallback && at > 0) || size([all.slice(0, at + 1).flat()]) > room - kept,
+  );
   const [first] = summary.next;
   const steps =
     count === 0 && first
