@@ -14,8 +14,10 @@ import { type LensRow, linesBetween } from './lens-rows';
 const pauseMs = 400;
 
 interface Comparison {
-  /** Only the latest one counts. */
+  /** Counts the requests. Only the latest one starts a comparison. */
   round: number;
+  /** Comparisons run in turn, so that a client that keeps asking does not keep cancelling them. */
+  underWay: Promise<void>;
   /** The texts that were compared. */
   basis: string;
   deployed: Deployed;
@@ -65,20 +67,23 @@ function linesOf(
 export function compareSoon(session: Session, document: OpenDocument): void {
   const comparison = comparisons.get(document) ?? {
     round: 0,
+    underWay: Promise.resolve(),
     basis: '',
     deployed: document.deployed,
     phrases: [],
   };
   comparisons.set(document, comparison);
   const round = ++comparison.round;
-  const { revision } = document;
-  const isLatest = () =>
-    comparison.round === round && document.revision === revision && session.documents.has(document);
+  const { revision, deployed } = document;
+  const isCurrent = () =>
+    document.revision === revision && document.deployed === deployed && session.documents.has(document);
   session.host.after(pauseMs, () => {
-    if (isLatest())
-      compare(session, document, comparison, isLatest).catch((fault: unknown) =>
-        session.log.report('difference', fault),
-      );
+    comparison.underWay = comparison.underWay
+      .then(async () => {
+        if (comparison.round === round && isCurrent())
+          await compare(session, document, comparison, isCurrent);
+      })
+      .catch((fault: unknown) => session.log.report('difference', fault));
   });
 }
 
@@ -86,7 +91,7 @@ async function compare(
   session: Session,
   document: OpenDocument,
   comparison: Comparison,
-  isLatest: () => boolean,
+  isCurrent: () => boolean,
 ): Promise<void> {
   const { deployed, path, uri, inputs: wanted } = document;
   const today = await readToday(session, document, deployed);
@@ -94,10 +99,10 @@ async function compare(
     ? { path, language: languageOf(session, uri), today: today.result, wanted }
     : undefined;
   const basis = JSON.stringify([deployed, asked]);
-  if (!isLatest() || basis === comparison.basis) return;
+  if (!isCurrent() || basis === comparison.basis) return;
   const phrases =
     asked === undefined ? [] : await session.longWork.do({ work: 'difference', asked, document });
-  if (phrases === undefined || !isLatest()) return;
+  if (phrases === undefined || !isCurrent()) return;
   const isSame =
     deployed === comparison.deployed && JSON.stringify(phrases) === JSON.stringify(comparison.phrases);
   Object.assign(comparison, { basis, deployed, phrases });
