@@ -29,7 +29,8 @@ export type Pods = Readonly<
 export function usualPods(diskBytes: number | undefined): Pods {
   return {
     pd: { cpu: 2, memory: '8Gi', storage: '100Gi' },
-    tikv: { cpu: 8, memory: '32Gi', storage: volume(diskBytes) },
+    // What the system leaves of the least Node for production, with 16 cores and 64 GiB.
+    tikv: { cpu: 15, memory: '57Gi', storage: volume(diskBytes) },
     tidb: { cpu: 4, memory: '16Gi' },
   };
 }

@@ -148,7 +148,7 @@ describe('language server: the lenses of a plan', () => {
     };
     const rows: readonly (readonly [what: string, said: RegExp])[] = [
       ['data:', /^Here: 1\.5 TB in all copies, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
-      ['qps:', /^Here: needs 2 TiDB, 16\.3 % \(.*\) of what the TiDB servers carry/],
+      ['qps:', /^Here: needs 2 \(2–3\) TiDB, 16\.3 % \(.*\) of what the TiDB servers carry/],
       ['survive', /^✓ Survives the loss of any one host$/],
       ['p99', /^✕ p99 of about .*, wanted 5 ms$/],
       ['10.1.1.1', /^Runs pd 10\.1\.1\.1:2379\.$/],
