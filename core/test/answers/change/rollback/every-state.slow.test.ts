@@ -1,0 +1,101 @@
+import { strict as assert } from 'node:assert';
+import * as fc from 'fast-check';
+import { parseAllDocuments } from 'yaml';
+import type { Action, ClusterState } from '#core/answers/actions/action';
+import type { Runbook } from '#core/answers/change/runbook';
+import { render } from '#core/base/messages/message';
+import { check, survive } from '#core/index';
+import { runs } from '../../../../../tools/mocha/runs';
+import { inputFiles, runbookOf } from '../written';
+import { type DrawnChange, kubernetesChanges, type Texts, tiupChanges } from './drawn-changes';
+import { filesOfState } from './state-files';
+
+/** What the whole of `check` and of `survive` hold against some files: a sentence by the rule's code, or by the level. */
+function troublesOf(texts: Texts): Map<string, string> {
+  const files = inputFiles(texts);
+  const checked = check(files);
+  assert.ok(checked.ok);
+  const troubles = new Map(
+    checked.result.files.flatMap(({ findings }) => findings)
+      .filter(({ severity }) => severity === 'error')
+      .map(({ code, message }) => [code, message]),
+  );
+  for (const level of ['zone', 'host']) {
+    const answer = survive(files, { require: level });
+    const safety = answer.ok ? answer.result.safety : undefined;
+    if (safety?.answer !== 'safe')
+      troubles.set(`survive ${level}`, safety?.sentence ?? 'There is no answer.');
+  }
+  return troubles;
+}
+
+function applied(state: ClusterState, action: Action): ClusterState {
+  const result = action.apply(state);
+  return 'state' in result
+    ? result.state
+    : assert.fail(`A printed rollback fails: ${render(result.refusal, 'en')}`);
+}
+
+/** The contents of the files, without the order of keys and without empty maps. */
+function contentOf(state: ClusterState): unknown {
+  const values = Object.values(filesOfState(state)).flatMap((text) =>
+    parseAllDocuments(text).map((one) => one.toJS()),
+  );
+  return JSON.parse(JSON.stringify(values), (_, value) =>
+    JSON.stringify(value) === '{}' ? undefined : value,
+  );
+}
+
+/** The states of the rollback after `count` steps. It must end at the old cluster, unless the plan says otherwise. */
+function rollbackAfter({ start, states, steps, rollback }: Runbook, count: number): ClusterState[] {
+  const reached: ClusterState[] = [];
+  let state = states[count - 1] ?? start;
+  for (const [at, { actions, ends }] of [...rollback.entries()].slice(0, count).reverse()) {
+    if (ends.length > 0 && at < count - 1) return reached;
+    state = actions.reduce(applied, state);
+    reached.push(state);
+    if (ends.length > 0) return reached;
+  }
+  const keepsSome = steps
+    .slice(0, count)
+    .some(({ destroys }, at) => destroys.length > 0 || rollback[at]?.keeps.length);
+  if (!keepsSome) assert.deepEqual(contentOf(state), contentOf(start));
+  return reached;
+}
+
+/** Whether the change has a plan. */
+function judge({ today, wanted }: DrawnChange): boolean {
+  const book = runbookOf(today, wanted);
+  if (book.refusals.length > 0) return false;
+  assert.equal(book.rollback.length, book.steps.length);
+  const states = [...book.states, ...book.steps.flatMap((_, at) => rollbackAfter(book, at + 1))];
+  const ends = [book.start, book.state].map((state) => JSON.stringify(filesOfState(state)));
+  const between = [...new Set(states.map((state) => JSON.stringify(filesOfState(state))))]
+    .filter((texts) => !ends.includes(texts))
+    .map((texts) => ({ texts, troubles: troublesOf(JSON.parse(texts)) }));
+  const known =
+    between.length === 0 ? [] : ends.flatMap((texts) => [...troublesOf(JSON.parse(texts)).keys()]);
+  const risks = book.risks.map((risk) => render(risk, 'en')).join('\n');
+  // A risk names a flaw once, however many states have it.
+  const isNamed = (key: string) => between.some(({ troubles }) => risks.includes(troubles.get(key) ?? '\0'));
+  for (const { texts, troubles } of between)
+    for (const [key, sentence] of troubles)
+      assert.ok(known.includes(key) || isNamed(key), `${key}: ${sentence}\nRisks: ${risks}\nState: ${texts}`);
+  return true;
+}
+
+describe('every state of a plan and of its rollback', () => {
+  for (const [name, changes] of Object.entries({ TiUP: tiupChanges, Kubernetes: kubernetesChanges }))
+    it(`${name}: has no error and loses no failure that both ends survive, or a risk names it`, function () {
+      this.timeout(0);
+      const planned: boolean[] = [];
+      fc.assert(
+        fc.property(changes(), (drawn) => void planned.push(judge(drawn))),
+        runs(25),
+      );
+      assert.ok(
+        planned.length < 20 || planned.filter(Boolean).length > planned.length / 4,
+        'Too few have a plan.',
+      );
+    });
+});

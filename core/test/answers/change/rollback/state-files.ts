@@ -1,0 +1,78 @@
+/** A state of a plan as the files that its operator would have at that moment. */
+
+import type { ClusterState } from '#core/answers/actions/action';
+import { valueAt } from '#core/answers/actions/kubectl-objects';
+import { groupIn, ruleJson } from '#core/answers/actions/pd-rules';
+import { hostPort } from '#core/answers/actions/shell';
+import { topologyText, withoutServers } from '#core/answers/actions/stored-topology';
+import { yamlOf } from '../manifest-pairs';
+import { healthDump, storeDump } from '../written';
+import { planOf, podDump, type Texts } from './drawn-changes';
+
+export function filesOfState(state: ClusterState): Texts {
+  return state.cluster.isKubernetes ? manifestsOf(state) : tiupFilesOf(state);
+}
+
+function manifestsOf({ objects, dead }: ClusterState): Texts {
+  const stores = Number(valueAt(objects.get('tidbcluster orders'), ['spec', 'tikv', 'replicas']));
+  return {
+    'topology.yaml': yamlOf([...objects].sort(([a], [b]) => a.localeCompare(b)).map(([, object]) => object)),
+    'topology.plan.yaml': 'workload: { data: 5 GB }\n',
+    ...(dead.size > 0 && { 'state/store.json': podDump(stores, (pod) => dead.has(pod)) }),
+  };
+}
+
+/** PD's settings are those in force, and a store that is scaled in counts as gone. */
+function tiupFilesOf(state: ClusterState): Texts {
+  const { cluster, topology, sql } = state;
+  const { replication } = cluster.view.config;
+  const inForce = new Map([
+    ...(topology.maps.get('server_configs > pd') ?? []),
+    ['replication.max-replicas', `${replication.maxReplicas}`],
+    ['replication.location-labels', `[${replication.locationLabels}]`],
+    ['replication.isolation-level', `"${replication.isolationLevel}"`],
+    ['replication.strictly-match-label', `${replication.strictlyMatchLabel}`],
+  ]);
+  const { servers, maps, leaving } = withoutServers(topology, [...topology.leaving]);
+  const text = topologyText({
+    servers: new Map([...servers].sort(([a], [b]) => a.localeCompare(b))),
+    maps: new Map(maps).set('server_configs > pd', inForce),
+    leaving,
+  });
+  const hostsOf = (role: string) =>
+    [...servers.values()].flatMap((one) => (one.role === role ? (one.host?.value ?? []) : [])).sort();
+  const rules = cluster.rules?.rules.filter(({ groupId }) => groupId === 'pd') ?? [];
+  const { index, override } = groupIn(cluster.rules, 'pd');
+  const bundle = { group_id: 'pd', group_index: index, group_override: override, rules: rules.map(ruleJson) };
+  const policy = sql.get('POLICY p');
+  return {
+    'topology.yaml': `# regionwise: version=${cluster.version}\n${text}`,
+    'topology.plan.yaml': planOf(
+      [...hostsOf('pd'), ...hostsOf('tidb')],
+      text.includes('zone: "east"') || text.includes('zone: east') ? 'east' : 'z1',
+    ),
+    ...(rules.some(({ id }) => id !== 'default') && { 'rules.json': JSON.stringify([bundle]) }),
+    ...(policy && {
+      'policies.sql': `CREATE PLACEMENT POLICY p ${policy};\nALTER TABLE d.t PLACEMENT POLICY = p;\n`,
+    }),
+    ...dumpsOf(state, new Set(servers.keys())),
+  };
+}
+
+/** Only where a node is dead: no other file can say that. */
+function dumpsOf({ cluster, dead }: ClusterState, ids: ReadonlySet<string>): Texts {
+  const hostOf = (id: string) => hostPort(id).replace(/:\d+$/, '');
+  const nodes = cluster.nodes.filter(({ id }) => ids.has(id));
+  const down = nodes.find(({ id }) => dead.has(id));
+  if (down === undefined) return {};
+  const stores = cluster.stores
+    .filter(({ node }) => ids.has(node.id))
+    .map(({ node, store }) => ({
+      host: hostOf(node.id),
+      port: node.role === 'tiflash' ? 3930 : 20160,
+      labels: Object.fromEntries(store.labels.map(({ key, value }) => [key, value])),
+      state: dead.has(node.id) ? 'Down' : 'Up',
+    }));
+  const members = nodes.flatMap(({ id, role }) => (role === 'pd' ? hostOf(id) : []));
+  return { 'state/store.json': storeDump(stores), 'state/health.json': healthDump(members, hostOf(down.id)) };
+}
