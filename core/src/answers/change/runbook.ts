@@ -55,6 +55,8 @@ export interface Draft {
   readonly kind: StepKind;
   readonly args: Arguments;
   readonly commands: readonly Command[];
+  /** Other commands with the same effect, whose rollback the step takes. */
+  readonly undoneAs?: readonly Command[] | undefined;
   /** Further things that must hold before. */
   readonly before?: readonly Message[];
   /** What the simulator plays for it. */
@@ -202,11 +204,15 @@ export class Runbook {
     const [rollback, losses]: [Action[], Loss[]] = [[], []];
     const { rules } = this.cluster;
     const [before, refused] = [this.state, this.refusals.length];
-    for (const action of draft.commands) {
-      if (typeof action === 'string') continue;
+    const noteUndo = (action: Action) => {
       const undo = action.undo(this.state);
       if ('destroys' in undo) losses.push(undo);
       else rollback.unshift(...undo);
+    };
+    for (const action of draft.undoneAs ?? []) if (typeof action !== 'string') noteUndo(action);
+    for (const action of draft.commands) {
+      if (typeof action === 'string') continue;
+      if (draft.undoneAs === undefined) noteUndo(action);
       const applied = action.apply(this.state);
       if ('state' in applied) this.state = applied.state;
       else

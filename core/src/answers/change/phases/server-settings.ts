@@ -8,7 +8,7 @@ import { findPath } from '../../../input/formats/keys';
 import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
 import { withoutSecrets } from '../../../model/results/secrets';
-import type { Action } from '../../actions/action';
+import type { Action, Command } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
 import { prerequisites } from '../classes/prerequisites';
@@ -44,6 +44,11 @@ const online: StepKind = {
     en: 'The old values stay. Without the edit of the topology, the next reload or upgrade brings them back.',
     'zh-cn': '仍使用旧值。若不同步修改拓扑，下次 reload 或升级会恢复旧值。',
   },
+};
+
+const byRestart: Template = {
+  en: 'Write the old configuration, and restart {role} one by one. To avoid that, note the old values with SHOW CONFIG first.',
+  'zh-cn': '写回原配置，并滚动重启 {role}。如需避免重启，请事先用 SHOW CONFIG 记录原值。',
 };
 
 const quiet: StepKind = {
@@ -109,13 +114,28 @@ export function serverSettings(book: Runbook, role: Role, difference = book.diff
     concerned.some(deployer.restartsOnEdit);
   if (restarts) add(book, restarting, concerned, { settings, fields, manifests });
   else
-    add(
+    addOnline(
       book,
-      online,
-      [],
+      concerned,
       { settings, manifests },
       statements.flatMap((all = []) => all),
     );
+}
+
+/** A default that depends on the machine cannot be set by a statement. The server finds it again when it starts. */
+function addOnline(
+  book: Runbook,
+  concerned: readonly Instance[],
+  edits: Edits,
+  statements: readonly Action[],
+): void {
+  const { settings = [] } = edits;
+  const isDerived = (change: SettingChange) =>
+    valueInForce(book.cluster.version, change, 'before') === undefined;
+  const restartsBack =
+    book.state.dead.size === 0 && settings.some(isDerived) && settings.every(({ role }) => role === 'tikv');
+  const undoneAs = restartsBack ? book.deployer.edit(edits, concerned) : undefined;
+  add(book, restartsBack ? { ...online, undo: byRestart } : online, [], edits, statements, undoneAs);
 }
 
 /** Undefined where it takes a restart. Source: docs.pingcap.com, dynamic-config. */
@@ -162,6 +182,7 @@ function add(
   restarted: readonly Instance[],
   edits: Edits,
   first: readonly Action[] = [],
+  undoneAs?: readonly Command[],
 ): void {
   const { settings = [], fields = [], manifests = [] } = edits;
   const keys = new Set([
@@ -192,6 +213,7 @@ function add(
       ...prerequisites(settings, manifests),
     ],
     commands: [...first, ...book.deployer.edit(edits, restarted), ...expiredMetrics(book.difference, edits)],
+    undoneAs,
     operations: [...book.restart(restarted), ...(snapshots || resizes ? [book.configured('set')] : [])],
     at: [...settings, ...fields, ...manifests].map(({ at }) => at),
   });

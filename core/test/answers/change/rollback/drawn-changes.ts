@@ -94,15 +94,18 @@ export function tiupChanges(): fc.Arbitrary<DrawnChange> {
     }));
 }
 
-/** The settings go to the top of each configuration, unless it has their section already. */
+/** Adds the settings to each configuration that lacks their section. Operator v1 reads no dotted keys. */
 function withSettings(object: Json, settings: readonly Setting[]): Json {
   const kind = /"kind":"(\w+)Group"/.exec(JSON.stringify(object))?.[1]?.toLowerCase();
   return JSON.parse(JSON.stringify(object), (name, value) => {
-    if (typeof value?.config !== 'string') return value;
-    const lines = Object.entries(settingsOf(settings, kind ?? name))
-      .filter(([key]) => !value.config.includes(key.split('.')[0]))
-      .map(([key, one]) => `${key} = ${JSON.stringify(one)}\n`);
-    return { ...value, config: lines.join('') + value.config };
+    if (typeof value?.config !== 'string' || name === 'updateStrategy') return value;
+    const config = Object.entries(settingsOf(settings, kind ?? name)).reduce((text: string, [key, one]) => {
+      const path = key.split('.');
+      if (text.includes(path[0] ?? '')) return text;
+      const line = `${path.pop()} = ${JSON.stringify(one)}\n`;
+      return path.length === 0 ? line + text : `${text}[${path.join('.')}]\n${line}`;
+    }, value.config);
+    return { ...value, config };
   });
 }
 

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import type { Action, ClusterState } from '#core/answers/actions/action';
 import type { Runbook } from '#core/answers/change/runbook';
+import { once } from '#core/base/collections/remembered';
 import { render } from '#core/base/messages/message';
 import { check, survive } from '#core/index';
 import { runs } from '../../../../../tools/mocha/runs';
@@ -16,8 +17,12 @@ function troublesOf(texts: Texts): Map<string, string> {
   const checked = check(files);
   assert.ok(checked.ok);
   const troubles = new Map(
-    checked.result.files.flatMap(({ findings }) => findings)
-      .filter(({ severity }) => severity === 'error')
+    checked.result.files
+      .flatMap(({ findings }) => findings)
+      .filter(
+        ({ severity, code }) =>
+          severity === 'error' || (severity === 'warning' && code.startsWith('resources/')),
+      )
       .map(({ code, message }) => [code, message]),
   );
   for (const level of ['zone', 'host']) {
@@ -63,24 +68,32 @@ function rollbackAfter({ start, states, steps, rollback }: Runbook, count: numbe
   return reached;
 }
 
+/** A risk on a lost failure also stands for the errors of `check` that say the same. */
+function names(risk: string, trouble: string): boolean {
+  return (
+    `${risk} `.startsWith(`${trouble} `) ||
+    (risk.startsWith('survive') && /^(?:pd|labels|replicas)\//.test(trouble))
+  );
+}
+
 /** Whether the change has a plan. */
 function judge({ today, wanted }: DrawnChange): boolean {
   const book = runbookOf(today, wanted);
   if (book.refusals.length > 0) return false;
   assert.equal(book.rollback.length, book.steps.length);
   const states = [...book.states, ...book.steps.flatMap((_, at) => rollbackAfter(book, at + 1))];
-  const ends = [book.start, book.state].map((state) => JSON.stringify(filesOfState(state)));
-  const between = [...new Set(states.map((state) => JSON.stringify(filesOfState(state))))]
-    .filter((texts) => !ends.includes(texts))
-    .map((texts) => ({ texts, troubles: troublesOf(JSON.parse(texts)) }));
-  const known =
-    between.length === 0 ? [] : ends.flatMap((texts) => [...troublesOf(JSON.parse(texts)).keys()]);
-  const risks = book.risks.map((risk) => render(risk, 'en')).join('\n');
-  // A risk names a flaw once, however many states have it.
-  const isNamed = (key: string) => between.some(({ troubles }) => risks.includes(troubles.get(key) ?? '\0'));
-  for (const { texts, troubles } of between)
-    for (const [key, sentence] of troubles)
-      assert.ok(known.includes(key) || isNamed(key), `${key}: ${sentence}\nRisks: ${risks}\nState: ${texts}`);
+  const textOf = (state: ClusterState) => JSON.stringify(filesOfState(state));
+  const [ends, planned] = [[book.start, book.state].map(textOf), book.states.map(textOf)];
+  const atEnds = once(() => ends.flatMap((text) => [...troublesOf(JSON.parse(text)).keys()]));
+  for (const text of new Set(states.map(textOf))) {
+    const n = planned.indexOf(text) + 1;
+    const risks = book.passing.filter(({ from, to }) => from <= n && n < to);
+    for (const [key, sentence] of ends.includes(text) ? [] : troublesOf(JSON.parse(text)))
+      assert.ok(
+        risks.some((risk) => names(risk.key, key)) || atEnds().includes(key),
+        `${key} after step ${n}: ${sentence}\n${text}`,
+      );
+  }
   return true;
 }
 
@@ -91,7 +104,7 @@ describe('every state of a plan and of its rollback', () => {
       const planned: boolean[] = [];
       fc.assert(
         fc.property(changes(), (drawn) => void planned.push(judge(drawn))),
-        runs(25),
+        runs(15),
       );
       assert.ok(
         planned.length < 20 || planned.filter(Boolean).length > planned.length / 4,

@@ -63,6 +63,23 @@ table('the rollback of a scale-out', [
   ],
 ]);
 
+table('the rollback of an online setting', [
+  [
+    'sets the old value',
+    configured('tikv: { storage.block-cache.capacity: 4GB }'),
+    configured('tikv: { storage.block-cache.capacity: 8GB }'),
+    ['rollback: ', 'SET CONFIG', '4GB'],
+    ['reload'],
+  ],
+  [
+    'restarts for a default that depends on the machine',
+    base,
+    configured('tikv: { storage.block-cache.capacity: 8GB }'),
+    ['SET CONFIG', 'rollback: tiup edit-config', 'rollback: tiup reload -R tikv'],
+    ['destroys'],
+  ],
+]);
+
 table('a rollback that a change would be refused is not printed', [
   [
     'stores leave while another is down',

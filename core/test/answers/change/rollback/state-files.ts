@@ -49,7 +49,7 @@ function tiupFilesOf(state: ClusterState): Texts {
     'topology.yaml': `# regionwise: version=${cluster.version}\n${text}`,
     'topology.plan.yaml': planOf(
       [...hostsOf('pd'), ...hostsOf('tidb')],
-      text.includes('zone: "east"') || text.includes('zone: east') ? 'east' : 'z1',
+      text.includes('east') ? 'east' : 'z1',
     ),
     ...(rules.some(({ id }) => id !== 'default') && { 'rules.json': JSON.stringify([bundle]) }),
     ...(policy && {
