@@ -9,10 +9,11 @@ import { plannedBy } from '../workspace/plans';
 import { openWorkspace } from '../workspace/workspace';
 
 /**
- * The rules whose errors depend on the deployer's files alone. Those on labels, replicas and placement depend on what PD
+ * The rules whose errors depend on the deployer's files alone. Most on labels, replicas and placement depend on what PD
  * and TiDB hold at that moment, which the actions and `survive` judge.
  */
-const ofFiles = /^(?:tiup|k8s|config|tikv|resources)\/|^tiflash\/(?!replicas-exceed-nodes)/;
+const ofFiles =
+  /^(?:tiup|k8s|config|tikv|resources)\/|^tiflash\/(?!replicas-exceed-nodes)|^pd\/\w+-majority|^labels\/machine-split/;
 
 /** Their warnings count too: a machine runs out of memory, or a setting is ignored. */
 const withWarnings =

@@ -13,5 +13,12 @@ export type StateJudge = (state: ClusterState) => readonly Flaw[];
 export const stateJudge = rememberedPair((book: Runbook, checker: Checker): StateJudge => {
   const files = filesJudge(book, checker);
   const survival = survivalJudge(book);
-  return (state) => [...files.flawsOf(state), ...survival(state, files.nodesOf(state))];
+  return (state) => {
+    const lost = survival(state, files.nodesOf(state));
+    // The rules on PD's majority say the same as a lost failure.
+    return [
+      ...files.flawsOf(state).filter(({ key }) => lost.length === 0 || !key.startsWith('pd/')),
+      ...lost,
+    ];
+  };
 });

@@ -36,16 +36,26 @@ export function survivalJudge(book: Runbook): (state: ClusterState, ids: Readonl
   return (state, ids) => {
     const cluster = describeState(book, state, ids);
     const { quorums, servers } = factsOf(cluster);
-    // More stores or TiDB servers than an end has take nothing away from what it survives.
-    if (
-      endFacts().some((end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)))
-    )
-      return [];
+    const covered = endFacts().filter(
+      (end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)),
+    );
+    if (covered.some((end) => end.servers.length === servers.length || keepsCopiesApart(cluster))) return [];
     const key = `${quorums} ${servers}`;
     const flaws = known.get(key) ?? lostIn(cluster);
     known.set(key, flaws);
     return flaws;
   };
+}
+
+/** Then more stores take nothing away from what a cluster survives. Otherwise PD may put two copies into one place. */
+function keepsCopiesApart(cluster: Description): boolean {
+  const machines = cluster.nodes.flatMap(({ role, machine }) => (role === 'tikv' ? machine : []));
+  return (
+    new Set(machines).size === machines.length &&
+    survivalClasses(cluster).every(({ rules }) =>
+      rules.every(({ locationLabels }) => locationLabels.length > 0),
+    )
+  );
 }
 
 /** What `survive` depends on, as text: PD's members and the rules; the TiDB servers and the stores with their labels. */

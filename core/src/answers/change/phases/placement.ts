@@ -119,14 +119,18 @@ export const placement: Phase = (book) => {
   const loosens =
     now.strictlyMatchLabel && (levels !== undefined || wanted('strictly-match-label') === 'false');
   const stale = staleLabels(book);
+  // An isolation level needs a place for each copy, so fewer replicas come before it, and more after it.
+  const isolating = set('isolation-level', isolation, lifts ? '' : now.isolationLevel);
+  const counting = set('max-replicas', wanted('max-replicas'), now.maxReplicas);
   const moves: Move[] = [
     ...(loosens ? set('strictly-match-label', 'false', true) : []),
     ...(lifts ? set('isolation-level', '', now.isolationLevel) : []),
     ...(relabelled.length === 0 ? [] : [(waits: boolean) => relabel(book, waits)]),
     ...set('location-labels', levels, now.locationLabels),
     ...(joining.length === 0 ? [] : [(waits: boolean) => join(book, joining, waits)]),
-    ...set('isolation-level', isolation, lifts ? '' : now.isolationLevel),
-    ...set('max-replicas', wanted('max-replicas'), now.maxReplicas),
+    ...(Number(wanted('max-replicas')) < now.maxReplicas
+      ? [...counting, ...isolating]
+      : [...isolating, ...counting]),
     ...(changesPlacement(book.difference.placement) ? [(waits: boolean) => changeRules(book, waits)] : []),
     ...(stale.length === 0
       ? []

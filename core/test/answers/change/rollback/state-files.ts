@@ -4,7 +4,7 @@ import type { ClusterState } from '#core/answers/actions/action';
 import { valueAt } from '#core/answers/actions/kubectl-objects';
 import { groupIn, ruleJson } from '#core/answers/actions/pd-rules';
 import { hostPort } from '#core/answers/actions/shell';
-import { topologyText, withoutServers } from '#core/answers/actions/stored-topology';
+import { labelsKey, topologyText, withoutServers } from '#core/answers/actions/stored-topology';
 import { yamlOf } from '../manifest-pairs';
 import { healthDump, storeDump } from '../written';
 import { planOf, podDump, type Texts } from './drawn-changes';
@@ -22,7 +22,7 @@ function manifestsOf({ objects, dead }: ClusterState): Texts {
   };
 }
 
-/** PD's settings are those in force, and a store that is scaled in counts as gone. */
+/** Settings and labels are those that PD has, and a store that is scaled in counts as gone. */
 function tiupFilesOf(state: ClusterState): Texts {
   const { cluster, topology, sql } = state;
   const { replication } = cluster.view.config;
@@ -34,9 +34,17 @@ function tiupFilesOf(state: ClusterState): Texts {
     ['replication.strictly-match-label', `${replication.strictlyMatchLabel}`],
   ]);
   const { servers, maps, leaving } = withoutServers(topology, [...topology.leaving]);
+  const held = new Map(maps).set('server_configs > pd', inForce);
+  for (const { node, store } of cluster.stores.filter(({ node }) => node.role === 'tikv')) {
+    const labels = store.labels.map(({ key, value }) => `${key}: ${value}`).sort();
+    held.set(
+      `${node.id} > config`,
+      new Map(maps.get(`${node.id} > config`)).set(labelsKey, `{ ${labels.join(', ')} }`),
+    );
+  }
   const text = topologyText({
     servers: new Map([...servers].sort(([a], [b]) => a.localeCompare(b))),
-    maps: new Map(maps).set('server_configs > pd', inForce),
+    maps: held,
     leaving,
   });
   const hostsOf = (role: string) =>
