@@ -51,8 +51,10 @@ export function filesJudge({ sides, start }: Runbook, { read, findings }: Checke
     cluster === undefined ? [] : [...findings(cluster).map(flawOf), ...binlogFlaws(cluster)];
   const first = once(() => stored(start));
   const atEnds = once(() => [...first().flaws(), ...flawsIn(sides.wanted.cluster)]);
-  const isNew = ({ key, harm }: Flaw) =>
-    !atEnds().some((one) => one.key === key && harms.indexOf(one.harm) >= harms.indexOf(harm));
+  const isNew = ({ key, harm, share = 0 }: Flaw) =>
+    !atEnds().some(
+      (one) => one.key === key && harms.indexOf(one.harm) >= harms.indexOf(harm) && (one.share ?? 0) >= share,
+    );
   return {
     flawsOf: (state: ClusterState): Flaw[] => {
       const files = stored(state);
@@ -67,11 +69,12 @@ export function filesJudge({ sides, start }: Runbook, { read, findings }: Checke
 }
 
 function flawOf({ code, severity, message: why }: Finding): Flaw {
-  const { key } = why.args;
+  const { key, share } = why.args;
   return {
     key: typeof key === 'string' ? `${code} ${key}` : code,
     harm: severity !== 'error' ? 'warning' : validation.test(code) ? 'refused' : 'error',
     why,
+    ...(typeof share === 'number' && { share }),
   };
 }
 

@@ -6,6 +6,8 @@ export interface Flaw {
   readonly key: string;
   /** `refused`: the deployer or a server does not take the state. `objective`: a failure is no longer survived. */
   readonly harm: (typeof harms)[number];
+  /** The percentage of the memory that block caches take, where that is the flaw. */
+  readonly share?: number;
   /** Whole sentences. */
   readonly why: Message;
 }
