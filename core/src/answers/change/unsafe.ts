@@ -7,7 +7,7 @@ import { roomUpTo } from '../../simulator/pd/any-room';
 import { repairWords } from '../diagnosis/messages/repair';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 import type { Ending } from '../simulate/ending';
-import { loadMessages, loadOf } from '../simulate/load';
+import { loadMessages, workLoadOf } from '../simulate/load';
 import { operationResults } from '../simulate/operations';
 import { countersOf } from '../size/count-nodes';
 import type { RefusalKind, Runbook } from './runbook';
@@ -134,7 +134,9 @@ function judgeRoom(book: Runbook, ending: Ending): void {
     });
   }
   const rising = (periods: typeof stage.periods) =>
-    loadOf(ending, periods).filter((one) => one.resource !== 'disk-space' && one.peak > one.before + 0.001);
+    workLoadOf(ending, periods).filter(
+      (one) => one.resource !== 'disk-space' && one.peak > one.before + 0.001,
+    );
   for (const why of loadMessages(
     rising([last]).filter(({ peak }) => peak > 1),
     language,

@@ -42,8 +42,16 @@ export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage
     peak: use,
     atMs: 0,
   }));
-  const all = [...work(ending, periods), ...overfull, ...diskSpace(ending)];
-  // The components on one machine name it alike.
+  return distinct([...work(ending, periods), ...overfull, ...diskSpace(ending)]);
+}
+
+/** The same without the space on the disks, which takes longest to work out. */
+export function workLoadOf(ending: Ending, periods: readonly Period[]): LoadResult[] {
+  return distinct(work(ending, periods));
+}
+
+/** The components on one machine name it alike. */
+function distinct(all: readonly LoadResult[]): LoadResult[] {
   return [...groupBy(all, ({ scope, resource }) => `${scope} ${resource}`).values()].map(([first]) => first);
 }
 
