@@ -21,7 +21,7 @@ import { type Subject, subjectOf } from '../diagnosis/advice/subject';
 import { listed } from '../survive/messages';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
-import type { PassingFlaw } from './judge/passing';
+import type { PassingFlaw } from './judge/flaw';
 import { kubectlDeployer } from './kubectl';
 import { followRules, type Part, partsOf, withParts } from './parts';
 import type { RefusalKind } from './refusal-kind';

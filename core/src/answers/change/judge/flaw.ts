@@ -14,3 +14,9 @@ export interface Flaw {
 
 /** The mildest first. */
 export const harms = ['warning', 'objective', 'error', 'refused'] as const;
+
+export interface PassingFlaw extends Flaw {
+  /** The numbers of the step that brings it and of the step that ends it. */
+  readonly from: number;
+  readonly to: number;
+}

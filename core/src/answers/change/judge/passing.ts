@@ -4,14 +4,8 @@ import { type Language, type Message, message, type Template } from '../../../ba
 import { printMinutes } from '../../../model/results/amounts';
 import type { ClusterState } from '../../actions/action';
 import type { RefusalKind } from '../runbook';
-import type { Flaw } from './flaw';
+import type { PassingFlaw } from './flaw';
 import type { StateJudge } from './state';
-
-export interface PassingFlaw extends Flaw {
-  /** The numbers of the step that brings it and of the step that ends it. */
-  readonly from: number;
-  readonly to: number;
-}
 
 const risk: Template = {
   en: 'From step {from} until step {to} ends, for about {time}: {why} Regionwise found no order that avoids this.',

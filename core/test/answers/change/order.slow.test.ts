@@ -92,6 +92,7 @@ const rows: readonly (readonly [name: string, Files, Files, steps: string[], fla
     beside({ 'state/health.json': healthDump(['10.0.1.1', '10.0.2.1', '10.0.3.1'], '10.0.3.1') }),
     base.replace('10.0.1.1', '10.0.1.2').replace('10.0.3.1', '10.0.3.2'),
     ['Remove 10.0.3.1:2379', 'Add 2 PD', 'Remove 10.0.1.1:2379'],
+    ['2-3 pd/zone-majority'],
   ],
   [
     'a member leaves right after its successor has joined, and before the stores move',
