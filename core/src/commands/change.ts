@@ -41,6 +41,11 @@ const messages = {
     'zh-cn':
       '{from} 与 {to} 描述的不是同一个集群：没有共同的节点，或名称、命名空间、部署方式不同。请比较同一集群的两个版本。',
   },
+  namesakes: {
+    en: 'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
+    'zh-cn':
+      '{from} 与 {to} 中，只有一方在两个命名空间里都有 Pod {pod}。Regionwise 无法规划同名 TidbCluster 增减此类 Pod 的变更。请先手动扩缩容，再规划其余变更。',
+  },
   noVersion: {
     en: '{to} is for {version}, and nothing says which version runs today. Give it with --cluster-version, or with a comment `# regionwise: version=…` in {from}.',
     'zh-cn':
@@ -246,6 +251,8 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
       ? after.instances.some(({ id }) => ids.has(id))
       : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
   if (!isSame) return message(messages.others, { from: nameOf(before), to: nameOf(after) });
+  const pod = renamedPod(before, after) ?? renamedPod(after, before);
+  if (pod !== undefined) return message(messages.namesakes, { ...paths, pod });
   const versions = [before.version.value, after.version.value];
   if (before.version.origin === 'default' && after.version.origin !== 'default')
     return message(messages.noVersion, { ...paths, version: after.version.value });
@@ -257,6 +264,13 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
             parseVersion(one) === undefined || !atLeast(newestLts, one.replace(/^(v?\d+\.\d+).*/, '$1.0')),
         );
   return version === undefined ? undefined : message(messages.unknownVersion, { version, newest: newestLts });
+}
+
+/** A Pod's id gains its namespace when another namespace has a Pod of its name. A plan would take it for a new Pod. */
+function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string | undefined {
+  if (kubernetes === undefined) return undefined;
+  const ids = new Set(other.instances.map(({ id }) => id));
+  return instances.find(({ id, namespace = kubernetes.namespace }) => ids.has(`${id}.${namespace}`))?.id;
 }
 
 /** An error that only the wanted files have refuses the change, or is a risk of it. */

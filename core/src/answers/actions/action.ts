@@ -13,6 +13,8 @@ export interface Access {
   readonly operator?: 'v1' | 'v2';
   readonly cluster: string;
   readonly namespace?: string;
+  /** The namespaces of the Pods that are not in `namespace`, by their ids. */
+  readonly podNamespaces?: ReadonlyMap<string, string>;
   readonly version: string;
   /** A member that is up: `ADDR:PORT`, on Kubernetes its Pod. */
   readonly pdAddress?: string;

@@ -2,7 +2,8 @@
 
 import type { Template } from '../../base/messages/message';
 import type { Action } from './action';
-import { kubectl, scaleCommand, workloadOf } from './kubectl';
+import { kubectl, podCommands, scaleCommand, workloadOf } from './kubectl';
+import { byNamespace, podName } from './pods';
 import { destroys, idsOf, type NodeName, withRecovery } from './processes';
 import { shellWord } from './shell';
 import { removeNodes, scaleOutCommands } from './tiup';
@@ -27,16 +28,22 @@ export function drainStores(stores: readonly NodeName[]): Action {
 /** Kubernetes makes the Pods anew, empty. TiDB Operator v1 names a claim by the component and the Pod. */
 export function emptyPods(pods: readonly NodeName[]): Action {
   const ids = idsOf(pods);
-  const claims = pods.flatMap(({ id, role }) =>
-    role === 'pd' || role === 'tikv' ? `${role}-${id}` : role === 'tiflash' ? `data0-${id}` : [],
-  );
+  const claimsOf = (own: readonly NodeName[]) =>
+    own.flatMap(({ id, role }) =>
+      role === 'pd' || role === 'tikv'
+        ? `${role}-${podName(id)}`
+        : role === 'tiflash'
+          ? `data0-${podName(id)}`
+          : [],
+    );
   return {
     commands: (access) => [
-      ...(claims.length === 0
-        ? []
-        : [kubectl(access, 'delete pvc', `${claims.map(shellWord).join(' ')} --wait=false`)]),
+      ...byNamespace(access, pods, (own, some) => {
+        const claims = claimsOf(some).map(shellWord).join(' ');
+        return claims === '' ? [] : kubectl(own, 'delete pvc', `${claims} --wait=false`);
+      }),
       // A Pod on a dead Node never confirms its end.
-      kubectl(access, 'delete pod', `${ids.map(shellWord).join(' ')} --force --ignore-not-found`),
+      ...podCommands(access, 'delete pod', ids, '--force --ignore-not-found'),
     ],
     apply: (state) => {
       const dead = new Set([...state.dead].filter((id) => !ids.includes(id)));

@@ -10,13 +10,15 @@ export interface ObjectName {
   readonly name: string;
   /** Where it may differ from the cluster's. */
   readonly namespace?: string;
+  /** An earlier object of the cluster has this kind and name, in another namespace. */
+  readonly isNamesake?: boolean;
 }
 
 /** By `objectKey`, as their manifests have them: without defaults and without what the server or the operator adds. */
 export type Objects = ReadonlyMap<string, JsonObject>;
 
-export function objectKey({ kind, name }: ObjectName): string {
-  return `${kind} ${name}`;
+export function objectKey({ kind, name, namespace, isNamesake }: ObjectName): string {
+  return `${kind} ${isNamesake ? `${namespace}/` : ''}${name}`;
 }
 
 export function valueAt(root: Json | undefined, path: readonly string[]): Json | undefined {

@@ -8,6 +8,7 @@ import { type Access, type Action, type Applied, type ClusterState, withEntry } 
 import { noWayBack, started, withKeysKept } from './encryption/starts';
 import { commandJson, type Secrets, withJsonArgument, withJsonInput } from './kubectl-json';
 import { inversePatch, mergePatch, type ObjectName, objectKey, valueAt, withValue } from './kubectl-objects';
+import { byNamespace, podName } from './pods';
 import { shellWord, wordOr } from './shell';
 
 const messages = {
@@ -38,13 +39,30 @@ export function kubectl({ namespace }: Pick<Access, 'namespace'>, verb: string, 
   return `kubectl ${verb} -n ${wordOr('NAMESPACE', namespace)} ${rest}`;
 }
 
+/** A command that names Pods by their ids, once for each of their namespaces. */
+export function podCommands(access: Access, verb: string, ids: readonly string[], flags = ''): string[] {
+  return byNamespace(
+    access,
+    ids.map((id) => ({ id })),
+    (own, pods) =>
+      kubectl(own, verb, `${pods.map(({ id }) => shellWord(podName(id))).join(' ')} ${flags}`.trim()),
+  );
+}
+
+/** Lists the Pods of all namespaces of the cluster. */
+export function showPods(access: Access): string {
+  const others = [...new Set(access.podNamespaces?.values())].map((namespace) => ({ namespace }));
+  return [access, ...others].map((own) => kubectl(own, 'get', 'pod -o wide')).join('\n');
+}
+
 function about(access: Access, verb: string, object: ObjectName, rest = ''): string {
   const { kind, name } = object;
   const variable = kind.endsWith('group') ? `${kind.slice(0, -5).toUpperCase()}_GROUP` : 'CLUSTER';
   return kubectl({ ...access, ...object }, verb, `${kind} ${wordOr(variable, name)}${rest}`);
 }
 
-function ownerOf({ kind, name }: ObjectName): string {
+function ownerOf({ kind, name, namespace, isNamesake }: ObjectName): string {
+  if (isNamesake) return `${namespace}_${ownerOf({ kind, name })}`;
   return kind === 'tidbcluster' ? name : `${kind}_${name}`;
 }
 
@@ -174,7 +192,7 @@ export function deleteObject(object: ObjectName): Action {
 /** An action that leaves the manifests as they are. */
 function onPods({ object }: Workload, command: (access: Access) => string): Action {
   return {
-    commands: (access) => [command(access)],
+    commands: (access) => [command({ ...access, ...object })],
     apply: (state) => (state.objects.has(objectKey(object)) ? { state } : refusal(messages.missing, object)),
     undo: () => [],
   };

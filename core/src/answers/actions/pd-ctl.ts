@@ -2,6 +2,7 @@
 
 import { atLeast } from '../../base/facts/versions';
 import type { Access } from './action';
+import { atPod, podAddress, podName } from './pods';
 import { checked, hostPort, shellWord, withInput, wordOr } from './shell';
 
 /** The files of a client certificate. Sources: TiUP's `pkg/cluster/spec`, and TiDB Operator's mounts for PD. */
@@ -17,8 +18,9 @@ export function pdUrl({ platform, pdAddress = '', hasTls }: Access): string {
   return `${hasTls ? 'https' : 'http'}://${platform === 'kubernetes' ? '127.0.0.1:2379' : wordOr('PD', hostPort(pdAddress))}`;
 }
 
-export function inPod({ namespace, pdAddress }: Access, flags = ''): string {
-  return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', pdAddress)} --`;
+export function inPod(access: Access, flags = ''): string {
+  const { namespace, pdAddress = '' } = atPod(access, access.pdAddress);
+  return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', podName(pdAddress))} --`;
 }
 
 /** The bare command. pd-ctl reads a piped input as more arguments, so a script needs `pdRead` or `pdChange`. */
@@ -63,15 +65,16 @@ export interface StoreName {
 }
 
 /** PD's ids of these stores as one word, joined by commas. The shell function `store_id` asks PD where one is not known. */
-export function storeIds(stores: readonly StoreName[]): string {
+export function storeIds({ platform }: Access, stores: readonly StoreName[]): string {
+  const addressOf = platform === 'kubernetes' ? podAddress : hostPort;
   return stores.every(({ id }) => id !== undefined)
     ? stores.map(({ id }) => id).join(',')
-    : `"$(store_id ${stores.map(({ address }) => shellWord(hostPort(address))).join(' ')})"`;
+    : `"$(store_id ${stores.map(({ address }) => shellWord(addressOf(address))).join(' ')})"`;
 }
 
 /** A command about a store. */
-export function withStoreId(_: Access, store: StoreName, command: (id: string) => string): string[] {
-  return [command(storeIds([store]))];
+export function withStoreId(access: Access, store: StoreName, command: (id: string) => string): string[] {
+  return [command(storeIds(access, [store]))];
 }
 
 /** Keeps a store that is still Offline. pd-ctl has `cancel-delete` since v6.1.0. */

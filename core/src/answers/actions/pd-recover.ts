@@ -5,9 +5,10 @@
 
 import { message, type Template } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
-import { deleteClaims, kubectl, scalePods, workloadOf } from './kubectl';
+import { deleteClaims, kubectl, podCommands, scalePods, workloadOf } from './kubectl';
 import { partsOf } from './mysql';
 import { inPod, pdRead, pdUrl, tlsFlags } from './pd-ctl';
+import { atPod, podName } from './pods';
 import { destroys, isRunning, withRecovery } from './processes';
 import { checked, shellWord, wordOr } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
@@ -55,10 +56,10 @@ export function forceNewCluster(member: string): Action {
   };
   // In debug mode the Pod's start script idles. A copy of it starts PD with the Pod's own arguments.
   const inDebugMode = (access: Access) => [
-    kubectl(access, 'annotate pod', `${shellWord(member)} runmode=debug --overwrite`),
+    ...podCommands(access, 'annotate pod', [member], 'runmode=debug --overwrite'),
     `until ${inPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
     `${inPod(access)} kill -s TERM 1`,
-    `until ${kubectl(access, 'logs', shellWord(member))} | grep 'entering debug mode'; do sleep 5; done`,
+    `until ${kubectl(atPod(access, member), 'logs', shellWord(podName(member)))} | grep 'entering debug mode'; do sleep 5; done`,
     `${inPod(access)} sh -c 'sed "s|tail -f /dev/null|:|; s|^exec /pd-server|& --force-new-cluster|" /usr/local/bin/pd_start_script.sh > /tmp/force.sh; sh /tmp/force.sh > /tmp/force.log 2>&1 &'`,
     waitForPd(access),
   ];
@@ -121,9 +122,9 @@ export function recoverPd(from: 'old-member' | 'empty'): Action {
         ? `${inPod(access)} /tmp/pd-recover`
         : `tiup pd-recover:${wordOr('VERSION', access.version)}`;
       const copy = kubectl(
-        access,
+        atPod(access, access.pdAddress),
         'cp',
-        `"\${PD_RECOVER:?}" ${wordOr('PD', access.pdAddress)}:/tmp/pd-recover`,
+        `"\${PD_RECOVER:?}" ${wordOr('PD', podName(access.pdAddress ?? ''))}:/tmp/pd-recover`,
       );
       return [
         ...(isPod ? [copy] : []),
@@ -145,9 +146,9 @@ export function recoverPd(from: 'old-member' | 'empty'): Action {
 export function restartPd(members: readonly string[]): Action {
   return {
     commands: (access) => [
-      access.platform === 'tiup'
-        ? tiupCommand(access, 'restart', nodesFlag(members))
-        : kubectl(access, 'delete pod', members.map(shellWord).join(' ')),
+      ...(access.platform === 'tiup'
+        ? [tiupCommand(access, 'restart', nodesFlag(members))]
+        : podCommands(access, 'delete pod', members)),
       waitForPd(access),
     ],
     apply: (state) => ({

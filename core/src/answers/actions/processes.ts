@@ -3,7 +3,7 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Node } from '../../model/description/nodes';
 import type { Access, Action, Applied, ClusterState, Recovery } from './action';
-import { kubectl } from './kubectl';
+import { podCommands, showPods } from './kubectl';
 import { partsOf } from './mysql';
 import { shellWord } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
@@ -60,11 +60,10 @@ export function startNodes(nodes: readonly NodeName[]): Action {
   const ids = idsOf(nodes);
   const without = (some: readonly string[] = []) => some.filter((id) => !ids.includes(id));
   return {
-    commands: (access) => [
+    commands: (access) =>
       access.platform === 'tiup'
-        ? tiupCommand(access, 'start', nodesFlag(ids))
-        : kubectl(access, 'delete pod', ids.map(shellWord).join(' ')),
-    ],
+        ? [tiupCommand(access, 'start', nodesFlag(ids))]
+        : podCommands(access, 'delete pod', ids),
     apply: (state) => {
       const { stopped, unregistered } = state.recovery ?? {};
       const after = withRecovery(state, { stopped: without(stopped), unregistered: without(unregistered) });
@@ -94,8 +93,7 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
       if (access.platform === 'kubernetes') {
         // Operator v2 ends the names of Pods as it likes: no file has them.
         const named = access.operator === 'v2' || ids.length > listedMost ? [] : ids;
-        const describe = kubectl(access, 'describe pod', named.map(shellWord).join(' '));
-        return [showNodes(access), ...(named.length === 0 ? [] : [describe])];
+        return [showNodes(access), ...podCommands(access, 'describe pod', named)];
       }
       const start = tiupCommand(access, 'start', known.length > listedMost ? '' : nodesFlag(known));
       return [...(known.length === 0 ? [] : [start]), ...ids.filter((id) => !known.includes(id)).map(byUnit)];
@@ -109,7 +107,7 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
 
 /** Lists the nodes with their state. */
 export function showNodes(access: Access, role?: string): string {
-  if (access.platform === 'kubernetes') return kubectl(access, 'get pod', '-o wide');
+  if (access.platform === 'kubernetes') return showPods(access);
   return tiupCommand(access, 'display', role === undefined ? '' : `-R ${role}`);
 }
 

@@ -4,6 +4,7 @@ import type { Language, Template } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { Access } from './action';
 import { pdCtlOf } from './pd-ctl';
+import { atPod, podName } from './pods';
 import { hostPort, shellWord } from './shell';
 
 const messages = {
@@ -49,7 +50,7 @@ const helpers: Readonly<
   pd: {
     about: messages.pd,
     body: (access) => [
-      `${pdCtlOf({ ...access, pdAddress: '', version: '' })('"$@"')} </dev/null |`,
+      `${pdCtlOf({ ...atPod(access, access.pdAddress), pdAddress: '', version: '' })('"$@"')} </dev/null |`,
       String.raw`  awk '1; /^(Success|[{"]|\[]?$|null$)/ { ok = 1 } END { exit !ok }'`,
     ],
   },
@@ -98,7 +99,8 @@ function variableLine(
   { pdAddress = '', version, platform }: Access,
   language: Language,
 ): string {
-  const value = name === 'PD' ? hostPort(pdAddress) : name === 'VERSION' ? version : '';
+  const member = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
+  const value = name === 'PD' ? member : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
   const hint = name === 'CLUSTER' && platform === 'tiup' ? messages.clusterName[language] : '';
   return `export ${name}="\${${name}:?${hint}}"`;

@@ -8,6 +8,7 @@ import { message, type Template } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
 import { kubectl } from './kubectl';
 import { pdChange, pdRead, type StoreName, storeIds, tlsFlags } from './pd-ctl';
+import { atPod, podName } from './pods';
 import { destroys, isRunning, pdServes, withRecovery } from './processes';
 import { hostPort, shellWord, wordOr } from './shell';
 
@@ -59,7 +60,7 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
 /** Names the lost stores to a PD that knows them, and waits until it knows all Regions again. PD makes them Tombstone. */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
   return {
-    commands: (access) => online(access, storeIds(stores)),
+    commands: (access) => online(access, storeIds(access, stores)),
     apply: (state) => {
       const failed = [...state.dead];
       const store = state.recovery?.unregistered?.find((id) => failed.includes(id));
@@ -84,8 +85,8 @@ export function removeUnknownStores(liveStores: number): Action {
 }
 
 /** Prints the ids that `removeFailedStoresOffline` needs; nothing where they are known. */
-export function showStoreIds(stores: readonly StoreName[]): string[] {
-  return knownIds(stores) === undefined ? [`echo STORE_IDS=${storeIds(stores)}`] : [];
+export function showStoreIds(access: Access, stores: readonly StoreName[]): string[] {
+  return knownIds(stores) === undefined ? [`echo STORE_IDS=${storeIds(access, stores)}`] : [];
 }
 
 /** For the machine of each TiKV that is left, while it is stopped. `--data-dir` is there since v5.1. */
@@ -111,6 +112,6 @@ export function tikvRead(access: Access, store: string, command: string): string
     .replaceAll('/pd-tls/', '/tikv-tls/');
   if (access.platform === 'tiup')
     return `tiup ctl:${wordOr('VERSION', access.version)} tikv --host ${shellWord(hostPort(store))}${tls} ${command}`;
-  const pod = wordOr('TIKV', access.operator === 'v2' ? undefined : store);
-  return kubectl(access, 'exec', `${pod} -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`);
+  const pod = wordOr('TIKV', access.operator === 'v2' ? undefined : podName(store));
+  return kubectl(atPod(access, store), 'exec', `${pod} -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`);
 }

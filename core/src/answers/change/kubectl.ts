@@ -14,9 +14,9 @@ import {
   deleteClaims,
   deleteObject,
   deleteStatefulSet,
-  kubectl,
   patchObject,
   scalePods,
+  showPods,
   type Workload,
   waitUntilGone,
 } from '../actions/kubectl';
@@ -80,7 +80,14 @@ export function kubectlDeployer(access: Access, difference: Difference, state: (
   const { before, after, manifests } = difference;
   const wanted = new Set(after.instances.map(({ id }) => id));
   return {
-    show: kubectl(access, 'get', 'pod -o wide'),
+    show: showPods({
+      ...access,
+      podNamespaces: new Map(
+        [...before.instances, ...after.instances].flatMap(({ id, namespace }) =>
+          namespace ? [[id, namespace]] : [],
+        ),
+      ),
+    }),
     scaleOut: (instances) =>
       podsOf(after, instances).map((pods) =>
         pods.set.instances.every((id) => instances.some((one) => one.id === id))

@@ -67,6 +67,8 @@ export interface Instance {
   readonly section?: string;
   /** `ADDR:PORT` as commands and results name it; on Kubernetes the Pod's name. Unique in the cluster. */
   readonly id: string;
+  /** Of a Pod whose TidbCluster joins the cluster from another namespace. */
+  readonly namespace?: string;
   /** The machine's address as written. Absent on Kubernetes, where Pods have no machine yet. */
   readonly host: Sourced<string> | undefined;
   /** The port that names it: `port`, `client_port`, `tcp_port`… */

@@ -21,6 +21,8 @@ export interface Node {
   readonly machineName: string;
   /** Absent for Pods: Kubernetes chooses their machines later. */
   readonly address?: string;
+  /** Of a Pod outside the cluster's own namespace. */
+  readonly namespace?: string;
   /** A dump, pasted output or a comment shows it as Down or Disconnected. Every answer counts it as failed. */
   readonly isDown: boolean;
   readonly labels: readonly StoreLabel[];
@@ -38,12 +40,13 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   }
   const shared = new Map([...neighbours].map(([machine, stores]) => [machine, sharedDomains(stores)]));
   return cluster.instances.map((instance): Node => {
-    const { id, role, tiflashMode, name, host, labels } = instance;
+    const { id, role, tiflashMode, name, host, labels, namespace } = instance;
     const machine = machines.get(instance) ?? '';
     return {
       id,
       role,
       ...(tiflashMode === undefined ? {} : { tiflashMode }),
+      ...(namespace === undefined ? {} : { namespace }),
       name: name?.value ?? id,
       isDown:
         isDownState(shownStateOf(cluster, instance)) || memberOf(cluster, instance)?.isHealthy === false,

@@ -15,7 +15,12 @@ function run(command: string, reply: string, own = access): string[] {
   ].join('\n');
   return ['bash', 'dash'].map((shell) => {
     const env = { PATH: process.env.PATH, REPLY_OF_PD: reply };
-    const { status, stdout } = spawnSync(shell, ['-c', script], { env, encoding: 'utf8' });
+    // With a socket as its input, bash would read the user's .bashrc.
+    const { status, stdout } = spawnSync(shell, ['-c', script], {
+      env,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
     return `${status} ${stdout.trimEnd().split('\n').at(-1)}`;
   });
 }

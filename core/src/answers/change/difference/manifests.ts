@@ -56,7 +56,7 @@ export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest
   if (kubernetes === undefined) return [];
   const { podSets, monitors = [] } = kubernetes;
   const roots = new Set([root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []));
-  return [...roots, ...monitors].map((map) => {
+  const all = [...roots, ...monitors].map((map): Manifest => {
     const metadata = asMap(find(map, 'metadata')?.value);
     const namespace = textAt(metadata, 'namespace');
     return {
@@ -67,6 +67,9 @@ export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest
       sets: podSets.filter(({ spec }) => spec === asMap(find(map, 'spec')?.value)),
     };
   });
+  return all.map((one) =>
+    counterpart(one, all)?.namespace === one.namespace ? one : { ...one, isNamesake: true },
+  );
 }
 
 /** The objects of a cluster as JSON. */
@@ -75,8 +78,8 @@ export function objectsIn(cluster: Cluster): Objects {
 }
 
 /** The same object among others. */
-export function counterpart({ kind, name }: Manifest, others: readonly Manifest[]): Manifest | undefined {
-  return others.find((other) => other.kind === kind && other.name === name);
+export function counterpart(manifest: Manifest, others: readonly Manifest[]): Manifest | undefined {
+  return others.find((other) => objectKey(other) === objectKey(manifest));
 }
 
 /** The path of a change from the top of its object. */

@@ -9,6 +9,7 @@ export type Subject = Pick<
   | 'operator'
   | 'cluster'
   | 'namespace'
+  | 'podNamespaces'
   | 'version'
   | 'hasTls'
   | 'pdAddress'
@@ -31,12 +32,14 @@ export function subjectOf(cluster: Description, domains: readonly FailedDomain[]
   const unknown = members.filter((member) => perhaps.has(member) && !gone.has(member));
   const up = members.find((member) => !gone.has(member) && !perhaps.has(member));
   const tidb = nodes.find((node) => node.role === 'tidb' && !gone.has(node) && !perhaps.has(node));
+  const podNamespaces = new Map(nodes.flatMap((node) => (node.namespace ? [[node.id, node.namespace]] : [])));
   const isSecond = kind === 'operator-v2';
   return {
     platform: cluster.isKubernetes ? 'kubernetes' : 'tiup',
     ...(isSecond ? { operator: 'v2' } : {}),
     cluster: cluster.isKubernetes || deployedAs !== '' ? deployedAs : (tiupName.exec(path)?.[1] ?? ''),
     ...(namespace === undefined ? {} : { namespace }),
+    ...(podNamespaces.size === 0 ? {} : { podNamespaces }),
     hasTls: cluster.hasTls,
     version: cluster.isVersionAssumed ? '' : cluster.version,
     // The second operator ends the names of Pods as it likes: no file has them.

@@ -19,7 +19,9 @@ export function baseOf(part: Cluster, clusters: readonly Cluster[]): Cluster | u
 /** The base with the Pods and sections of all its parts; PD's settings are the base's. */
 export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
   const all = withUniqueIds([base, ...parts]);
-  const instances = all.flatMap((part) => part.instances);
+  const instances = all.flatMap(({ instances: own, kubernetes: { namespace = '' } = {} }) =>
+    namespace === base.kubernetes?.namespace ? own : own.map((instance) => ({ ...instance, namespace })),
+  );
   const hasStores = instances.some(({ role }) => role === 'tikv');
   const podSets = all.flatMap(({ kubernetes }) => kubernetes?.podSets ?? []);
   const seenRoles = new Set(all.flatMap(({ shown }) => [...(shown?.seenRoles ?? [])]));

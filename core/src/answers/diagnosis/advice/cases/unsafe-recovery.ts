@@ -129,7 +129,7 @@ function offline(situation: Situation, clients: readonly Command[]): Advice[] {
   return [
     {
       title: titleOf(situation, messages.stop, messages.stayLost),
-      commands: [...(trouble.pd === 'lost' ? [] : showStoreIds(lost)), stopNodes(left)],
+      commands: [...(trouble.pd === 'lost' ? [] : showStoreIds(trouble, lost)), stopNodes(left)],
     },
     {
       title: message(messages.onEach),
