@@ -4,7 +4,7 @@ import { reportPage, withNonce } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
 
 /** Elements that have no end. */
-const voids = new Set(['meta', 'br']);
+const voids = new Set(['meta', 'br', 'input']);
 
 /** The tags of a page in their order, checked to be nested and closed. Style and script are taken as they are. */
 function tagsOf(page: string): string[] {
