@@ -105,7 +105,10 @@ describe('language server: the deployed version', () => {
           `${uriOf('')}/`,
         ]);
       assert.deepEqual(answer.markdown.split('\n').slice(1), out.split('\n').slice(1));
-      assert.equal(answer.html.match(/<input/g)?.length, answer.markdown.match(/^- \[ \]/gm)?.length);
+      assert.equal(
+        answer.html.match(/<input type="checkbox"/g)?.length,
+        answer.markdown.match(/^- \[ \]/gm)?.length,
+      );
     });
   }
 
