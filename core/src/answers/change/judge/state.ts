@@ -5,6 +5,7 @@ import type { ClusterState } from '../../actions/action';
 import type { Runbook } from '../runbook';
 import { type Checker, filesJudge } from './files';
 import type { Flaw } from './flaw';
+import { labelFlaws } from './labels';
 import { survivalJudge } from './survival';
 
 export type StateJudge = (state: ClusterState) => readonly Flaw[];
@@ -14,10 +15,12 @@ export const stateJudge = rememberedPair((book: Runbook, checker: Checker): Stat
   const files = filesJudge(book, checker);
   const survival = survivalJudge(book);
   return (state) => {
-    const lost = survival(state, files.nodesOf(state));
+    const ids = files.nodesOf(state);
+    const lost = survival(state, ids);
     // The rules on PD's majority say the same as a lost failure.
     return [
       ...files.flawsOf(state).filter(({ key }) => lost.length === 0 || !key.startsWith('pd/')),
+      ...labelFlaws(book.sides, state.cluster, ids),
       ...lost,
     ];
   };

@@ -13,10 +13,15 @@ export function filesOfState(state: ClusterState): Texts {
   return state.cluster.isKubernetes ? manifestsOf(state) : tiupFilesOf(state);
 }
 
+/** So that equal states have equal files. */
+function sorted<Value>(map: ReadonlyMap<string, Value>): [string, Value][] {
+  return [...map].sort(([a], [b]) => a.localeCompare(b));
+}
+
 function manifestsOf({ objects, dead }: ClusterState): Texts {
   const stores = Number(valueAt(objects.get('tidbcluster orders'), ['spec', 'tikv', 'replicas']));
   return {
-    'topology.yaml': yamlOf([...objects].sort(([a], [b]) => a.localeCompare(b)).map(([, object]) => object)),
+    'topology.yaml': yamlOf(sorted(objects).map(([, object]) => object)),
     'topology.plan.yaml': 'workload: { data: 5 GB }\n',
     ...(dead.size > 0 && { 'state/store.json': podDump(stores, (pod) => dead.has(pod)) }),
   };
@@ -43,8 +48,8 @@ function tiupFilesOf(state: ClusterState): Texts {
     );
   }
   const text = topologyText({
-    servers: new Map([...servers].sort(([a], [b]) => a.localeCompare(b))),
-    maps: held,
+    servers: new Map(sorted(servers)),
+    maps: new Map(sorted(held).map(([owner, values]) => [owner, new Map(sorted(values))])),
     leaving,
   });
   const hostsOf = (role: string) =>

@@ -39,6 +39,12 @@ describe('a state between two sound ends is a risk', () => {
       policy(2, base),
       'survive host',
     ],
+    [
+      'a leaving store lacks a new level',
+      adding('tikv_servers', '{ host: 10.0.1.9, config: { server.labels: { zone: z1, host: h9 } } }'),
+      base.replaceAll(', host: z', ', machine: z').replace('[zone, host]', '[zone, machine]'),
+      'labels/missing-level',
+    ],
   ];
   for (const [name, today, wanted, key] of rows)
     it(name, () =>
