@@ -86,7 +86,9 @@ export function removeUnknownStores(liveStores: number): Action {
 
 /** Prints the ids that `removeFailedStoresOffline` needs; nothing where they are known. */
 export function showStoreIds(access: Access, stores: readonly StoreName[]): string[] {
-  return knownIds(stores) === undefined ? [`stores=${storeIds(access, stores)} && echo "STORE_IDS=$stores"`] : [];
+  return knownIds(stores) === undefined
+    ? [`stores=${storeIds(access, stores)} && echo "STORE_IDS=$stores"`]
+    : [];
 }
 
 /** For the machine of each TiKV that is left, while it is stopped. `--data-dir` is there since v5.1. */

@@ -82,7 +82,8 @@ export function lacksNodes(
 ): boolean {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const isAsked = ({ component }: Usage | TooFew) => components.includes(component);
-  const isShort = (situation: Situation, own: readonly Load[]) => usagesBeyond(situation, own).filter(isAsked).some(needsNodes);
+  const isShort = (situation: Situation, own: readonly Load[]) =>
+    usagesBeyond(situation, own).filter(isAsked).some(needsNodes);
   if (isShort(allUp(fleet), loads)) return true;
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
   const lasting = duringFailures(loads);

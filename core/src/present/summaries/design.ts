@@ -226,10 +226,7 @@ function machineText(nodes: DesignNodes, format: Format): string {
 }
 
 /** `16 cores, 64 GiB, 2 TB`. */
-export function machineSize(
-  { machines, each, node = each }: DesignNodes,
-  format: Format,
-): string {
+export function machineSize({ machines, each, node = each }: DesignNodes, format: Format): string {
   const { cores, memoryBytes, diskBytes } = node;
   if (machines === 0) return format(messages.besideTidb);
   const size = (bytes: number) => printBytes(bytes, bytes % 1024 ** 3 === 0 ? 'binary' : 'decimal');

@@ -25,7 +25,11 @@ interface Surroundings {
   readonly faults: Faults;
   readonly replication: Replication | undefined;
   readonly before: readonly Moment[];
-  readonly periods: readonly { readonly service: Service; readonly cutOff: number; readonly serving: readonly Node[] }[];
+  readonly periods: readonly {
+    readonly service: Service;
+    readonly cutOff: number;
+    readonly serving: readonly Node[];
+  }[];
   readonly nowMs: number;
   storesOf(nodes: Iterable<Node>): { readonly place: number }[];
   update(): void;

@@ -1,7 +1,7 @@
 /** What the formulas of backups take from the topology and the plan. */
 
-import { ordinarySsd } from '../../../base/facts/hardware';
 import { groupBy } from '../../../base/collections/maps';
+import { ordinarySsd } from '../../../base/facts/hardware';
 import type { Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Plan } from '../../../input/formats/plan/plan';
