@@ -25,7 +25,7 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
   const title =
     failure.fail === undefined
       ? l10n.t('Simulating {0}', runName(failure))
-      : l10n.t('Simulating the failure of {0}', failure.fail);
+      : l10n.t('Simulating the failure of {0}', runName({ fail: failure.fail }));
   const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(
     title,
     simulateRequest,

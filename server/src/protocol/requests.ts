@@ -187,8 +187,8 @@ export const runOperations = ['restart', 'scaleIn', 'growth', 'write'] as const;
 
 /** What is played: it has one of `fail`, `operation` and `scenario`. */
 export interface Run {
-  /** As `--fail` and `--how` take them. */
-  readonly fail?: string;
+  /** As `--fail` and `--how` take them. The parts of a list fail at the same moment. */
+  readonly fail?: string | readonly string[];
   readonly how?: string;
   /** With `fail`: the plan's writes go on meanwhile. */
   readonly writes?: boolean;

@@ -35,7 +35,7 @@ export async function simulateFailure(
   const note =
     fail === undefined
       ? message(progressTexts.run, { name: runName(params) })
-      : message(progressTexts.failure, { fail });
+      : message(progressTexts.failure, { fail: runName({ fail }) });
   const title = render(note, languageOf(session, uri));
   const answer = await withProgress(session, { title, params, token }, (...waiting) =>
     onDocument(session, uri, params, (document) => simulateAndReport(session, document, params, waiting)),

@@ -85,7 +85,7 @@ function* scenario(
 }
 
 function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Result<Script> {
-  const { operation, fail = '', how: word = 'crash', seed = 1, ...rest } = run;
+  const { operation, how: word = 'crash', seed = 1, ...rest } = run;
   const key = operation === 'growth' ? missingKey(plan, 'growth') : run.writes && missingKey(plan, 'load');
   if (key) return { ok: false, problem: message(messages.needsKey, { key }) };
   if (operation === 'growth' || operation === 'write') return writesScript(cluster, run);
@@ -97,7 +97,7 @@ function scriptOf(cluster: Description, plan: Plan | undefined, run: Run): Resul
       ok: false,
       problem: message(messages.unknownHow, { how: word, known: failureWords.join(', ') }),
     };
-  return failureScript(cluster, { ...rest, fail, how, seed });
+  return failureScript(cluster, { ...rest, fail: [run.fail ?? []].flat().join(','), how, seed });
 }
 
 function toAnswer(simulated: Result<SimulateResult>, language: Language): FailureAnswer {
