@@ -25,3 +25,4 @@ export { planHere } from './plan/values';
 export { policySummary } from './policy-summary';
 export { renameRefusal } from './rename';
 export { placesAround } from './selection';
+export { clusterTree, type TreeOptions } from './tree/cluster-tree';

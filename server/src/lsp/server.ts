@@ -8,6 +8,7 @@ import type {
   RenameParams,
   WorkspaceEdit,
 } from 'vscode-languageserver';
+import { clustersRequest } from '../protocol/clusters';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import { type ImportAnswer, importRequest } from '../protocol/import';
 import { type PlanQuestionsAnswer, planQuestionsRequest } from '../protocol/plan-questions';
@@ -64,6 +65,7 @@ import { workspaceSymbols } from './methods/workspace-symbol';
 import type { ResponseError } from './protocol-values';
 import { registerForNews } from './registrations';
 import { changePlan } from './requests/change-plan';
+import { clusters, noClusters } from './requests/clusters';
 import { design } from './requests/design';
 import { expectations } from './requests/expectations';
 import { explain } from './requests/explain';
@@ -184,6 +186,10 @@ function answer(session: Session): void {
   connection.onExecuteCommand(by('executeCommand', nothing, executeCommand));
   connection.languages.diagnostics.on(by('diagnostic', noDiagnostics, pullDiagnostics));
   connection.onRequest(reportRequest, by(reportRequest, nothing, report));
+  connection.onRequest(
+    clustersRequest,
+    by(clustersRequest, () => noClusters, clusters),
+  );
   connection.onRequest(explainRequest, by(explainRequest, nothing, explain));
   connection.onRequest(
     domainsRequest,

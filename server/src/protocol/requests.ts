@@ -236,6 +236,8 @@ export interface OutcomeLine {
   /** A longer text for the hover, Markdown. */
   readonly hover: string;
   readonly state: 'failed' | 'filling' | 'full' | 'grows' | 'same' | 'met';
+  /** The ids of its instances that are down at the end. */
+  readonly down?: readonly string[];
 }
 
 /** Where the deployed version of a cluster is: in a revision of git, in the file at a URI, or in a folder of PD's dumps at a URI. */

@@ -3,6 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type * as lsp from 'vscode-languageserver';
+import type { ClustersAnswer } from '#server/protocol/clusters';
 import type { DesignAnswer } from '#server/protocol/design';
 import type { ImportAnswer } from '#server/protocol/import';
 import type * as custom from '#server/protocol/requests';
@@ -183,6 +184,11 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
   async 'regionwise/explain'(method) {
     const { markdown } = await client.request<custom.ExplainAnswer>(method, { code: 'labels/value-slip' });
     assert.match(markdown, /`labels\/value-slip` · warning/);
+  },
+  async 'regionwise/clusters'(method) {
+    const answer = await client.request<ClustersAnswer>(method, { uri: deployed.at, withTrees: true });
+    const { label, children = [] } = answer.clusters[0]?.tree ?? {};
+    assert.deepEqual([label, children[0]?.fail], ['deployed', 'zone=z1']);
   },
   async 'regionwise/domains'(method) {
     const { domains } = await client.request<custom.DomainsAnswer>(method, { uri });

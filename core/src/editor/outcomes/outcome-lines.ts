@@ -1,6 +1,7 @@
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
+import { idsIn } from '../../model/results/absences';
 import type { SimulateResult } from '../../model/results/results';
 import { width } from '../../model/results/width';
 import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
@@ -12,6 +13,8 @@ export interface LineOutcome {
   /** At most 40 columns. */
   readonly text: string;
   readonly detail: string;
+  /** The ids of those that are down at the end. */
+  readonly down: readonly string[];
 }
 
 const messages = {
@@ -39,8 +42,11 @@ export function outcomeLines(
     const outcome = found[index];
     if (outcome !== undefined) byHead.set(head, [...(byHead.get(head) ?? []), outcome]);
   });
+  const failed = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
+  const downOf = (outcomes: readonly Outcome[]) =>
+    outcomes.map(({ id }) => id).filter((id) => failed.has(id));
   return [...byHead]
-    .map(([head, outcomes]) => ({ head, ...together(outcomes, language) }))
+    .map(([head, outcomes]) => ({ head, ...together(outcomes, language), down: downOf(outcomes) }))
     .filter(({ text }) => text !== '')
     .map((line) => ({ ...line, text: fitMark(line.text) }));
 }
@@ -52,7 +58,7 @@ export function fitMark(text: string): string {
   return parts.join(' · ');
 }
 
-function together(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head'> {
+function together(outcomes: readonly Outcome[], language: Language): Omit<LineOutcome, 'head' | 'down'> {
   const [only, second] = outcomes;
   if (only !== undefined && second === undefined) {
     const { text, detail } = only;

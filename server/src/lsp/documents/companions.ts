@@ -90,6 +90,10 @@ export class Companions {
     }
   }
 
+  get isReading(): boolean {
+    return this.pending.size > 0;
+  }
+
   /** Waits for what is being read, but not for ever. */
   async quiet(): Promise<void> {
     await patiently(this.host, this.pending.values());

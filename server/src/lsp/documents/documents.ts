@@ -93,6 +93,11 @@ export class Documents {
     return this.read(document);
   }
 
+  /** Files are still on their way, so that a reading may lack them. */
+  get awaitsFiles(): boolean {
+    return this.inFolders.isListing || this.companions.isReading;
+  }
+
   /** What a file says now: in the editor where it is open. */
   async textOf(uri: string): Promise<string | undefined> {
     return this.at(this.pathOf(uri))?.getText() ?? this.companions.textOf(uri);

@@ -60,6 +60,10 @@ export class Folders {
     for (const folder of this.known.keys()) if (!wanted.has(folder)) this.known.delete(folder);
   }
 
+  get isListing(): boolean {
+    return this.pending.size > 0;
+  }
+
   async quiet(): Promise<void> {
     await patiently(this.host, this.pending.values());
   }

@@ -37,7 +37,8 @@ export async function scenarioChoices(session: Session, { uri }: ScenariosParams
   return { scenarios: scenarios.filter(({ runs }) => runs.length > 0) };
 }
 
-async function filesBeside(
+/** The scenario files in the folder of a document that name one of these clusters. */
+export async function filesBeside(
   { documents, folders }: Session,
   own: OpenDocument,
   clusters: readonly Cluster[],

@@ -106,6 +106,7 @@ function toAnswer(simulated: Result<SimulateResult>, language: Language): Failur
     : { problem: render(simulated.problem, language) };
 }
 
-function isWanted(cluster: Cluster, wanted: string | undefined): boolean {
+/** Whether a run is meant for a cluster, by the `cluster` of the run. */
+export function isWanted(cluster: Cluster, wanted: string | undefined): boolean {
   return wanted === undefined || wanted === clusterId(cluster) || wanted === cluster.name;
 }

@@ -73,11 +73,11 @@ function linesOf(
   const { files, lines } = analysis;
   const scenario = files.find(({ path }) => path === result.scenario)?.read.scenario;
   const { instances } = scenario === undefined ? cluster : withJoining(cluster, scenario, analysis);
-  return outcomeLines(result, instances, language).flatMap(({ head, state, text, detail }) => {
+  return outcomeLines(result, instances, language).flatMap(({ head, state, text, detail, down }) => {
     const { path } = head.block;
     const index = lines.get(path);
     return index === undefined
       ? []
-      : [{ path, line: toRange(head, index).start.line, text, hover: detail, state }];
+      : [{ path, line: toRange(head, index).start.line, text, hover: detail, state, down }];
   });
 }

@@ -6,6 +6,7 @@ import {
   describeCluster,
   formatOutcome,
   formatShortOutcome,
+  type OutcomeStatus,
   type SurviveResult,
   shortName,
   statusMarks,
@@ -25,6 +26,7 @@ export interface SurvivalAsked extends Asked {
 
 /** What is said of a cluster's survival. */
 export interface Survival extends LensAnswer {
+  readonly status: OutcomeStatus;
   /** With its mark. */
   readonly headline: string;
   /** The verdict in full. */
@@ -41,7 +43,7 @@ export function* survival(
   const cluster = subjectsOf(analysis, path)[index];
   if (cluster === undefined) return undefined;
   const refusal = refusalOf(cluster, analysis, language);
-  if (refusal !== undefined) return { ...refusal, headline: refusal.titles[0] ?? '' };
+  if (refusal !== undefined) return { ...refusal, status: 'unknown', headline: refusal.titles[0] ?? '' };
   const plan = analysis.plans.get(cluster);
   const found = yield* survivals.answer(basisOf(cluster, plan, { language }), function* () {
     const described = describeCluster(cluster, plan);
@@ -57,6 +59,7 @@ export function* survival(
   return {
     titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${messages.seeReport[language]}`],
     tab: outcome.headline === found.result.outcome.headline ? 'failures' : 'findings',
+    status: outcome.status,
     headline: formatOutcome(outcome),
     sentence: result.verdict,
     markdown: [summary, ...exampleMarkdown(found.derivation, language)].join('\n\n'),

@@ -1,0 +1,169 @@
+/** A cluster as the rows of a tree view: its failure domains, machines, Pods and scenarios. */
+
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { sanitizeLine } from '../../base/messages/sanitize';
+import type { LineIndex, Position } from '../../base/text/tree/lines';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { resolveFailure } from '../../model/description/failures/failure-domain';
+import { seenNodes } from '../../model/description/seen-nodes';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { percent } from '../../model/results/percent';
+import type { SeenNode } from '../../model/results/report';
+import { type TopologyInstance, type TopologyNode, topologyOf } from '../../model/results/topology';
+
+export interface PartRow {
+  readonly kind: 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
+  readonly label: string;
+  readonly detail: string;
+  /** `failed` if all of it is down, `warning` if some of it is. */
+  readonly status?: OutcomeStatus;
+  /** As `--fail` takes it. Absent where the row cannot fail, or is down already. */
+  readonly fail?: string;
+  readonly at?: Position & { readonly path: string };
+  readonly children: readonly PartRow[];
+}
+
+export interface TreeOptions {
+  readonly language: Language;
+  /** Line starts by path. */
+  readonly lines: ReadonlyMap<string, LineIndex>;
+  /** The ids of the instances that a simulation has taken down. */
+  readonly down: readonly string[];
+  readonly scenarios: readonly { readonly path: string; readonly detail: string }[];
+}
+
+const messages = {
+  unplaced: { en: 'Location unknown', 'zh-cn': '位置未知' },
+  unscheduled: { en: 'Pods', 'zh-cn': 'Pod（节点待调度）' },
+  scenarios: { en: 'Scenarios', 'zh-cn': '场景' },
+  down: { en: 'down', 'zh-cn': '宕机' },
+  oneDown: { en: '{name} is down', 'zh-cn': '{name} 宕机' },
+  someDown: { en: '{down} of {count} nodes are down', 'zh-cn': '{count} 个节点中 {down} 个宕机' },
+  leaving: { en: 'leaving', 'zh-cn': '下线中' },
+  gone: { en: 'removed', 'zh-cn': '已下线' },
+  disk: { en: 'disk {share}', 'zh-cn': '磁盘 {share}' },
+} satisfies Record<string, Template>;
+
+interface Facts {
+  readonly description: Description;
+  readonly seen: ReadonlyMap<string, SeenNode>;
+  readonly down: ReadonlySet<string>;
+  readonly language: Language;
+}
+
+/** The rows below a cluster, nested as the report draws them. Only a disk that a dump has measured shows its fill. */
+export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: TreeOptions): PartRow[] {
+  const { language, lines } = options;
+  const description = describeCluster(cluster, plan);
+  const seen = seenNodes(cluster, description);
+  const facts: Facts = {
+    description,
+    seen: new Map(seen.map((node) => [node.id, node])),
+    down: new Set([...options.down, ...seen.filter(({ state }) => state === 'down').map(({ id }) => id)]),
+    language,
+  };
+  return [...rowsBelow(topologyOf(cluster, lines), facts), ...scenarioRows(options)];
+}
+
+function rowsBelow({ children, instances }: TopologyNode, facts: Facts): PartRow[] {
+  return [...children.map((child) => domainRow(child, facts)), ...instances.map((pod) => podRow(pod, facts))];
+}
+
+function domainRow(node: TopologyNode, facts: Facts): PartRow {
+  const { kind, name, domains } = node;
+  const instances = instancesIn(node);
+  const address = domains.find((path) => path.startsWith('machine='))?.slice('machine='.length);
+  if (address !== undefined) {
+    const details = [...(address === name ? [] : [address]), ...contents(instances, facts)];
+    return partRow({ kind: 'machine', label: name, children: [] }, instances, domains, details, facts);
+  }
+  const children = rowsBelow(node, facts);
+  const row =
+    kind === 'unplaced' || kind === 'unscheduled'
+      ? { kind: 'group' as const, label: messages[kind][facts.language], children }
+      : { kind: 'domain' as const, label: name, children };
+  return partRow(row, instances, domains, roleCounts(instances), facts);
+}
+
+function podRow(pod: TopologyInstance, facts: Facts): PartRow {
+  const row = { kind: 'pod' as const, label: pod.id, children: [] };
+  return partRow(row, [pod], pod.domains, contents([pod], facts), facts);
+}
+
+function partRow(
+  row: Pick<PartRow, 'kind' | 'label' | 'children'>,
+  instances: readonly TopologyInstance[],
+  domains: readonly string[],
+  details: readonly string[],
+  facts: Facts,
+): PartRow {
+  const down = instances.filter(({ id }) => facts.down.has(id));
+  const isDown = down.length === instances.length;
+  const fail = isDown ? undefined : domains.find((path) => resolveFailure(facts.description, path).ok);
+  // A store's entry has the labels that the row is named after.
+  const first = instances.find(({ role }) => role === 'tikv') ?? instances[0];
+  const loss = down.length === 0 ? [] : [lossText(row.children, down, instances.length, facts.language)];
+  return {
+    ...row,
+    label: sanitizeLine(row.label),
+    detail: sanitizeLine([...loss, ...details].join(' · ')),
+    ...(down.length > 0 && { status: isDown ? 'failed' : 'warning' }),
+    ...(fail !== undefined && { fail }),
+    ...(first && { at: { path: first.path, ...first.at } }),
+  };
+}
+
+function lossText(
+  children: readonly PartRow[],
+  down: readonly TopologyInstance[],
+  count: number,
+  language: Language,
+): string {
+  const format = formatIn(language);
+  if (down.length === count) return format(messages.down);
+  const [hit, other] = children.filter(({ status }) => status !== undefined);
+  if (hit?.status === 'failed' && other === undefined) return format(messages.oneDown, { name: hit.label });
+  const [only, second] = down;
+  return only !== undefined && second === undefined
+    ? format(messages.oneDown, { name: only.id })
+    : format(messages.someDown, { down: down.length, count });
+}
+
+/** What runs on a machine or in a Pod, and what dumps show of it. */
+function contents(instances: readonly TopologyInstance[], { seen, language }: Facts): string[] {
+  const shown = instances.flatMap(({ id }) => seen.get(id) ?? []);
+  const states = (['leaving', 'gone'] as const).filter((state) => shown.some((one) => one.state === state));
+  const fills = shown.flatMap(({ fill }) => fill ?? []);
+  const fullest = fills.length === 0 ? [] : [Math.round(Math.max(...fills) * 100) / 100];
+  return [
+    ...roleCounts(instances).map((text) => text.replace(/^1 /, '')),
+    ...states.map((state) => messages[state][language]),
+    ...fullest.map((fill) => formatIn(language)(messages.disk, { share: percent(fill, language) })),
+  ];
+}
+
+function roleCounts(instances: readonly TopologyInstance[]): string[] {
+  return [...groupBy(instances, ({ role }) => role)].map(([role, all]) => `${all.length} ${roleName(role)}`);
+}
+
+function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
+  return [...instances, ...children.flatMap(instancesIn)];
+}
+
+function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
+  if (scenarios.length === 0) return [];
+  const children = scenarios.map(
+    ({ path, detail }): PartRow => ({
+      kind: 'scenario',
+      label: sanitizeLine(path.replace(/^.*\/|\.scenario\.ya?ml$/gi, '')),
+      detail,
+      at: { path, line: 0, character: 0 },
+      children: [],
+    }),
+  );
+  return [{ kind: 'group', label: messages.scenarios[language], detail: String(children.length), children }];
+}

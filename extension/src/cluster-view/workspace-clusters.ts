@@ -1,0 +1,70 @@
+import { type Uri, workspace } from 'vscode';
+import {
+  type ClustersAnswer,
+  type ClustersParams,
+  clustersRequest,
+  type WorkspaceCluster,
+} from '../../../server/src/protocol/clusters';
+import type { Session } from '../client';
+import { detect } from '../detect';
+import { isOurs } from '../documents';
+import { readFile } from '../read-file';
+
+/** So many YAML files are read to list the clusters, and so many to learn whether there is any. */
+const listedMost = 2000;
+const glancedMost = 200;
+
+/** The search gives no more names than this. */
+const namesMost = 20_000;
+
+/** Files that are read at the same time. */
+const batchSize = 20;
+
+/** Files with such paths are read first. */
+const likelyPath = /topo|ti(?:db|up|kv)|cluster|meta\./i;
+
+/** The whole clusters of the saved and the open files, by path. The server starts only if a file looks like a topology. */
+export async function workspaceClusters(session: Session): Promise<readonly WorkspaceCluster[]> {
+  const clusters: WorkspaceCluster[] = [];
+  for (const uri of await topologyFiles()) {
+    const params: ClustersParams = { uri: uri.toString() };
+    clusters.push(...(await session.request<ClustersAnswer>(clustersRequest, params)).clusters);
+  }
+  return clusters;
+}
+
+/** The saved and the open files that look like topologies, by path. */
+export async function topologyFiles(): Promise<Uri[]> {
+  const found: Uri[] = [];
+  for await (const uri of topologiesAmong(listedMost)) found.push(uri);
+  return found.sort((one, other) => one.path.localeCompare(other.path));
+}
+
+/** A short look, which every workspace with a YAML file pays for. */
+export async function hasTopology(): Promise<boolean> {
+  return (await topologiesAmong(glancedMost).next()).done !== true;
+}
+
+/** The text in the editor counts before the saved one. */
+export async function looksLikeTopology(uri: Uri): Promise<boolean> {
+  const key = uri.toString();
+  const open = workspace.textDocuments.find((one) => one.uri.toString() === key && !one.isClosed);
+  if (open === undefined ? !/\.ya?ml$/i.test(uri.path) : open.languageId !== 'yaml') return false;
+  // The editor keeps the document of a deleted file for a while.
+  const text = open?.isDirty || open?.isUntitled ? open.getText() : (await readFile({ uri: key }))?.text;
+  const kind = detect(text ?? '', uri.path);
+  return kind === 'tiup' || kind === 'operator';
+}
+
+async function* topologiesAmong(filesMost: number): AsyncGenerator<Uri> {
+  const saved = await workspace.findFiles('**/*.{yaml,yml}', '**/{node_modules,.git}/**', namesMost);
+  const open = workspace.textDocuments.filter(isOurs).map(({ uri }) => uri);
+  const likely = saved.filter((uri) => likelyPath.test(workspace.asRelativePath(uri, false)));
+  const all = new Map([...open, ...likely, ...saved].map((uri) => [uri.toString(), uri]));
+  const waiting = [...all.values()].slice(0, filesMost);
+  while (waiting.length > 0) {
+    const batch = waiting.splice(0, batchSize);
+    const looks = await Promise.all(batch.map(looksLikeTopology));
+    yield* batch.filter((_, at) => looks[at]);
+  }
+}

@@ -1,0 +1,38 @@
+import { sanitizeLine } from '#core/base';
+import type { Analysis } from '#core/check';
+import { clusterTree, type TreeOptions } from '#core/editor';
+import { isIn } from '#core/input';
+import { statusMarks } from '#core/model';
+import { unanswerable } from '#core/workspace';
+import type { TreeRow } from '../../protocol/clusters';
+import { toRange } from '../convert';
+import { subjectsOf } from './subjects';
+import { type SurvivalAsked, survival } from './survival';
+
+export interface TreeAsked extends SurvivalAsked, Pick<TreeOptions, 'down' | 'scenarios'> {}
+
+/** A cluster with the verdict of its first lens, and its parts. */
+export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, TreeRow | undefined> {
+  const { path } = asked;
+  const { plans, lines } = analysis;
+  const cluster = subjectsOf(analysis, path)[asked.cluster];
+  const index = lines.get(path);
+  if (cluster === undefined || index === undefined) return undefined;
+  // Places are read before the first pause, since a later question moves them.
+  const start = isIn(cluster.place, path) ? toRange(cluster.place, index).start : { line: 0, character: 0 };
+  const children = unanswerable(cluster, analysis)
+    ? []
+    : clusterTree(cluster, plans.get(cluster), { ...asked, lines });
+  const verdict = yield* survival(analysis, asked);
+  if (verdict === undefined) return undefined;
+  const { status, titles, headline } = verdict;
+  return {
+    kind: 'cluster',
+    label: sanitizeLine(cluster.name),
+    detail: (titles[0] ?? headline).replace(`${statusMarks[status]} `, ''),
+    status,
+    verdict: headline,
+    at: { path, ...start },
+    children,
+  };
+}

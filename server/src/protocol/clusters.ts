@@ -1,0 +1,52 @@
+/** Asks for the clusters of a file, which need not be open. A cluster of several files is listed with the first of them. */
+export const clustersRequest = 'regionwise/clusters';
+
+export interface ClustersParams {
+  readonly uri: string;
+  /** Also asks for the verdict and the parts of each cluster, which takes longer. */
+  readonly withTrees?: boolean;
+  readonly simulated?: readonly SimulatedDown[];
+}
+
+/** What is down at the end of a simulation that the client shows. */
+export interface SimulatedDown {
+  /** As in `SimulateParams`. */
+  readonly uri: string;
+  readonly cluster?: string | undefined;
+  /** As `OutcomeLine` has them. */
+  readonly down: readonly string[];
+}
+
+export interface ClustersAnswer {
+  readonly clusters: readonly WorkspaceCluster[];
+  /** The URIs of the files that the answer rests on, by their paths. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export interface WorkspaceCluster {
+  readonly uri: string;
+  /** As `Run` takes it. Absent where the file has only one. */
+  readonly cluster?: string;
+  readonly name: string;
+  /** The version, where a file gives it. */
+  readonly detail: string;
+  /** Of the file, as people read it. */
+  readonly path: string;
+  readonly tree?: TreeRow;
+}
+
+/** A cluster, one of its failure domains, or its scenarios. */
+export interface TreeRow {
+  readonly kind: 'cluster' | 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
+  readonly label: string;
+  readonly detail: string;
+  /** The verdict of a cluster. A part has `failed` if all of it is down, and `warning` if some of it is. */
+  readonly status?: 'ok' | 'warning' | 'failed' | 'unknown';
+  /** The verdict in full, with its mark. */
+  readonly verdict?: string;
+  /** As `Run` takes it. Absent where the row cannot fail, or is down already. */
+  readonly fail?: string;
+  /** From 0, in one of the answer's `files`. */
+  readonly at?: { readonly path: string; readonly line: number; readonly character: number };
+  readonly children: readonly TreeRow[];
+}
