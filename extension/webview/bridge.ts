@@ -1,7 +1,9 @@
 /**
  * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
- * links into the source, lets its `data-simulate` and `data-ask` buttons play failures, and keeps what is needed to show the page again where it was.
+ * links into the source, lets its drawings and its `data-simulate` and `data-ask` buttons simulate failures, and keeps what is needed to show the page again where it was.
  */
+import { connectClicks, markOutdated } from './drawing/clicks';
+import { focusedPart, focusPart } from './drawing/focus';
 import { connectInputs } from './live/inputs';
 import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
 
@@ -17,22 +19,36 @@ const { uri = '', tab } = document.currentScript?.dataset ?? {};
 const page = document.currentScript?.nonce ?? '';
 const played = readShown(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
 
+for (const button of document.querySelectorAll<HTMLElement>('[data-simulate], [data-ask], [data-design]'))
+  button.hidden = false;
+for (const cluster of document.querySelectorAll<HTMLElement>('.cluster'))
+  connectClicks(cluster, (message) => {
+    keep();
+    api.postMessage(message);
+  });
+window.addEventListener('message', ({ data }) => {
+  if (data === 'outdated') markOutdated();
+});
+
 const state = readState(api.getState());
 const before = state?.uri === uri ? state : undefined;
 for (const id of before?.folds ?? []) document.getElementById(id)?.setAttribute('open', '');
 // The editor loads a page again when it comes back into sight; then the reader may have left its first tab.
 const isAsked = tab !== undefined && before?.page !== page;
 const isJustPlayed = played !== undefined && JSON.stringify(before?.played) !== JSON.stringify(played);
+// A new answer opens at its top, unless the reader is clicking in the drawing of the last one.
+const isClicking = before?.focus !== undefined && before.played !== undefined && before.panel === openPanel();
 if (isAsked) {
   const cluster = document.querySelector('.cluster.open:not(#clusters)') ?? document;
   cluster.querySelector<HTMLElement>(`[role=tab][data-tab=${tab}]`)?.click();
-} else if (before !== undefined && !isJustPlayed) {
+} else if (before !== undefined && (!isJustPlayed || isClicking)) {
   if (before.panel !== undefined) document.getElementById(`${before.panel}-tab`)?.click();
   window.scrollTo({ top: before.scrollPx, behavior: 'instant' });
 }
+if (before?.focus !== undefined) focusPart(before.focus);
 
 const keep = (): void => {
-  const panel = document.querySelector('.cluster.open .panel.open')?.id;
+  const [panel, focus] = [openPanel(), focusedPart()];
   const folds = [...document.querySelectorAll('details[id][open]')].map(({ id }) => id);
   api.setState({
     uri,
@@ -41,14 +57,12 @@ const keep = (): void => {
     folds,
     ...(panel && { panel }),
     ...(played && { played }),
+    ...(focus && { focus }),
   });
 };
 keep();
-for (const type of ['scrollend', 'toggle', 'tabchange'])
+for (const type of ['scrollend', 'toggle', 'tabchange', 'focus', 'blur'])
   window.addEventListener(type, keep, { capture: true });
-
-for (const button of document.querySelectorAll<HTMLElement>('[data-simulate], [data-ask], [data-design]'))
-  button.hidden = false;
 
 document.addEventListener('click', (event) => {
   const target =
@@ -69,6 +83,10 @@ for (const box of boxes)
   box.addEventListener('change', () =>
     api.postMessage({ type: 'ticks', ticks: boxes.map(({ checked }) => checked) }),
   );
+
+function openPanel(): string | undefined {
+  return document.querySelector('.cluster.open .panel.open')?.id;
+}
 
 function messageOf({
   ask,

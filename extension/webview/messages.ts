@@ -16,6 +16,16 @@ export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }
 
+/** A click that fails a part of the drawing or brings it back. Parts go by their paths. */
+export interface DownMessage {
+  readonly type: 'down';
+  readonly cluster: string;
+  /** Nothing was down in this cluster, so the click begins a new run. */
+  readonly isFirst: boolean;
+  readonly add: readonly string[];
+  readonly remove: readonly string[];
+}
+
 /** A click on a button beside a played failure: to choose another, a scenario or a second run, or to have it gone. In a change plan: for its Markdown. After an import: to add the clipboard. */
 export interface AskMessage {
   readonly type: (typeof asks)[number];
@@ -56,6 +66,7 @@ export type PageMessage =
   | TicksMessage
   | RevealMessage
   | SimulateMessage
+  | DownMessage
   | AskMessage;
 
 /** What a page leaves behind, so that it can be shown again after a restart. */
@@ -68,6 +79,8 @@ export interface PageState {
   /** The ids of the open tab's panel and of the open folds. */
   readonly panel?: string;
   readonly folds?: readonly string[];
+  /** Where the focus was in the drawing. */
+  readonly focus?: string;
   /** The nonce of the page that left it. */
   readonly page?: string;
 }
@@ -78,6 +91,11 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (value.type === 'simulate') {
     const played = readRun(value);
     return played === undefined ? undefined : { type: 'simulate', ...played };
+  }
+  if (value.type === 'down') {
+    const { cluster, isFirst, add, remove } = value;
+    const isWhole = typeof cluster === 'string' && isTexts(add) && isTexts(remove);
+    return isWhole ? { type: 'down', cluster, isFirst: isFirst === true, add, remove } : undefined;
   }
   if (value.type === 'ticks' && Array.isArray(value.ticks))
     return { type: 'ticks', ticks: value.ticks.map((tick) => tick === true) };
@@ -98,7 +116,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
 /** Reads the state of a page; nothing where it does not name a document. */
 export function readState(value: unknown): PageState | undefined {
   if (!isRecord(value) || typeof value.uri !== 'string' || value.uri === '') return undefined;
-  const { uri, scrollPx, panel, folds, page } = value;
+  const { uri, scrollPx, panel, folds, focus, page } = value;
   const played = readShown(value.played);
   return {
     uri,
@@ -106,6 +124,7 @@ export function readState(value: unknown): PageState | undefined {
     scrollPx: typeof scrollPx === 'number' && scrollPx > 0 ? scrollPx : 0,
     ...(typeof panel === 'string' && { panel }),
     ...(Array.isArray(folds) && { folds: folds.filter((id) => typeof id === 'string') }),
+    ...(typeof focus === 'string' && { focus }),
     ...(typeof page === 'string' && { page }),
   };
 }
@@ -125,6 +144,7 @@ function readRun(value: unknown): Run | undefined {
   );
   const run: Run = {
     ...Object.fromEntries(texts.map((key) => [key, value[key]])),
+    ...(isTexts(value.fail) && value.fail.length > 0 && { fail: value.fail }),
     ...(operation && { operation }),
     ...(value.writes === true && { writes: true }),
   };
@@ -133,6 +153,10 @@ function readRun(value: unknown): Run | undefined {
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
+}
+
+function isTexts(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every((text) => typeof text === 'string');
 }
 
 function isPosition(value: unknown): value is number {

@@ -24,6 +24,7 @@ import {
 } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
 import type { Outcomes } from '../src/outcomes';
+import { runAfter } from './drawing/down';
 import { type PageMessage, readMessage, readState } from './messages';
 import { messagePage } from './page';
 import { revealSource } from './reveal-source';
@@ -131,6 +132,8 @@ class ReportPanel {
   private files: Readonly<Record<string, string>> = {};
   /** The page on show, as the server made it: the same one again would only flicker. */
   private shown = '';
+  /** The page on show is faded after a click, so even the same page must be loaded again. */
+  private isOutdated = false;
   /** The tab on which the next page opens. */
   private tab: ReportTab | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -209,6 +212,17 @@ class ReportPanel {
     await this.refresh();
   }
 
+  /** The last answer is outdated at once, in the page and on the lines. */
+  private async change(failure: Shown | undefined): Promise<void> {
+    this.failure = failure;
+    this.isOutdated = true;
+    // A page that is still loading knows nothing of the click.
+    void this.panel.webview.postMessage('outdated');
+    if (failure === undefined) this.outcomes.clear(this.uri);
+    else this.outcomes.draw(this.uri, failure, []);
+    await this.refresh();
+  }
+
   private async hear(message: PageMessage): Promise<void> {
     switch (message.type) {
       case 'reveal':
@@ -223,6 +237,8 @@ class ReportPanel {
           message.fail,
           message.cluster,
         );
+      case 'down':
+        return this.change(runAfter(this.failure, message));
       case 'another':
         return editorCommands.executeCommand(commands.simulateFailure, this.uri);
       case 'scenarios':
@@ -264,7 +280,8 @@ class ReportPanel {
 
   private show({ title, html, files }: ReportAnswer): void {
     this.files = files ?? {};
-    if (html === this.shown && this.tab === undefined) return;
+    if (html === this.shown && this.tab === undefined && !this.isOutdated) return;
+    this.isOutdated = false;
     this.shown = html;
     this.panel.title = title;
     this.load();
@@ -307,7 +324,11 @@ class ReportPanel {
     const answer = await this.session.request<SimulateAnswer | null>(simulateRequest, params, token);
     if (mine !== this.latest) return null;
     this.outcomes.draw(this.uri, failure, answer?.lines ?? []);
-    if (answer?.problem !== undefined) window.setStatusBarMessage(answer.problem, problemMs);
+    if (answer?.problem !== undefined) {
+      // After a click the reader waits for an answer. After an edit the text may only be unfinished.
+      if (this.isOutdated) void window.showErrorMessage(answer.problem);
+      else window.setStatusBarMessage(answer.problem, problemMs);
+    }
     return answer === null || answer.html === '' ? null : answer;
   }
 

@@ -143,11 +143,15 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.webview().locator('.topology').first().waitFor();
     await workbench.lenses('Machine loss');
     const machine = { name: /^Fail 10\.2\.0\.1$/ };
-    await workbench.repeatUntil(
-      () => workbench.webview().getByRole('button', machine).click(),
-      workbench.webview().locator('.popup dl:visible', { hasText: '20 %' }).first(),
+    await workbench.clickUntil(
+      workbench.webview().getByRole('button', { ...machine, pressed: false }),
+      workbench.webview().locator('.simulation .tiles', { hasText: '20 %' }),
     );
     await workbench.screenshot('side-by-side');
+    await workbench.clickUntil(
+      workbench.webview().getByRole('button', { name: /^Bring back/ }),
+      workbench.webview().locator('main:not([data-shown])'),
+    );
   });
 
   await tally.step('a setting of the folder changes the language at once', async () => {

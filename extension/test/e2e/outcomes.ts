@@ -60,15 +60,16 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.screenshot('outcomes-outdated');
   });
 
-  await tally.step('what is clicked in the report can be played from there', async () => {
+  await tally.step('a click in the drawing adds to what is down, and a key brings it back', async () => {
     await workbench.runCommand('Regionwise: Show Report');
     const report = workbench.webview();
-    const simulate = report.getByRole('button', { name: 'Simulate this failure' });
-    await workbench.clickUntil(report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ }), simulate);
-    await simulate.click();
-    await marked(workbench, '10.1.1.1', /✕ gone · 2 of 3 PD left/);
-    await marked(workbench, '10.1.3.1', /^$/);
+    const member = report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ });
+    await workbench.clickUntil(member.and(report.locator('[aria-pressed=false]')), report.locator('[data-part-down^=pd]'));
+    for (const host of ['10.1.1.1', '10.1.3.1']) await marked(workbench, host, /✕ gone · 1 of 3 PD left/);
     await workbench.screenshot('outcomes-clicked');
+    await member.and(report.locator(':focus')).waitFor();
+    await page.keyboard.press('Enter');
+    await marked(workbench, '10.1.3.1', /✕ gone · 2 of 3 PD left/);
   });
 
   await tally.step('a manifest has them on the lines of its groups', async () => {

@@ -32,6 +32,9 @@ describe('messages from the page of the report', () => {
     { type: 'simulate' },
     { type: 'simulate', fail: '' },
     { type: 'simulate', fail: 7 },
+    { type: 'simulate', fail: [] },
+    { type: 'down', cluster: 'shop', add: [7], remove: [] },
+    { type: 'down', add: [], remove: [] },
   ];
   for (const value of bad) {
     it(`refuses ${JSON.stringify(value) ?? 'nothing'}`, () => assert.equal(readMessage(value), undefined));

@@ -14,3 +14,10 @@ export function failedParts({ fail = [] }: Run): string[] {
   const parts = [fail].flat().flatMap((text) => text.split(','));
   return [...new Set(parts.map((part) => part.trim()).filter((part) => part !== ''))];
 }
+
+/** Whether a run takes its parts down. A partition and a bad disk leave them running. */
+export function takesDown(run: Run): boolean {
+  const { how = 'crash', operation, scenario } = run;
+  const isFailure = (operation ?? scenario) === undefined && failedParts(run).length > 0;
+  return isFailure && ['crash', 'power', 'hang', 'pause'].includes(how);
+}

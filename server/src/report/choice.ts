@@ -7,7 +7,7 @@ import { value } from './summary';
 
 const messages = {
   fail: { en: 'Fail {domain}', 'zh-cn': '查看 {domain} 故障的影响' },
-  fails: { en: 'If {domain} fails', 'zh-cn': '若 {domain} 故障' },
+  fails: { en: 'If only {domain} fails', 'zh-cn': '若仅 {domain} 故障' },
   service: { en: 'Service', 'zh-cn': '服务' },
   repair: { en: 'Repair', 'zh-cn': '副本修复' },
   simulate: { en: 'Simulate this failure', 'zh-cn': '模拟此故障' },

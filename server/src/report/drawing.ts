@@ -23,7 +23,14 @@ const messages = {
     en: 'One square for each store, filled as the average disk is.',
     'zh-cn': '每个方块是一个 store，填充高度即平均磁盘使用率。',
   },
-  click: { en: 'Click anything to fail it.', 'zh-cn': '点击任意部分，查看其故障的影响。' },
+  alone: {
+    en: 'Click a part to see what happens if only that part fails.',
+    'zh-cn': '点击任意部分，查看仅该部分故障时的影响。',
+  },
+  click: {
+    en: 'Click a part to fail it, and again to bring it back.',
+    'zh-cn': '点击任意部分使其故障，再次点击即可恢复。',
+  },
   inS3: { en: '{name} (data in S3)', 'zh-cn': '{name}（数据在 S3）' },
   failed: { en: 'down', 'zh-cn': '故障' },
   impaired: { en: 'impaired or leaving', 'zh-cn': '异常或下线中' },
@@ -101,8 +108,8 @@ export function drawing(
     look.states?.map((state) => key('tikv', state, format(messages[state]))),
   ];
   const hint =
-    alone.length === 0 ? undefined : html` <span class="scripted">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${look.isPresent && html` data-present=""`}><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+    alone.length === 0 ? undefined : html` <span class="scripted if-saved">${format(messages.alone)}</span><span class="if-live">${format(messages.click)}</span>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {

@@ -11,9 +11,17 @@ export interface Links {
   readonly hrefOf?: (path: string) => string | undefined;
 }
 
+/** A failure domain that is down, with the ids of its nodes. */
+export interface DownPart {
+  readonly path: string;
+  readonly ids: readonly string[];
+}
+
 /** What every part of a page needs to know. */
 export interface View extends Links {
   readonly language: Language;
+  /** Of a simulated failure that the reader can add to. */
+  readonly down?: readonly DownPart[] | undefined;
   /** Of the part, unique in the page. Its own ids begin with this. */
   readonly id: string;
 }

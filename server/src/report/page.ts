@@ -30,7 +30,7 @@ const messages = {
   otherFiles: { en: 'Other files', 'zh-cn': '其他文件' },
 } satisfies Record<string, Template>;
 
-export interface PageOptions extends Links {
+export interface PageOptions extends Links, Pick<View, 'down'> {
   /** The tab on which it opens. Default: that of a simulation, else the overview or the list of the clusters. */
   readonly tab?: ReportTab | undefined;
 }

@@ -12,6 +12,7 @@ import {
 import { simulateSummary } from '#core/present';
 import { lineChart, type Tick } from './chart';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
+import { downList } from './down-list';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type View } from './links';
 import { html, type Markup } from './markup';
@@ -54,8 +55,12 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   // What limits the writes comes first, unless a failure or the disks are the story.
   const isAboutWrites = failure === '' && result.writes?.lowSpaceMs === null && !result.writes.growth;
   const picture = html`<div${result.writes && html` class="written"`}>${isAboutWrites ? pictures.toReversed() : pictures}</div>`;
+  const heading =
+    view.down === undefined
+      ? html`<h3>${title}</h3>`
+      : html`<h3 class="unseen">${title}</h3>${downList(view.down, cluster.topology, language)}`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
-<div class="toolbar"><h3>${title}</h3>${buttons}</div>
+<div class="toolbar">${heading}${buttons}</div>
 ${summaryBlock(summary, view, picture)}</div>`;
 }
 

@@ -69,17 +69,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await lines.first().waitFor({ state: 'detached' });
     await report(page).getByRole('button', { name: 'Fail TiDB 10.1.1.9' }).waitFor();
   });
-  await tally.step('a failure chosen in the drawing is simulated', async () => {
-    await report(page)
-      .getByRole('button', { name: /^Fail zone z3/ })
-      .click();
-    await report(page).getByRole('button', { name: 'Simulate this failure' }).click();
-    await report(page)
-      .getByRole('heading', { name: /zone=z3/ })
-      .first()
-      .waitFor();
-    await page.locator('#failures option:checked', { hasText: 'zone=z3' }).waitFor({ state: 'attached' });
-  });
+  await clicks(page, tally);
   await tally.step('a topology of one’s own keeps nothing of the sample', async () => {
     await page.getByRole('button', { name: 'Paste your own' }).click();
     await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
@@ -148,6 +138,39 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     assert.deepEqual(complaints, []);
   });
   await page.close();
+}
+
+/** The drawing of the sample `three-zones`, which is open. */
+export async function clicks(page: Page, tally: Tally): Promise<void> {
+  const part = (name: string) => report(page).getByRole('button', { name, exact: true });
+  const answered = (expected: RegExp) =>
+    report(page).locator('main:not([aria-busy]) .panel.open', { hasText: expected }).waitFor();
+  const downLines = page.locator('.editor:visible .cm-line[data-state=failed]');
+  await tally.step('a click in the drawing adds to what is down, and the lines follow', async () => {
+    await part('Fail zone z3').click();
+    await answered(/Down: zone z3.*Survives the loss of zone z3/s);
+    await page.locator('#failures option:checked', { hasText: 'zone=z3' }).waitFor({ state: 'attached' });
+    await downLines.filter({ hasText: '10.1.3.1' }).first().waitFor();
+    await part('Fail host h1').click();
+    await answered(/Down: zone z3 host h1 \(z1\).*✕ Service does not return.*33\.3 % of the requests fail/s);
+    await page.locator('#failures option:checked', { hasText: 'host=h1' }).waitFor({ state: 'attached' });
+    const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
+    assert.ok(frame);
+    assert.deepEqual(await audit(frame, everyRule), []);
+  });
+  await tally.step('the keys bring parts back, the focus stays, and the last key wins', async () => {
+    await page.keyboard.press('Enter');
+    await answered(/Down: zone z3(?! host)/);
+    await part('Fail host h1').and(report(page).locator(':focus[aria-pressed=false]')).waitFor();
+    for (const key of ['Space', 'Space', 'Space']) await page.keyboard.press(key);
+    await answered(/Down: zone z3 host h1/);
+    await part('Bring back zone z3').press('Enter');
+    await answered(/Down: host h1/);
+    await page.keyboard.press('Enter');
+    await answered(/^(?!.*Down:)/s);
+    await part('Fail zone z1').and(report(page).locator(':focus')).waitFor();
+    assert.equal(await downLines.count(), 0);
+  });
 }
 
 export async function pasteOutput(page: Page): Promise<void> {

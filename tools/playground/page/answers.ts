@@ -1,4 +1,5 @@
 import type { LSPClient } from '@codemirror/lsp-client';
+import { runAfter } from '../../../extension/webview/drawing/down';
 import type { PageMessage } from '../../../extension/webview/messages';
 import {
   type ReportAnswer,
@@ -24,7 +25,7 @@ interface Elements {
   readonly message: HTMLElement;
 }
 
-type Answer = (Partial<ReportAnswer> & { readonly problem?: string }) | null;
+type Answer = Partial<SimulateAnswer> | null;
 
 /** What the page shows of the cluster: its report, with a failure in it where one is played. */
 export class Answers {
@@ -55,6 +56,7 @@ export class Answers {
   /** Shows the report with this failure, or without any. */
   play(failure: Shown | undefined): void {
     this.played = failure;
+    this.editors.draw([]);
     void this.refresh();
   }
 
@@ -78,6 +80,7 @@ export class Answers {
     client.sync();
     const asked = { uri: this.editors.mainUri, ...played };
     this.asked = asked;
+    const texts = this.editors.opened().files;
     elements.region.ariaBusy = 'true';
     const answer = await this.ask(asked).catch((error: { readonly message?: string }): Answer => {
       return { problem: `${this.say('failed')}${error.message}` };
@@ -87,6 +90,8 @@ export class Answers {
     elements.message.textContent =
       answer === null ? this.say(this.isEmpty() ? 'empty' : 'noCluster') : (answer.problem ?? '');
     if (this.isStale) this.refreshSoon();
+    if (this.editors.opened().files.every(({ text }, at) => text === texts[at]?.text))
+      this.editors.draw(answer?.lines ?? []);
     if (answer === null) {
       this.frame.clear();
       this.menu.offer([], undefined);
@@ -122,6 +127,9 @@ export class Answers {
     } else if (type === 'simulate') {
       const { type: _, ...run } = message;
       this.play(run);
+    } else if (type === 'down') {
+      this.frame.outdate();
+      this.play(runAfter(this.played, message));
     } else if (type === 'another' || type === 'scenarios') this.menu.focus();
     else if (type === 'compare') this.menu.focus((compared) => this.play({ ...this.played, compared }));
     else this.play(undefined);

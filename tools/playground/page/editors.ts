@@ -5,9 +5,11 @@ import type { LSPClient } from '@codemirror/lsp-client';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
+import type { OutcomeLine } from '../../../server/src/protocol/requests';
 import type { Opened } from './address';
 import { colours } from './colours';
 import { hints } from './hints';
+import { outcomes, showOutcomes } from './outcomes';
 import type { TextFile } from './sample';
 
 interface Editor {
@@ -86,6 +88,15 @@ export class Editors {
     if (tab !== undefined) tab.dataset.count = count === 0 ? '' : String(count);
   }
 
+  /** Draws the outcomes of a simulation behind their lines, in the place of those before. */
+  draw(lines: readonly OutcomeLine[]): void {
+    for (const { uri, view } of this.open)
+      showOutcomes(
+        view,
+        lines.filter((line) => (line.uri ?? this.mainUri) === uri),
+      );
+  }
+
   /** Puts the cursor on a place and shows it; `line` and `character` from 0. */
   reveal(uri: string, { line, character }: { readonly line: number; readonly character: number }): void {
     const editor = this.open.find((each) => each.uri === uri);
@@ -117,6 +128,7 @@ export class Editors {
         colours,
         wholeAddresses,
         hints,
+        outcomes,
         this.client.plugin(uri, kind),
         EditorView.contentAttributes.of({ 'aria-label': name, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, transactions, state }) => {

@@ -52,6 +52,9 @@ export class FailureMenu {
       return group;
     });
     this.select.replaceChildren(...[...this.select.children].slice(0, 1), ...entries);
+    // Several parts at once are no entry of the menu, which must not say that nothing fails.
+    if (played !== undefined && this.select.value === '')
+      this.select.append(Object.assign(new Option(runName(played), '', true, true), { disabled: true }));
     this.value = this.select.value;
   }
 }

@@ -36,6 +36,12 @@ export class ReportFrame {
     this.place.replaceChildren();
   }
 
+  /** The reader has clicked in the page on show: it is loaded again even if the answer is the same, and one that is still loading is dropped. */
+  outdate(): void {
+    this.shown = '';
+    if (this.current?.className === 'coming' && this.place.childElementCount > 1) this.current.remove();
+  }
+
   /** `html` as the language server makes it, of the document `uri`. */
   show(html: string, uri: string): void {
     if (html === this.shown) return;

@@ -3,9 +3,11 @@ import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
-import type { SimulateResult } from '#core/model';
+import { describeCluster, resolveFailure, type SimulateResult } from '#core/model';
 import { withJoining } from '#core/workspace';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
+import { failedParts, takesDown } from '../../protocol/run-name';
+import type { DownPart } from '../../report/links';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
@@ -57,11 +59,20 @@ export function* report(
       : one,
   );
   const { sentence, ok } = result.verdict;
+  const down = shown && takesDown(shown) ? downParts(analysis, cluster, shown) : undefined;
   return {
     title,
-    html: reportPage({ ...data, clusters }, options, shown),
+    html: reportPage({ ...data, clusters }, { ...options, down }, shown),
     failure: { sentence, ok, lines: linesOf(analysis, cluster, result, language) },
   };
+}
+
+function downParts({ plans }: Analysis, cluster: Cluster, shown: Shown): DownPart[] {
+  const description = describeCluster(cluster, plans.get(cluster));
+  return failedParts(shown).map((path) => {
+    const found = resolveFailure(description, path);
+    return { path, ids: found.ok ? found.result.flatMap(({ nodes }) => nodes.map(({ id }) => id)) : [] };
+  });
 }
 
 function linesOf(

@@ -2,7 +2,7 @@ import { connectArrowKeys } from './arrow-keys';
 
 const gapPx = 6;
 
-/** Fails what the reader clicks in a drawing, and opens the answer next to it. */
+/** Opens the answer for the failure of one part alone next to the click. An editor makes a drawing `live`, and answers itself. */
 export function connectFailures(drawing: HTMLElement): void {
   const popup = drawing.querySelector<HTMLElement>('.popup');
   const title = popup?.querySelector('b');
@@ -29,13 +29,13 @@ export function connectFailures(drawing: HTMLElement): void {
   };
 
   document.addEventListener('click', ({ target }) => {
-    if (target instanceof Node && popup.contains(target)) return;
+    if (drawing.matches('.live') || (target instanceof Node && popup.contains(target))) return;
     const part = parts.find((one) => one === target);
     if (part !== undefined || chosen !== undefined) choose(part);
   });
   drawing.addEventListener('keydown', ({ key }) => {
-    if (key !== 'Escape') return;
-    chosen?.focus();
+    if (key !== 'Escape' || chosen === undefined) return;
+    chosen.focus();
     choose();
   });
   connectArrowKeys(parts);

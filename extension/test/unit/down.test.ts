@@ -1,0 +1,43 @@
+import { strict as assert } from 'node:assert';
+import type { Shown } from '../../../server/src/protocol/requests';
+import { afterClick, type Part, runAfter } from '../../webview/drawing/down';
+
+describe('a click in the drawing', () => {
+  // h1 has the stores a and b.
+  const nodes = { z1: 'abc', h1: 'ab', a: 'a', b: 'b', h2: 'c', c: 'c', z2: 'de', h3: 'd', h4: 'e' };
+  const all = Object.entries(nodes).map(([path, letters]): Part => ({ path, nodes: [...letters] }));
+  const named = (paths: string) =>
+    paths.split(' ').flatMap((name) => all.filter(({ path }) => path === name));
+  for (const [down, clicked, wanted] of [
+    ['', 'z1', 'z1'],
+    ['z1', 'h3', 'z1 h3'],
+    ['z1 h3', 'z1', 'h3'],
+    ['h3', 'h3', ''],
+    ['a h3', 'z1', 'h3 z1'],
+    ['z1 h3', 'a', 'h3 b h2'],
+    ['z1', 'h2', 'h1'],
+    ['h3 h4', 'z2', ''],
+    ['h2', 'c', ''],
+  ] as const) {
+    it(`on ${clicked} turns [${down}] into [${wanted}]`, () => {
+      const [part] = named(clicked);
+      assert.ok(part !== undefined);
+      assert.deepEqual(afterClick(part, named(down), all), named(wanted));
+    });
+  }
+});
+
+describe('the run after a click', () => {
+  const click = { type: 'down', cluster: 'shop', isFirst: false, add: ['h7'], remove: [] } as const;
+  const alone = { cluster: 'shop', fail: ['h7'] };
+  const rows: readonly [string, Shown | undefined, object, Shown | undefined][] = [
+    ['begins with the part', undefined, {}, alone],
+    ['keeps the kind of failure', { fail: 'z2', how: 'power' }, {}, { fail: ['z2', 'h7'], how: 'power' }],
+    ['keeps a click that the page missed', { fail: ['z2', 'h8'] }, {}, { fail: ['z2', 'h8', 'h7'] }],
+    ['has each part once', { fail: 'z2, h7' }, {}, { fail: ['z2', 'h7'] }],
+    ['forgets a run that the page does not show', { fail: 'z9' }, { isFirst: true }, alone],
+    ['is nothing without a part', { fail: 'z2' }, { add: [], remove: ['z2'] }, undefined],
+  ];
+  for (const [name, shown, change, wanted] of rows)
+    it(name, () => assert.deepEqual(runAfter(shown, { ...click, ...change }), wanted));
+});

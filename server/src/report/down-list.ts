@@ -1,0 +1,22 @@
+import { formatIn, type Language, type Template } from '#core/base';
+import { domainName, type TopologyNode } from '#core/model';
+import { instancesIn } from './drawing';
+import type { DownPart } from './links';
+import { html, type Markup } from './markup';
+
+const messages = {
+  down: { en: 'Down:', 'zh-cn': '故障：' },
+  back: { en: 'Bring back {domain}', 'zh-cn': '恢复 {domain}' },
+} satisfies Record<string, Template>;
+
+/** The parts that are down. An editor enables the buttons, which bring them back. */
+export function downList(parts: readonly DownPart[], topology: TopologyNode, language: Language): Markup {
+  const format = formatIn(language);
+  const numbers = new Map(instancesIn(topology).map(({ id }, at) => [id, at]));
+  const chips = parts.map(({ path, ids }) => {
+    const domain = domainName(path);
+    const nodes = ids.flatMap((id) => numbers.get(id) ?? []).join(' ');
+    return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${domain}</button>`;
+  });
+  return html`<p class="down">${format(messages.down)}${chips}</p>`;
+}
