@@ -26,12 +26,12 @@ export interface DownMessage {
   readonly remove: readonly string[];
 }
 
-/** A click on a button beside a played failure: to choose another, a scenario or a second run, or to have it gone. In a change plan: for its Markdown. After an import: to add the clipboard. */
+/** A click on a button beside a played failure: to choose another, a scenario or a second run, to save it, or to have it gone. In a change plan: for its Markdown. After an import: to add the clipboard. */
 export interface AskMessage {
   readonly type: (typeof asks)[number];
 }
 
-export const asks = ['another', 'scenarios', 'compare', 'clear', 'markdown', 'paste'] as const;
+export const asks = ['another', 'scenarios', 'compare', 'save', 'clear', 'markdown', 'paste'] as const;
 
 /** The boxes of a change plan, after a click on one. */
 export interface TicksMessage {

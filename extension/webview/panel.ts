@@ -24,6 +24,7 @@ import {
 } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
 import type { Outcomes } from '../src/outcomes';
+import { saveScenario } from '../src/save-scenario';
 import { runAfter } from './drawing/down';
 import { type PageMessage, readMessage, readState } from './messages';
 import { messagePage } from './page';
@@ -245,6 +246,10 @@ class ReportPanel {
         return editorCommands.executeCommand(commands.playScenario, this.uri);
       case 'compare':
         return editorCommands.executeCommand(commands.playScenario, this.uri, this.failure);
+      case 'save': {
+        const { compared: _, ...run } = this.failure ?? {};
+        return saveScenario(this.session, this.uri, run);
+      }
       case 'clear':
         this.outcomes.clear(this.uri);
         return this.stop();

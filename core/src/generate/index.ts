@@ -16,6 +16,7 @@ export { dumpPath } from './import/from-dumps';
 export { type Imported, importFiles } from './import/import';
 export { updatePlan } from './import/update';
 export { beginCluster, type NewFiles, type StarterOptions } from './new/begin';
+export { failureDraft } from './new/failure-draft';
 export { type ScenarioDraft, scenarioDrafts } from './new/scenario-drafts';
 export { type Platform, platforms, survivals } from './new/wishes';
 export {

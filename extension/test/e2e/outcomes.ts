@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
@@ -64,7 +64,10 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.runCommand('Regionwise: Show Report');
     const report = workbench.webview();
     const member = report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ });
-    await workbench.clickUntil(member.and(report.locator('[aria-pressed=false]')), report.locator('[data-part-down^=pd]'));
+    await workbench.clickUntil(
+      member.and(report.locator('[aria-pressed=false]')),
+      report.locator('[data-part-down^=pd]'),
+    );
     for (const host of ['10.1.1.1', '10.1.3.1']) await marked(workbench, host, /✕ gone · 1 of 3 PD left/);
     await workbench.screenshot('outcomes-clicked');
     await member.and(report.locator(':focus')).waitFor();
@@ -72,8 +75,17 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await marked(workbench, '10.1.3.1', /✕ gone · 2 of 3 PD left/);
   });
 
-  await tally.step('a manifest has them on the lines of its groups', async () => {
+  await tally.step('what is down is saved beside the topology', async () => {
     await workbench.save();
+    const name = 'z3-down.scenario.yaml';
+    const save = workbench.webview().getByRole('button', { name: 'Save as scenario' });
+    await workbench.clickUntil(save, workbench.tab(name));
+    const path = join(editor.workspace, 'three-zones', name);
+    assert.match(readFileSync(path, 'utf8'), /fail: zone=z3/);
+    rmSync(path);
+  });
+
+  await tally.step('a manifest has them on the lines of its groups', async () => {
     await workbench.closeAll();
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');

@@ -33,6 +33,7 @@ import {
   simulateRequest,
   trustNotification,
 } from '../protocol/requests';
+import { type SaveScenarioAnswer, saveScenarioRequest } from '../protocol/save-scenario';
 import { version } from '../version';
 import { capabilities } from './capabilities';
 import { readClient } from './client';
@@ -76,6 +77,7 @@ import { newScenario } from './requests/new-scenario';
 import { newTopology } from './requests/new-topology';
 import { planQuestions } from './requests/plan-questions';
 import { report } from './requests/report';
+import { saveScenario } from './requests/save-scenario';
 import { scenarioChoices } from './requests/scenario-choices';
 import { simulateFailure } from './requests/simulate';
 import type { Session } from './session';
@@ -211,6 +213,10 @@ function answer(session: Session): void {
   connection.onRequest<NewScenarioAnswer, void>(
     newScenarioRequest,
     by(newScenarioRequest, (): NewScenarioAnswer => ({ drafts: [] }), newScenario),
+  );
+  connection.onRequest<SaveScenarioAnswer | null, void>(
+    saveScenarioRequest,
+    by(saveScenarioRequest, nothing, saveScenario),
   );
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<PlanQuestionsAnswer | null, void>(

@@ -30,6 +30,7 @@ const asks = {
   another: { en: 'Another failure…', 'zh-cn': '模拟其他故障…' },
   scenarios: { en: 'Scenarios…', 'zh-cn': '场景…' },
   compare: { en: 'Compare with…', 'zh-cn': '对比…' },
+  save: { en: 'Save as scenario', 'zh-cn': '保存为场景' },
   clear: { en: 'Clear', 'zh-cn': '清除' },
 } satisfies Record<string, Template>;
 

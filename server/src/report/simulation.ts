@@ -47,7 +47,10 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
           ? events[0]?.subject
           : format(messages.writes, { time: printLongDuration(result.horizonMs, language) })
         : format(messages.failure, { failure });
-  const buttons = (['another', 'compare', 'clear'] as const).map((ask) => askButton(ask, language));
+  const buttons = [
+    view.down && askButton('save', language),
+    (['another', 'compare', 'clear'] as const).map((ask) => askButton(ask, language)),
+  ];
   // The title says what was simulated.
   const summary = { ...simulateSummary(result, { language, input: cluster.input }), subject: [] };
   const stops = stopsOf([result]);

@@ -171,6 +171,15 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
     await part('Fail zone z1').and(report(page).locator(':focus')).waitFor();
     assert.equal(await downLines.count(), 0);
   });
+  await tally.step('what is down is saved as a scenario', async () => {
+    await part('Fail zone z3').click();
+    await part('Save as scenario').click();
+    await page.locator('.editor:visible', { hasText: 'fail: zone=z3' }).waitFor();
+    await page
+      .locator('#failures option', { hasText: 'z3-down.scenario.yaml' })
+      .waitFor({ state: 'attached' });
+    await page.getByRole('tab', { name: 'topology.yaml' }).click();
+  });
 }
 
 export async function pasteOutput(page: Page): Promise<void> {

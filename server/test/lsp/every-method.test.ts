@@ -248,6 +248,10 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     assert.equal(drafts[0]?.uri, 'file:///shop/zone-outage.scenario.yaml');
     assert.match(drafts[0]?.text ?? '', /^topology: topology\.yaml\nevents:\n.*fail: zone=z1/m);
   },
+  async 'regionwise/saveScenario'(method) {
+    const { name } = await client.request<custom.NewFile>(method, { uri, run: { fail: 'zone=z3' } });
+    assert.equal(name, 'z3-down.scenario.yaml');
+  },
   async 'regionwise/newTopology'(method) {
     const answers: Record<string, string> = {};
     for (;;) {

@@ -10,6 +10,11 @@ import {
   scenariosRequest,
   simulateRequest,
 } from '../../../server/src/protocol/requests';
+import {
+  type SaveScenarioAnswer,
+  type SaveScenarioParams,
+  saveScenarioRequest,
+} from '../../../server/src/protocol/save-scenario';
 import type { Editors } from './editors';
 import type { FailureMenu } from './failure-menu';
 import type { Word } from './messages';
@@ -114,6 +119,20 @@ export class Answers {
     return answer?.problem === undefined ? answer : { ...(await report()), problem: answer.problem };
   }
 
+  private async save(): Promise<void> {
+    const { compared: _, ...run } = this.played ?? {};
+    const uri = this.editors.mainUri;
+    this.client.sync();
+    const answer = await this.client.request<SaveScenarioParams, SaveScenarioAnswer | null>(
+      saveScenarioRequest,
+      { uri, run },
+    );
+    if (answer === null || uri !== this.editors.mainUri) return;
+    if ('problem' in answer) this.elements.message.textContent = answer.problem;
+    // After a double click, both answers have the same name.
+    else if (this.editors.opened().files.every(({ name }) => name !== answer.name)) this.editors.add(answer);
+  }
+
   private isEmpty(): boolean {
     return this.editors.opened().files[0]?.text.trim() === '';
   }
@@ -132,6 +151,7 @@ export class Answers {
       this.play(runAfter(this.played, message));
     } else if (type === 'another' || type === 'scenarios') this.menu.focus();
     else if (type === 'compare') this.menu.focus((compared) => this.play({ ...this.played, compared }));
+    else if (type === 'save') void this.save();
     else this.play(undefined);
   }
 }

@@ -51,7 +51,8 @@ async function draftsBeside(session: Session, uri: string, names: readonly strin
   return drafts;
 }
 
-function freeName(stem: string, taken: readonly string[]): string {
+/** The name of a scenario file that is not taken. */
+export function freeName(stem: string, taken: readonly string[]): string {
   for (let number = 1; ; number += 1) {
     const name = `${stem}${number === 1 ? '' : `-${number}`}.scenario.yaml`;
     if (!taken.some((other) => other.toLowerCase() === name.toLowerCase())) return name;

@@ -1,0 +1,93 @@
+/** A simulated failure as a scenario that expects no worse an outcome. */
+
+import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { domainName } from '../../model/results/names';
+import type { SimulateResult } from '../../model/results/results';
+import { shareAt } from '../../simulator/simulation/shares';
+import type { ScenarioDraft } from './scenario-drafts';
+import { scalar } from './write-drafts';
+
+const messages = {
+  title: { en: 'Failure of {parts}', 'zh-cn': '{parts} 故障' },
+  expected: {
+    en: 'The limits are the outcome on the day when this file was saved.',
+    'zh-cn': '以下限值取自保存此文件时的模拟结果。',
+  },
+  back: {
+    en: 'Service returns only when the parts come back.',
+    'zh-cn': '只有故障部分恢复后，服务才会恢复。',
+  },
+  fails: {
+    en: 'The scenario fails although these limits hold: {headline}',
+    'zh-cn': '即使满足以下限值，此场景仍不通过：{headline}',
+  },
+} satisfies Record<string, Template>;
+
+export interface SimulatedFailure {
+  /** Failure domains that fail at time 0. */
+  readonly parts: readonly string[];
+  readonly how?: string | undefined;
+  readonly writes?: boolean | undefined;
+  /** The parts come back only because service would not return otherwise. */
+  readonly isHealAdded: boolean;
+  readonly result: SimulateResult;
+}
+
+/** `file`: the path of the topology from the scenario's folder. */
+export function failureDraft(failure: SimulatedFailure, file: string, language: Language): ScenarioDraft {
+  const { parts, how = 'crash', writes, isHealAdded, result } = failure;
+  const { healsMs, seed, verdict, outcome } = result;
+  const format = formatIn(language);
+  const title = format(messages.title, { parts: parts.map(domainName).join(', ') });
+  const subject = scalar(parts.join(','));
+  const lines = [
+    comment(title),
+    `topology: ${scalar(file)}`,
+    ...(seed === 1 ? [] : [`seed: ${seed}`]),
+    ...(writes ? ['writes: plan', `until: ${duration(result.horizonMs)}`] : []),
+    'events:',
+    `  - { at: 0 s, fail: ${subject}${how === 'crash' ? '' : `, how: ${how}`} }`,
+    ...(isHealAdded ? [`  ${comment(format(messages.back))}`] : []),
+    ...(healsMs === undefined ? [] : [`  - { at: ${duration(healsMs)}, heal: ${subject} }`]),
+    comment(format(messages.expected)),
+    ...(verdict.ok ? [] : [comment(format(messages.fails, { headline: outcome.headline }))]),
+    'expect:',
+    ...expectations(failure).map((expectation) => `  - { ${expectation} }`),
+  ];
+  const names = parts.slice(0, namedMost).map((path) => path.slice(path.lastIndexOf('=') + 1));
+  const name = `${names.join('-').replace(/[^\w.-]+/g, '-')}-down`;
+  return { name, title, text: `${lines.join('\n')}\n` };
+}
+
+/** So many parts give the file its name. */
+const namedMost = 3;
+
+/** Upper limits, so that a better cluster passes too. */
+function expectations({ result, isHealAdded }: SimulatedFailure): string[] {
+  const { lost, unavailable, client, healsMs = 0, curve } = result;
+  const lastingMs = healsMs / 2;
+  return [
+    `lost: ${shareLimit(lost)}`,
+    ...(isHealAdded
+      ? [`unavailable: ${shareLimit(shareAt(unavailable, lastingMs))}, at: ${duration(lastingMs)}`]
+      : []),
+    `unavailable: ${shareLimit(unavailable.at(-1)?.share ?? 0)}, at: end`,
+    ...(client.longestMs === null ? [] : [`downtime: "<= ${duration(client.longestMs)}"`]),
+    ...(curve.at(-1)?.underReplicated === 0 ? ['degraded: "= 0", at: end'] : []),
+  ];
+}
+
+function shareLimit(share: number): string {
+  return share === 0 ? '"= 0"' : `"<= ${Math.min(1000, Math.ceil(share * 1000)) / 10} %"`;
+}
+
+/** Rounded up to a second. */
+function duration(ms: number): string {
+  const seconds = Math.ceil(ms / 1000);
+  return seconds > 0 && seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
+}
+
+/** A name from a file may hold a line break. */
+function comment(text: string): string {
+  return `# ${text.replace(/\s+/g, ' ')}`;
+}
