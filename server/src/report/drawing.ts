@@ -59,6 +59,8 @@ export interface Look {
   /** The states are real, not simulated: what is down stays down when the reader fails another part. */
   readonly isPresent?: true;
   readonly title?: Markup;
+  /** Where TiFlash keeps its data in S3: the bucket and its bytes. */
+  readonly bucket?: string | undefined;
 }
 
 interface Pen extends Look, View {
@@ -109,7 +111,7 @@ export function drawing(
   ];
   const hint =
     alone.length === 0 ? undefined : html` <span class="scripted if-saved">${format(messages.alone)}</span><span class="if-live">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${look.bucket && html`<p class="bucket"><b>S3</b> ${look.bucket}</p>`}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {

@@ -23,6 +23,9 @@ export const pictureStyle = `
 .card { flex: 1 1 180px; min-width: 0; padding: 8px 12px 12px; border: 1px solid var(--line); border-radius: 8px; }
 .card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
 .card > small { display: block; margin-bottom: 8px; font-size: 12px; }
+.bucket { margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--purple) 45%, var(--bg)); border-radius: 8px;
+  background: color-mix(in srgb, var(--purple) 6%, var(--bg)); font-size: 13px; text-align: center; }
+.bucket b { margin-right: 6px; }
 .name { min-width: 24px; min-height: 24px; font-size: 12px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
 .card > .name { display: block; width: 100%; font-size: 14px; font-weight: 650; }
 button.name:hover { color: var(--link); text-decoration: underline; }

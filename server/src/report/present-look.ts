@@ -2,13 +2,15 @@
 
 import { formatIn, type Language, type Template } from '#core/base';
 import { type ClusterReport, percent, type SeenNode, type TopologyInstance } from '#core/model';
-import { fillStep, type Look, type NodeState, nodeStates } from './drawing';
+import { sizeLines } from '#core/present';
+import { fillStep, instancesIn, type Look, type NodeState, nodeStates } from './drawing';
 
 const messages = {
   down: { en: 'down', 'zh-cn': '故障' },
   leaving: { en: 'leaving', 'zh-cn': '下线中' },
   gone: { en: 'removed', 'zh-cn': '已移除' },
   fill: { en: 'disk {share} full', 'zh-cn': '磁盘已用 {share}' },
+  unsized: { en: 'The amount of data is unknown', 'zh-cn': '数据量未知' },
 } satisfies Record<string, Template>;
 
 const drawnStates = { down: 'failed', leaving: 'impaired', gone: 'outside' } as const;
@@ -18,7 +20,8 @@ function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
 }
 
 /** Measured fills outrank the average of `size`. The two are not mixed, because they would look alike. */
-export function presentLook({ seen = [], size }: ClusterReport, language: Language): Look {
+export function presentLook(cluster: ClusterReport, language: Language): Look {
+  const { seen = [], size } = cluster;
   const format = formatIn(language);
   const byId = new Map(seen.map((node) => [node.id, node]));
   const isMeasured = seen.some(({ fill }) => fill !== undefined);
@@ -34,6 +37,7 @@ export function presentLook({ seen = [], size }: ClusterReport, language: Langua
   return {
     caption: isMeasured ? 'filled' : disks.length > 0 ? 'average' : 'squares',
     isPresent: true,
+    bucket: bucketOf(cluster, language),
     states: nodeStates.filter((state) => seen.some((node) => stateOf(node) === state)),
     stateOf: ({ id }) => stateOf(byId.get(id) ?? { id }),
     fillOf: (instance) => {
@@ -48,4 +52,10 @@ export function presentLook({ seen = [], size }: ClusterReport, language: Langua
       ];
     },
   };
+}
+
+/** What the Write Nodes keep in S3 today, in the words of `size`. Nothing for a cluster without them. */
+export function bucketOf({ topology, size }: ClusterReport, language: Language): string | undefined {
+  if (!instancesIn(topology).some(({ tiflashMode }) => tiflashMode === 'write')) return undefined;
+  return (size && sizeLines(size, language).s3?.text) ?? messages.unsized[language];
 }

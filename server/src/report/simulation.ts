@@ -17,6 +17,7 @@ import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { momentAt } from './moments';
+import { bucketOf } from './present-look';
 import { summaryBlock } from './summary';
 import { eventTicks, pointsOf, positionOf, stopsOf, worstTime } from './time-axis';
 import { writeCharts } from './write-charts';
@@ -137,6 +138,7 @@ function timeline(
   const [before, after] = messages.cluster[language].split('{time}');
   const look: Look = {
     title: html`${before}${time}${after}`,
+    bucket: bucketOf(cluster, language),
     caption: /[^-]/.test(now?.fills ?? '') ? 'filled' : 'squares',
     states: nodeStates.filter((state) => moments.some(({ states }) => Object.values(states).includes(state))),
     stateOf: (instance) => now?.states[numbers.get(instance) ?? -1],

@@ -94,4 +94,15 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
     const rows = textOf(reportPage(made)).match(/10\.7\.0\.3\d:9000 Up [^%]*? S3/g);
     assert.equal(rows?.length, 2, 'the table of stores has no share of a disk for a Write Node');
   });
+
+  it('draws S3 with its bytes where the plan has the tables, and only for Write Nodes', () => {
+    const buckets = (made: ReportData) =>
+      [...reportPage(made).matchAll(/<p class="bucket">.*?<\/p>/g)].map(([bucket]) => textOf(bucket));
+    const [present, simulated] = buckets(data());
+    assert.match(present ?? '', /^S3 [\d.]+ [GT]B in \S+ today$/);
+    assert.equal(simulated, present);
+    const unplanned = reportData(readFileSync('samples/disaggregated/topology.yaml', 'utf8'));
+    assert.equal(buckets(unplanned)[0], 'S3 The amount of data is unknown');
+    assert.deepEqual(buckets(reportData(topologyText(1, 1))), []);
+  });
 });
