@@ -74,6 +74,14 @@ const [namedMost, namedAloneMost] = [4, 24];
 /** Cards with so few instances stand side by side on a narrow page too. */
 const fewPerCard = 8;
 
+/** With more instances than this in a card, it takes the whole width, so that a rack needs one row. */
+const manyPerCard = 24;
+
+/** Whether the drawing takes most of a screen. */
+export function isCrowded({ children }: TopologyNode): boolean {
+  return children.some((card) => instancesIn(card).length > manyPerCard);
+}
+
 /** A share of a disk as a step of a square. A disk with any data shows some. */
 export function fillStep(share: number): number {
   return share <= 0 ? 0 : Math.min(fillSteps, Math.max(1, Math.round(share * fillSteps)));
@@ -109,9 +117,12 @@ export function drawing(
     ),
     look.states?.map((state) => key('tikv', state, format(messages[state]))),
   ];
+  const density = isCrowded(topology) ? ' many' : instances.length <= fewPerCard * cards.length ? ' few' : '';
   const hint =
-    alone.length === 0 ? undefined : html` <span class="scripted if-saved">${format(messages.alone)}</span><span class="if-live">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${instances.length <= fewPerCard * cards.length ? ' few' : ''}">${drawn}</div>${look.bucket && html`<p class="bucket"><b>S3</b> ${look.bucket}</p>`}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+    alone.length === 0
+      ? undefined
+      : html` <span class="scripted if-saved">${format(messages.alone)}</span><span class="if-live">${format(messages.click)}</span>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${density}">${drawn}</div>${look.bucket && html`<p class="bucket"><b>S3</b> ${look.bucket}</p>`}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {

@@ -20,7 +20,7 @@ const withFailed = '.topology:is([data-present], :not(.choosing))';
 export const pictureStyle = `
 .topology { position: relative; }
 .cards { display: flex; flex-wrap: wrap; gap: 10px; }
-.card { flex: 1 1 180px; min-width: 0; padding: 8px 12px 12px; border: 1px solid var(--line); border-radius: 8px; }
+.card { flex: 1 1 180px; min-width: 0; padding: 8px 12px 12px; border: 1px solid color-mix(in srgb, var(--fg) 24%, var(--bg)); border-radius: 8px; }
 .card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
 .card > small { display: block; margin-bottom: 8px; font-size: 12px; }
 .bucket { margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--purple) 45%, var(--bg)); border-radius: 8px;
@@ -37,6 +37,14 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .named .rows { display: block; }
 .squares, .machine { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; align-items: start; }
 .squares:has(.machine) { gap: 4px 7px; }
+.many { gap: 6px; }
+.many .card { flex-basis: 100%; padding: 2px 10px 4px; }
+.many .card > .name { display: inline-block; width: auto; margin-right: 8px; }
+.many .card > small { display: inline; }
+.many .card > .rows { display: flex; flex-wrap: wrap; gap: 0 16px; }
+.many .card > .rows > .row { display: flex; gap: 2px; }
+.many .row > .name { flex: none; max-width: 120px; }
+.many .squares:has(.machine) { gap: 0 5px; }
 
 .machine { position: relative; gap: 1px; padding-bottom: 7px; }
 .bar { position: absolute; inset: auto 0 0; width: 100%; height: 7px; border-block: 2px solid var(--bg); border-radius: 3px; background: color-mix(in srgb, var(--fg) 28%, var(--bg)); }

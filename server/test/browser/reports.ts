@@ -13,7 +13,7 @@ import type { ReportData } from '#core/model/results/report';
 import type { Tally } from '../../../tools/ci/tally';
 import { isExhaustive } from '../../../tools/mocha/runs';
 import { reportPage, withNonce } from '../../src/report/page';
-import { reportData, topologyText } from '../report/fixture';
+import { rackedText, reportData, topologyText } from '../report/fixture';
 import { audit, coloursOnly, unfold, withoutColours } from './audit';
 import { failureOf, filesIn, samples } from './samples';
 
@@ -122,6 +122,18 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     assert.ok(at !== null && popup !== null);
     assert.deepEqual([at.width, Math.round(at.y - popup.y - popup.height)], [24, 6]);
     assert.ok(popup.y >= 0 && popup.x >= 0 && popup.x + popup.width <= 370);
+  });
+  await tally.step('150 stores in 15 racks fit one screen, also a narrow one', async () => {
+    await open(page, reportData(rackedText()));
+    for (const [width, heightMost] of [
+      [1400, 350],
+      [720, 500],
+      [370, 700],
+    ] as const) {
+      await page.setViewportSize({ width, height: 800 });
+      const cards = await page.locator('.cards:visible').boundingBox();
+      assert.ok(cards !== null && cards.height <= heightMost, `${cards?.height} px high at ${width} px`);
+    }
   });
   await page.close();
 }

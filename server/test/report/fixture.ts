@@ -30,6 +30,16 @@ export function topologyText(zones: number, hosts: number, zoneName = (zone: num
   ].join('\n');
 }
 
+/** Three zones of `racks` racks. A rack has five machines with two stores each. */
+export function rackedText(racks = 5): string {
+  const second = (store: string) =>
+    store + store.replace('    config:', '    port: 20161\n    status_port: 20181\n$&');
+  return topologyText(3, 5 * racks)
+    .replace('[zone, host]', '[zone, rack, host]')
+    .replace(/host: h\d-(\d+)/g, (label, host) => `rack: r${Math.ceil(host / 5)}, ${label}`)
+    .replace(/ {2}- host: \S+\n {4}config:\n.*\n/g, second);
+}
+
 export interface Extras {
   readonly language?: Language;
   readonly plan?: string;
