@@ -9,6 +9,7 @@ import { compareBuilds } from './builds';
 import { measureBusy } from './busy';
 import { measureChange } from './change';
 import { measureCheck } from './check';
+import { measureClicks } from './clicks';
 import { measureDesign } from './design';
 import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
@@ -65,6 +66,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'simulation zone', run: async () => measureZoneFailure() },
     { name: 'simulation returns', run: async () => measureReturns() },
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
+    { name: 'clicks', run: measureClicks },
     { name: 'writes', run: async () => measureWrites() },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },
