@@ -1,9 +1,10 @@
-import { type ExtensionContext, commands as editorCommands, workspace } from 'vscode';
-import { commands } from '../../server/src/protocol/requests';
+import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
+import { commands, readTab } from '../../server/src/protocol/requests';
 import { ChangePanels } from '../webview/change-panels';
 import { ImportPanel } from '../webview/import-panel';
 import { ReportPanels } from '../webview/panel';
 import { type CreateClient, Session } from './client';
+import { ClusterAtHand } from './commands/clusterAtHand';
 import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
 import { explainRule, registerRulePages } from './commands/explainRule';
@@ -13,9 +14,10 @@ import { design, newTopology } from './commands/newTopology';
 import { openSample } from './commands/openSample';
 import { restartServer } from './commands/restartServer';
 import { runScenario } from './commands/runScenario';
-import { showReport } from './commands/showReport';
 import { simulateFailure } from './commands/simulateFailure';
 import { sizeCluster } from './commands/sizeCluster';
+import { importCommand, offerLog, restartCommand, sampleCommand } from './commands/waysOut';
+import type { Detected } from './detect';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
 import { simulate } from './simulate';
@@ -37,6 +39,23 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const changes = new ChangePanels(context.workspaceState);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const desk = { session, outcomes, reports };
+  const atHand = new ClusterAtHand(session, () => reports.activeCluster ?? imports.activeCluster);
+
+  // The editor says nothing when a command fails that a page has started.
+  const register = (command: string, run: (...args: unknown[]) => unknown) =>
+    editorCommands.registerCommand(command, async (...args: unknown[]) => {
+      try {
+        await run(...args);
+      } catch (error) {
+        session.output.error(error instanceof Error ? error : String(error));
+        offerLog(l10n.t('The command failed: {0}', error instanceof Error ? error.message : String(error)));
+      }
+    });
+  const onCluster = (command: string, run: (uri: Uri, ...args: unknown[]) => unknown, alsoTakes?: Detected) =>
+    register(command, async (argument, ...args) => {
+      const uri = await atHand.find(argument, alsoTakes);
+      if (uri !== undefined) await run(uri, ...args);
+    });
 
   context.subscriptions.push(
     session,
@@ -46,38 +65,21 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     imports,
     new ScenarioTests(session),
     registerRulePages(session),
-    editorCommands.registerCommand(commands.showReport, (uri: unknown, tab: unknown) =>
-      showReport(reports, status.atHand(uri), tab),
-    ),
-    editorCommands.registerCommand(
-      commands.simulateFailure,
-      (uri: unknown, fail: unknown, cluster: unknown) =>
-        simulateFailure(desk, status.atHand(uri), fail, cluster),
-    ),
-    editorCommands.registerCommand(commands.playScenario, (uri: unknown, beside: unknown) =>
-      runScenario(desk, status.atHand(uri), beside),
-    ),
-    editorCommands.registerCommand(commands.compareDeployed, (uri: unknown, deployed: unknown) =>
-      compareDeployed(session, changes, status.atHand(uri), deployed),
-    ),
-    editorCommands.registerCommand(commands.sizeCluster, (uri: unknown, key: unknown) =>
-      sizeCluster(session, status.atHand(uri), key),
-    ),
-    editorCommands.registerCommand(commands.createPlan, (uri: unknown) =>
-      createPlan(session, status.atHand(uri)),
-    ),
-    editorCommands.registerCommand(commands.newScenario, (uri: unknown) =>
-      newScenario(session, status.atHand(uri)),
-    ),
-    editorCommands.registerCommand(commands.newTopology, (uri: unknown) => newTopology(session, uri)),
-    editorCommands.registerCommand(commands.design, (uri: unknown) => design(session, uri)),
-    editorCommands.registerCommand(commands.explainRule, (code: unknown) => explainRule(code)),
-    editorCommands.registerCommand('regionwise.importClipboard', () =>
-      importClipboard(session, imports, imports.activeCluster ?? status.atHand(undefined)),
-    ),
-    editorCommands.registerCommand('regionwise.openSample', () => openSample(context.extensionUri)),
-    editorCommands.registerCommand(showLogCommand, () => session.output.show()),
-    editorCommands.registerCommand('regionwise.restartServer', () => restartServer(session)),
+    atHand,
+    onCluster(commands.showReport, (uri, tab) => reports.open(uri, undefined, readTab(tab))),
+    onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),
+    onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
+    onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),
+    onCluster(commands.sizeCluster, (uri, key) => sizeCluster(session, uri, key)),
+    onCluster(commands.createPlan, (uri) => createPlan(session, uri)),
+    onCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
+    register(commands.newTopology, (uri) => newTopology(session, uri)),
+    register(commands.design, (uri) => design(session, uri)),
+    register(commands.explainRule, explainRule),
+    register(importCommand, async () => importClipboard(session, imports, await atHand.withoutAsking())),
+    register(sampleCommand, () => openSample(context.extensionUri)),
+    register(showLogCommand, () => session.output.show()),
+    register(restartCommand, () => restartServer(session)),
     reports.register(),
     changes.register(),
     workspace.onDidGrantWorkspaceTrust(() => session.sendTrust()),

@@ -3,9 +3,9 @@ import {
   CancellationTokenSource,
   type Disposable,
   type ExtensionContext,
-  commands as editorCommands,
   env,
   type LogOutputChannel,
+  l10n,
   MarkdownString,
   ProgressLocation,
   window,
@@ -23,13 +23,11 @@ import {
   type WorkDone,
 } from '../../server/src/protocol/requests';
 import { askForValues } from './ask-values';
+import { offerLog } from './commands/waysOut';
 import { documentSelector } from './documents';
 import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
 import { syncOnlyOurs } from './synchronization';
-
-/** Set while the language server runs; commands that need it stay out of the palette before. */
-const runningKey = 'regionwise.running';
 
 /** Only for the compiler: the library's own would have to be loaded before the first start. */
 const progressOf = <Value>(): ProgressType<Value> => ({ __: undefined, _pr: undefined });
@@ -48,6 +46,8 @@ export type CreateClient = (
 export class Session implements Disposable {
   readonly output: LogOutputChannel = window.createOutputChannel('Regionwise', { log: true });
   private started: Promise<BaseLanguageClient> | undefined;
+  /** The progress token of the newest request of each method. */
+  private readonly newest = new Map<string, string>();
 
   constructor(
     private readonly context: ExtensionContext,
@@ -80,19 +80,26 @@ export class Session implements Disposable {
       : client.sendRequest<Answer>(method, params, token);
   }
 
-  /** Sends a request that may take long, with a notification that says how far it is and can cancel it: then the answer is null. */
+  /**
+   * Sends a request that may take long, with a notification that says how far it is and can cancel it. Null where the reader
+   * has cancelled it, has asked anew, or has been told that there is no answer.
+   */
   async requestWithProgress<Answer>(title: string, method: string, params: WorkDone): Promise<Answer | null> {
     const client = await this.start();
     const location = ProgressLocation.Notification;
     return window.withProgress({ location, title, cancellable: true }, async (progress, token) => {
       const workDoneToken = globalThis.crypto.randomUUID();
+      this.newest.set(method, workDoneToken);
       let reached = 0;
       const listener = client.onProgress(workDone, workDoneToken, ({ percentage = reached, message }) => {
         progress.report({ increment: percentage - reached, message: message ?? `${percentage} %` });
         reached = percentage;
       });
       try {
-        return await client.sendRequest<Answer>(method, { ...params, workDoneToken }, token);
+        const answer = await client.sendRequest<Answer | null>(method, { ...params, workDoneToken }, token);
+        if (answer === null && !token.isCancellationRequested && this.newest.get(method) === workDoneToken)
+          offerLog(l10n.t('“{0}” ended without a result. Run the command again.', title));
+        return answer;
       } catch (error) {
         if (token.isCancellationRequested) return null;
         throw error;
@@ -142,7 +149,6 @@ export class Session implements Disposable {
   async stop(): Promise<void> {
     const client = await this.started?.catch(() => undefined);
     this.started = undefined;
-    await editorCommands.executeCommand('setContext', runningKey, false);
     await client?.dispose();
   }
 
@@ -159,7 +165,6 @@ export class Session implements Disposable {
     client.onRequest(readFileRequest, readFile);
     client.onRequest(listFolderRequest, listFolder);
     await client.start();
-    await editorCommands.executeCommand('setContext', runningKey, true);
     return client;
   }
 

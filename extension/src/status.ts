@@ -6,14 +6,13 @@ import {
   l10n,
   languages,
   type TextEditor,
-  type Uri,
   window,
   workspace,
 } from 'vscode';
 import { commands, type StatusParams } from '../../server/src/protocol/requests';
 import { documentSelector } from './documents';
 
-/** Set while the active editor holds a topology; menus and most commands depend on it. */
+/** Set while the active editor holds a topology; the menus of the editor depend on it. */
 const activeKey = 'regionwise.topologyActive';
 
 /** What each kind of file is called in the status; a kind that is not here is shown as it is. */
@@ -38,7 +37,6 @@ export class TopologyStatus implements Disposable {
   private readonly subscription: Disposable;
   private items: { readonly file: LanguageStatusItem; readonly server: LanguageStatusItem } | undefined;
   private verdict: LanguageStatusItem | undefined;
-  private lastTopology: Uri | undefined;
 
   constructor() {
     this.subscription = Disposable.from(
@@ -54,11 +52,6 @@ export class TopologyStatus implements Disposable {
     if (editor?.document.uri.toString() === status.uri) this.show(editor);
   }
 
-  /** What a command is about that names no file: nothing while a text has the focus, else the topology seen last. */
-  atHand(argument: unknown): unknown {
-    return argument ?? (window.activeTextEditor === undefined ? this.lastTopology : undefined);
-  }
-
   dispose(): void {
     this.subscription.dispose();
     this.clear();
@@ -67,7 +60,6 @@ export class TopologyStatus implements Disposable {
   private show(editor: TextEditor | undefined): void {
     const status = editor && this.latest.get(editor.document.uri.toString());
     const isTopology = status !== undefined && !withoutCluster.includes(status.kind);
-    if (isTopology) this.lastTopology = editor?.document.uri;
     void editorCommands.executeCommand('setContext', activeKey, isTopology);
     if (status === undefined || (status.kind === 'none' && status.unread === undefined)) this.clear();
     else this.fill(status, isTopology);

@@ -8,6 +8,7 @@ import {
   designRequest,
 } from '../../server/src/protocol/design';
 import type { Session } from '../src/client';
+import { offerLog } from '../src/commands/waysOut';
 import { PageRequests } from './live/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
@@ -19,7 +20,7 @@ export async function chooseDesign(session: Session, wish: DesignParams): Promis
     inputs: {},
     onlyForm: true,
   });
-  if (form === null) return undefined;
+  if (form === null) return offerLog(l10n.t('The search for designs could not start.'));
   if ('problem' in form) return void window.showErrorMessage(form.problem);
   const panel = window.createWebviewPanel('regionwise.design', form.title, ViewColumn.Active, {
     enableScripts: true,

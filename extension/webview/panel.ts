@@ -79,6 +79,12 @@ export class ReportPanels implements WebviewPanelSerializer {
     await this.adopt(panel, uri, played ?? (failure && { failure }), tab);
   }
 
+  /** The topology of the report that has the focus. */
+  get activeCluster(): Uri | undefined {
+    const [uri] = [...this.panels].find(([, report]) => report.isActive()) ?? [];
+    return uri === undefined ? undefined : Uri.parse(uri);
+  }
+
   /** Whether the report plays the failure of a topology again whenever the text changes. */
   follows(uri: Uri): boolean {
     return this.panels.get(uri.toString())?.isPlaying() === true;
@@ -254,6 +260,10 @@ class ReportPanel {
         this.outcomes.clear(this.uri);
         return this.stop();
     }
+  }
+
+  isActive(): boolean {
+    return this.panel.active;
   }
 
   isPlaying(): boolean {

@@ -4,8 +4,8 @@
  */
 
 export { type Description, describeCluster } from './description/describe';
-export { listDomains, resolveFailure } from './description/failures/failure-domain';
-export { nodesOf } from './description/nodes';
+export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
+export { type Node, nodesOf } from './description/nodes';
 export { idsIn } from './results/absences';
 export { monthMs, printBytes, printLongDuration, printMonths } from './results/amounts';
 export type { Budget, BudgetPart } from './results/budget';
@@ -21,7 +21,7 @@ export {
 export { hasKnownDisks, isInS3 } from './results/disk-fill';
 export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';
-export { domainName, levelWord, shortName } from './results/names';
+export { domainName, levelName, levelWord, shortName } from './results/names';
 export type { NextStep } from './results/next-step';
 export {
   type AnswerOutcome,

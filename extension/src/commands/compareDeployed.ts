@@ -1,4 +1,4 @@
-import { l10n, Uri, window, workspace } from 'vscode';
+import { l10n, Uri, window } from 'vscode';
 import { readDeployed } from '../../../server/src/protocol/read-deployed';
 import {
   type ChangeAnswer,
@@ -10,18 +10,14 @@ import {
 } from '../../../server/src/protocol/requests';
 import type { ChangePanels } from '../../webview/change-panels';
 import type { Session } from '../client';
-import { uriArgument } from '../documents';
 
 /** *Compare with the Deployed Version…*: opens the plan from that version to the text in the editor. */
 export async function compareDeployed(
   session: Session,
   panels: ChangePanels,
-  argument: unknown,
+  uri: Uri,
   given: unknown,
 ): Promise<void> {
-  const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
-  if (uri === undefined) return;
-  await workspace.openTextDocument(uri);
   const deployed = readDeployed(given) ?? (await pickDeployed(session, uri));
   if (deployed === undefined) return;
   const params: ChangeParams = { uri: uri.toString(), deployed };
@@ -56,6 +52,8 @@ async function askWhere(kind: Deployed['kind'], uri: Uri): Promise<string | unde
       await window.showInputBox({
         prompt: l10n.t('The branch, tag or commit that is deployed'),
         placeHolder: 'origin/main',
+        validateInput: (typed) =>
+          typed.trim() === '' ? l10n.t('Type a branch, a tag or a commit.') : undefined,
       })
     )?.trim();
   const picked = await window.showOpenDialog({

@@ -22,34 +22,39 @@ export function registerRulePages(session: Session): Disposable {
     async provideTextDocumentContent(uri) {
       const params: ExplainParams = { code: ruleCode(uri.path) };
       const answer = await session.request<ExplainAnswer | null>(explainRequest, params);
-      return answer?.markdown ?? l10n.t('There is no rule {0}.', params.code);
+      return (
+        answer?.markdown ?? l10n.t('There is no rule {0}. `regionwise explain` lists them all.', params.code)
+      );
     },
   });
 }
 
 /** Shows the page of a rule: of the given code, else of one that the reader picks. */
 export async function explainRule(argument: unknown): Promise<void> {
-  const code = typeof argument === 'string' ? argument : await pickCode();
-  if (code === undefined || code === '') return;
+  const code = typeof argument === 'string' && argument !== '' ? argument : await pickCode();
+  if (code === undefined) return;
   const page = Uri.from({ scheme: rulePageScheme, path: rulePagePath(code) });
   await editorCommands.executeCommand('markdown.showPreviewToSide', page);
 }
 
-/** The codes found in the active document, the one at the cursor first. */
+/** The codes found in the active document, the one at the cursor first. Without any, those of all open files. */
 async function pickCode(): Promise<string | undefined> {
   const editor = window.activeTextEditor;
-  if (editor === undefined) return undefined;
-  const cursor = editor.selection.active;
-  const found = languages
-    .getDiagnostics(editor.document.uri)
-    .filter(({ source }) => source === 'regionwise')
-    .sort((a, b) => distance(a, cursor.line) - distance(b, cursor.line));
+  const isOurs = ({ source }: Diagnostic) => source === 'regionwise';
+  const line = editor?.selection.active.line ?? 0;
+  const here = (editor === undefined ? [] : languages.getDiagnostics(editor.document.uri))
+    .filter(isOurs)
+    .sort((a, b) => distance(a, line) - distance(b, line));
+  const found = here.length > 0 ? here : languages.getDiagnostics().flatMap(([, all]) => all.filter(isOurs));
   const first = new Map(found.map((diagnostic) => [codeOf(diagnostic), diagnostic] as const).reverse());
   const items = [...first].reverse().map(([label, { message }]) => ({ label, detail: message }));
-  if (items.length === 0) {
-    await window.showInformationMessage(l10n.t('Nothing was found in this file.'));
-    return undefined;
-  }
+  if (items.length === 0)
+    return window.showInputBox({
+      prompt: l10n.t('The open files have no findings. Type the code of a rule.'),
+      value: 'labels/value-slip',
+      validateInput: (typed) =>
+        /^[\w-]+\/[\w-]+$/.test(typed) ? undefined : l10n.t('A code looks like labels/value-slip.'),
+    });
   const picked = await window.showQuickPick(items, { placeHolder: l10n.t('Which rule?') });
   return picked?.label;
 }

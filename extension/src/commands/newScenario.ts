@@ -1,16 +1,16 @@
 import { l10n, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { type NewScenarioAnswer, newScenarioRequest } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
-import { uriArgument } from '../documents';
+import { showNotWritten } from './waysOut';
 
 /** *New Scenario…*: fills an empty scenario file, or creates a scenario beside a topology. Never writes over a file. */
-export async function newScenario(session: Session, argument: unknown): Promise<void> {
-  const uri = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
-  const document = uri && (await workspace.openTextDocument(uri));
-  const answer =
-    uri && (await session.request<NewScenarioAnswer>(newScenarioRequest, { uri: uri.toString() }));
-  if (document === undefined || !answer?.drafts.length) {
-    await window.showInformationMessage(l10n.t('A scenario needs a saved topology in its folder.'));
+export async function newScenario(session: Session, uri: Uri): Promise<void> {
+  const document = await workspace.openTextDocument(uri);
+  const answer = await session.request<NewScenarioAnswer>(newScenarioRequest, { uri: uri.toString() });
+  if (answer.drafts.length === 0) {
+    await window.showInformationMessage(
+      l10n.t('A scenario needs the topology of a whole cluster in its folder. Save one there first.'),
+    );
     return;
   }
   const items = answer.drafts.map((draft) => ({ label: draft.label, description: draft.detail, draft }));
@@ -28,5 +28,5 @@ export async function newScenario(session: Session, argument: unknown): Promise<
     edit.insert(target, end, (end.character > 0 ? '\n' : '') + text);
   } else edit.createFile(target, { contents: new TextEncoder().encode(text), overwrite: false });
   if (await workspace.applyEdit(edit)) await window.showTextDocument(target, { preview: false });
-  else await window.showErrorMessage(l10n.t('{0} could not be created.', target.path));
+  else showNotWritten(target);
 }

@@ -1,5 +1,6 @@
 import {
   commands as editorCommands,
+  l10n,
   Range,
   type TextDocument,
   type Uri,
@@ -19,8 +20,11 @@ import { chooseDesign } from '../../webview/design-panel';
 import { askAll } from '../ask-question';
 import type { Session } from '../client';
 import { detect } from '../detect';
+import { detectIn } from '../detect-in';
 import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
+import { pick } from './pick';
+import { offerFirstCluster } from './waysOut';
 
 /** Where the files go: into the folder, the topology perhaps into a document that is there and empty. */
 interface Destination {
@@ -40,11 +44,25 @@ export async function newTopology(session: Session, argument: unknown): Promise<
   await begin(session, params, { folder, empty });
 }
 
-/** *Design…*: the same for a plan, which has the answers. */
+/** *Design…*: the same for a plan, which has the answers. Outside a plan, the reader picks one of the workspace. */
 export async function design(session: Session, argument: unknown): Promise<void> {
-  const plan = await documentOf(argument);
+  const open = await documentOf(argument);
+  const isPlan = open !== undefined && (argument !== undefined || detectIn(open) === 'plan');
+  const plan = isPlan ? open : await pickPlan();
   if (plan !== undefined)
     await begin(session, { plan: plan.uri.toString() }, { folder: folderOf(plan), empty: undefined });
+}
+
+async function pickPlan(): Promise<TextDocument | undefined> {
+  const found = await workspace.findFiles('**/*.plan.{yaml,yml}', '**/node_modules/**');
+  if (found.length === 0)
+    return offerFirstCluster(
+      l10n.t('This workspace has no plan. New Topology… designs a cluster without one.'),
+    );
+  const plans = found.map((uri) => ({ label: workspace.asRelativePath(uri), detail: '', uri }));
+  plans.sort((a, b) => a.label.localeCompare(b.label));
+  const picked = await pick(l10n.t('Design a cluster for which plan?'), plans);
+  return picked && workspace.openTextDocument(picked.uri);
 }
 
 async function begin(
@@ -94,12 +112,12 @@ async function documentOf(argument: unknown): Promise<TextDocument | undefined> 
   return uri === undefined ? window.activeTextEditor?.document : workspace.openTextDocument(uri);
 }
 
-async function fill(document: TextDocument, { text }: NewFile): Promise<TextDocument> {
+async function fill(document: TextDocument, file: NewFile): Promise<TextDocument> {
   const edit = new WorkspaceEdit();
   const all = new Range(document.positionAt(0), document.positionAt(document.getText().length));
-  edit.replace(document.uri, all, text);
-  await workspace.applyEdit(edit);
-  return document;
+  edit.replace(document.uri, all, file.text);
+  // Where the editor refuses the edit, the text is not lost.
+  return (await workspace.applyEdit(edit)) ? document : createFile(file, undefined);
 }
 
 function isEmpty(document: TextDocument): boolean {

@@ -8,16 +8,14 @@ import {
 } from '../../../server/src/protocol/plan-questions';
 import { askAll } from '../ask-question';
 import type { Session } from '../client';
-import { uriArgument } from '../documents';
+import { showNotWritten } from './waysOut';
 
 /** The answers that are not written yet, by topology. After Escape, the next start has them again. */
 const unwritten = new Map<string, Map<string, string>>();
 
 /** *Size this cluster…*: asks for what the files do not say, or for `key` alone, and writes it into the plan. */
-export async function sizeCluster(session: Session, argument: unknown, key?: unknown): Promise<void> {
-  const topology = uriArgument(argument) ?? window.activeTextEditor?.document.uri;
-  if (topology !== undefined) await workspace.openTextDocument(topology);
-  const uri = topology?.toString() ?? '';
+export async function sizeCluster(session: Session, topology: Uri, key?: unknown): Promise<void> {
+  const uri = topology.toString();
   const drafts = unwritten.get(uri) ?? new Map<string, string>();
   unwritten.set(uri, drafts);
   const last = await askAll<PlanEdit | PlanUnchanged>(async (answers) => {
@@ -29,8 +27,7 @@ export async function sizeCluster(session: Session, argument: unknown, key?: unk
   if ('message' in last) return void window.showInformationMessage(last.message);
   const plan = Uri.parse(last.uri);
   const name = workspace.asRelativePath(plan);
-  if (!(await write(plan, last)))
-    return void window.showErrorMessage(l10n.t('{0} could not be written.', name));
+  if (!(await write(plan, last))) return showNotWritten(plan);
   unwritten.delete(uri);
   // The topology stays in view: the lenses are the answer.
   void window

@@ -27,11 +27,8 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step('another YAML file is left in peace', async () => {
     writeFileSync(join(editor.workspace, 'workflow.yaml'), 'on: push\njobs:\n  build:\n    runs-on: linux\n');
     await workbench.openFile('workflow.yaml');
-    assert.deepEqual(await workbench.offeredCommands('Regionwise'), [
-      'Regionwise: Import from Clipboard',
-      'Regionwise: New Topology…',
-      'Regionwise: Open a Sample with a Mistake',
-    ]);
+    assert.equal(await workbench.page.locator('.editor-actions [aria-label^="Show Report"]').count(), 0);
+    assertSome(await workbench.offeredCommands('Regionwise: S'), /Simulate Failure…/);
   });
 
   await tally.step('a topology is checked as soon as it is open', async () => {
@@ -129,7 +126,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.closeAll();
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
-    await workbench.pick('zone=z3', () => workbench.screenshot('failure-choice'));
+    await workbench.pick('Zone z3', () => workbench.screenshot('failure-choice'));
     await workbench.webview().getByRole('heading', { name: 'Failure of zone=z3' }).waitFor();
     await workbench.screenshot('failure');
   });

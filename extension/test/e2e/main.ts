@@ -8,6 +8,7 @@ import { startEditor } from './editor';
 import { importClipboard } from './import';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
+import { palette } from './palette';
 import { scenarios } from './scenarios';
 import { Workbench } from './workbench';
 
@@ -27,6 +28,7 @@ async function main(): Promise<void> {
     const tally = new Tally('e2e', (step) => workbench.screenshot(`failed-${step.replaceAll(/\W+/g, '-')}`));
     await journey(workbench, editor, tally);
     await outcomes(workbench, editor, tally);
+    await palette(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);
     await design(workbench, editor, tally);

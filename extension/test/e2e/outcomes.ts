@@ -15,7 +15,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.closeAll();
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
-    await workbench.pick('zone=z3');
+    await workbench.pick('Zone z3');
     await marked(workbench, '10.1.3.1', /✕ gone · 2 of 3 PD left/);
     await marked(workbench, '10.1.3.2', /✕ gone · 2 of 3 TiDB left/);
     await marked(workbench, '10.1.1.2', /connections 33\.3 % → 50 %/);
@@ -89,7 +89,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.closeAll();
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
-    await workbench.pick('store=orders-tikv-0');
+    await workbench.pick('orders-tikv-0');
     await marked(workbench, 'replicas: 6', /✕ 1 of 6 Pods gone/);
     await workbench.screenshot('outcomes-manifest');
     await workbench.closeAll();

@@ -32,7 +32,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.quick-input-widget'),
     );
     await workbench.pick('Power cut…');
-    await workbench.pick('zone=z1');
+    await workbench.pick('Zone z1');
     await heading('Two runs side by side');
     await workbench.screenshot('scenario-compared');
   });

@@ -75,7 +75,7 @@ export class Workbench {
   /** The titles in the palette that start with the words. */
   async offeredCommands(filter: string): Promise<string[]> {
     await this.typeInto('F1', `>${filter}`);
-    await this.page.locator('.quick-input-list .monaco-list-row').first().waitFor();
+    await this.page.locator('.quick-input-list .monaco-list-row', { hasText: filter }).first().waitFor();
     const offered = await this.page.locator('.quick-input-list .monaco-list-row').allInnerTexts();
     await this.page.keyboard.press('Escape');
     return offered.filter((title) => title.startsWith(filter));

@@ -23,17 +23,18 @@ describe('the manifest of the extension', () => {
   });
 
   it('has the sentences of the code in Chinese, and no others', () => {
-    const used = sources.flatMap((text) => [...text.matchAll(/l10n\.t\('([^']+)'/g)].map(([, key]) => key));
+    const used = sources.flatMap((text) =>
+      [...text.matchAll(/l10n\.t\(\s*'([^']+)'/g)].map(([, key]) => key),
+    );
     assert.deepEqual(
       Object.keys(json('extension/l10n/bundle.l10n.zh-cn.json')).sort(),
       [...new Set(used)].sort(),
     );
   });
 
-  it('contributes the commands that the code registers, behind a condition where they need a topology', () => {
+  it('contributes the commands that the code registers, and keeps none from the palette', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
-    const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();
     const ofExtension = [
       'regionwise.importClipboard',
       'regionwise.openSample',
@@ -42,9 +43,7 @@ describe('the manifest of the extension', () => {
     ];
     const registered = [...Object.values(commands), ...ofExtension].sort();
     assert.deepEqual(contributed, registered);
-    const always = [commands.newTopology, 'regionwise.importClipboard', 'regionwise.openSample'];
-    assert.deepEqual([...gated, ...always].sort(), contributed);
-    assert.ok(contributes.menus.commandPalette.every(({ when }: { when?: string }) => when !== undefined));
+    assert.equal(contributes.menus.commandPalette, undefined);
   });
 
   it('declares the settings that the server asks for', () => {

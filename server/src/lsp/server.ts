@@ -34,6 +34,7 @@ import {
   trustNotification,
 } from '../protocol/requests';
 import { type SaveScenarioAnswer, saveScenarioRequest } from '../protocol/save-scenario';
+import { type TopologyAnswer, topologyRequest } from '../protocol/topology';
 import { version } from '../version';
 import { capabilities } from './capabilities';
 import { readClient } from './client';
@@ -80,6 +81,7 @@ import { report } from './requests/report';
 import { saveScenario } from './requests/save-scenario';
 import { scenarioChoices } from './requests/scenario-choices';
 import { simulateFailure } from './requests/simulate';
+import { topology } from './requests/topology';
 import type { Session } from './session';
 import { SettingsCache } from './settings';
 import { type Wakeup, wake } from './wakeups';
@@ -192,6 +194,7 @@ function answer(session: Session): void {
     clustersRequest,
     by(clustersRequest, () => noClusters, clusters),
   );
+  connection.onRequest<TopologyAnswer, void>(topologyRequest, by(topologyRequest, nothing, topology));
   connection.onRequest(explainRequest, by(explainRequest, nothing, explain));
   connection.onRequest(
     domainsRequest,

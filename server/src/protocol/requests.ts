@@ -355,7 +355,7 @@ export const commands = {
   showReport: 'regionwise.showReport',
   /** `[code: string]`; without it, the reader chooses among the codes found in the active document. */
   explainRule: 'regionwise.explainRule',
-  /** `[uri: string, fail: string]`; without the second, the reader chooses what fails. */
+  /** `[uri: string, fail: string | string[], cluster?: string]`; without the second, the reader chooses what fails. */
   simulateFailure: 'regionwise.simulateFailure',
   /** `[uri: string]` of a scenario, which is played; or of a topology, for which the reader chooses one. */
   playScenario: 'regionwise.playScenario',

@@ -149,7 +149,7 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
   await tally.step('a click in the drawing adds to what is down, and the lines follow', async () => {
     await part('Fail zone z3').click();
     await answered(/Down: zone z3.*Survives the loss of zone z3/s);
-    await page.locator('#failures option:checked', { hasText: 'zone=z3' }).waitFor({ state: 'attached' });
+    await page.locator('#failures option:checked', { hasText: 'Zone z3' }).waitFor({ state: 'attached' });
     await downLines.filter({ hasText: '10.1.3.1' }).first().waitFor();
     await part('Fail host h1').click();
     await answered(/Down: zone z3 host h1 \(z1\).*✕ Service does not return.*33\.3 % of the requests fail/s);

@@ -195,6 +195,11 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const zones = domains.filter(({ level }) => level === 'zone').map(({ path }) => path);
     assert.deepEqual(zones, ['zone=z1', 'zone=z2', 'zone=z3']);
   },
+  async 'regionwise/topology'(method) {
+    for (const asked of [uri, client.openAt(scenario, files.get(scenario) ?? '')])
+      assert.deepEqual(await client.request(method, { uri: asked }), { uri });
+    client.close(scenario);
+  },
   async 'regionwise/scenarios'(method) {
     const { scenarios } = await client.request<custom.ScenariosAnswer>(method, { uri });
     assert.deepEqual(

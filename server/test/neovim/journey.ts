@@ -102,7 +102,7 @@ export async function journey(neovim: Neovim, folder: string, tally: Tally): Pro
 
   await tally.step('plays a failure that is chosen from a list', async () => {
     await neovim.lua('vim.api.nvim_win_set_cursor(0, { 1, 0 })');
-    await answer('Simulate', 'zone', 'zone=z3');
+    await answer('Simulate', 'Zones', 'Zone z3');
     await neovim.lua('vim.lsp.codelens.run()');
     await told(/zone z3.* · Downtime: /);
   });

@@ -70,7 +70,7 @@ const editors = new Editors(client, byId('tabs'), byId('editors'), {
 const answers = new Answers(
   client,
   editors,
-  new FailureMenu(byId('failures'), (failure) => answers.play(failure)),
+  new FailureMenu(byId('failures'), byId('failure-kinds'), (failure) => answers.play(failure)),
   { region: byId('answers'), frames: byId('frames'), message: byId('message') },
   say,
   dataOf('frame-script'),

@@ -4,7 +4,7 @@ import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
 
 /** More answers than this fill the screen of a terminal; the rest is behind *More…*. */
-const shownMost = 15;
+export const shownMost = 15;
 
 /**
  * Has the reader pick one of several titles; nothing where they pick none. The only one is taken unasked. Fails in a
@@ -27,13 +27,23 @@ export async function choose(
   return undefined;
 }
 
-/** The same for choices with a label and a detail. */
-export async function pick<T extends { readonly label: string; readonly detail: string }>(
+interface Choice {
+  readonly label: string;
+  readonly detail: string;
+}
+
+/** A choice on one line. */
+export function titleOf({ label, detail }: Choice): string {
+  return detail === '' ? label : `${label} · ${detail}`;
+}
+
+/** As `choose`, for choices with a label and a detail. */
+export async function pick<T extends Choice>(
   session: Session,
   question: string,
   choices: readonly T[],
 ): Promise<T | undefined> {
-  const titles = choices.map(({ label, detail }) => (detail === '' ? label : `${label} · ${detail}`));
+  const titles = choices.map(titleOf);
   const title = await choose(session, question, titles);
   return choices.find((_, at) => titles[at] === title);
 }
@@ -43,9 +53,7 @@ export async function ask(session: Session, { title, choices, suggested }: Topol
   const likeliest = [...choices].sort(
     (one, other) => Number(other.value === suggested) - Number(one.value === suggested),
   );
-  const titles = new Map(
-    likeliest.map(({ value, label, detail }) => [detail === '' ? label : `${label} · ${detail}`, value]),
-  );
+  const titles = new Map(likeliest.map((choice) => [titleOf(choice), choice.value]));
   const picked = await choose(session, title, [...titles.keys()]);
   return picked === undefined ? undefined : titles.get(picked);
 }

@@ -6,7 +6,7 @@ import { deployedChoices } from '../documents/deployed';
 import { changePlan } from '../requests/change-plan';
 import { languageOf, type Session } from '../session';
 import { pick } from './choose';
-import { showMessage } from './show-message';
+import { showMessage, showNoResult } from './show-message';
 import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
@@ -29,8 +29,9 @@ export async function compareDeployed(
   if (document === undefined) return;
   const { uri, path } = document;
   const deployed = readDeployed(given) ?? (await chooseDeployed(session, uri));
-  const answer = deployed && (await changePlan(session, { uri, deployed }, token));
-  if (!answer) return;
+  if (deployed === undefined) return;
+  const answer = await changePlan(session, { uri, deployed }, token);
+  if (answer === null) return showNoResult(session, token);
   if ('problem' in answer) return showMessage(session, 'error', answer.problem);
   // A name of its own: an earlier plan may have ticks in it.
   const name = `${fileStem(path)}-change-${crypto.randomUUID().slice(0, 8)}.md`;

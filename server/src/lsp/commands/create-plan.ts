@@ -10,8 +10,10 @@ import { topologyOf } from './topology';
 /** `regionwise.createPlan [uri]`: creates the plan of a topology beside it, and opens it; one that is there is only opened. */
 export async function createPlan(session: Session, [uri]: readonly unknown[]): Promise<void> {
   const document = await topologyOf(session, uri);
-  const plan = document && (await newPlan(session, document));
-  if (document === undefined || !plan) return;
+  if (document === undefined) return;
+  const plan = await newPlan(session, document);
+  if (plan === null)
+    return showMessage(session, 'warning', messages.saveWhole[languageOf(session, document.uri)]);
   const path = planPath(document.path);
   if (plan.text !== undefined) {
     const edit = createFile(plan.uri, plan.text);

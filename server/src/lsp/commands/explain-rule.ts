@@ -12,10 +12,11 @@ const codes = new Set(documented.map(({ code }) => code));
 export async function explainRule(session: Session, [given]: readonly unknown[]): Promise<void> {
   const language = languageOfAll(session);
   const offered = typeof given === 'string' ? [given] : found(session);
+  if (offered.length === 0) return showMessage(session, 'information', messages.noFindings[language]);
   const code = await choose(session, messages.whichRule[language], offered);
-  if (code === undefined && offered.length > 0) return;
-  const page = code === undefined ? null : await explain(session, { code });
-  if (code === undefined || page === null) {
+  if (code === undefined) return;
+  const page = await explain(session, { code });
+  if (page === null) {
     showMessage(session, 'warning', messages.noRule[language]);
     return;
   }

@@ -25,7 +25,8 @@ export async function newScenario(session: Session, [uri]: readonly unknown[]): 
     const text = document.getText();
     const end = document.positionAt(text.length);
     const edit = { range: { start: end, end }, newText: (end.character > 0 ? '\n' : '') + draft.text };
-    await workspace.applyEdit(toWorkspaceEdit(session, new Map([[draft.uri, [edit]]])));
+    const { applied } = await workspace.applyEdit(toWorkspaceEdit(session, new Map([[draft.uri, [edit]]])));
+    if (!applied) showMessage(session, 'error', format(messages.notWritten, { path: document.path }));
     return;
   }
   const path = session.documents.pathOf(draft.uri);

@@ -13,7 +13,7 @@ import { createFile } from '../requests/new-plan';
 import { newTopology as next } from '../requests/new-topology';
 import { languageOfAll, type Session } from '../session';
 import { ask, pick } from './choose';
-import { showMessage } from './show-message';
+import { showMessage, showNoResult } from './show-message';
 import { fileStem, openFile, showPage } from './show-page';
 
 /** `regionwise.newTopology [uri]`: asks a few questions, fills the empty document, and creates the plan beside it. */
@@ -87,7 +87,7 @@ async function chooseDesign(
   token: CancellationToken,
 ) {
   const answer = await search(session, wish, token);
-  if (answer === null) return undefined;
+  if (answer === null) return showNoResult(session, token);
   if ('problem' in answer) {
     showMessage(session, 'error', answer.problem);
     return undefined;
@@ -120,8 +120,8 @@ async function write(
     if (name === empty) {
       const all = { start: { line: 0, character: 0 }, end: document.positionAt(document.getText().length) };
       const edits = new Map([[document.uri, [{ range: all, newText: text }]]]);
-      await connection.workspace.applyEdit(toWorkspaceEdit(session, edits));
-      continue;
+      if ((await connection.workspace.applyEdit(toWorkspaceEdit(session, edits))).applied) continue;
+      return showMessage(session, 'error', formatIn(language)(messages.notWritten, { path: name }));
     }
     const uri = document.uri.startsWith('untitled:') ? undefined : resolveUri(document.uri, name);
     // A file that is there stays: the client refuses the edit.

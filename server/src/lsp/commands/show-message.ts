@@ -1,5 +1,7 @@
+import type { CancellationToken } from 'vscode-languageserver';
+import { messages } from '../messages';
 import { MessageType } from '../protocol-values';
-import type { Session } from '../session';
+import { languageOfAll, type Session } from '../session';
 
 const types = {
   information: MessageType.Info,
@@ -10,4 +12,11 @@ const types = {
 /** Shows a message. The library's own functions send a question without answers, which some clients make a prompt of. */
 export function showMessage({ connection }: Session, type: keyof typeof types, message: string): void {
   void connection.sendNotification('window/showMessage', { type: types[type], message });
+}
+
+/** Says that long work ended without an answer, as when a newer request replaced it. A client that cancelled knows that. */
+export function showNoResult(session: Session, token: CancellationToken): undefined {
+  if (!token.isCancellationRequested)
+    showMessage(session, 'warning', messages.noResult[languageOfAll(session)]);
+  return undefined;
 }

@@ -4,6 +4,7 @@ import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../documents/document';
 import { report } from '../requests/report';
 import type { Session } from '../session';
+import { showNoResult } from './show-message';
 import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
@@ -14,8 +15,10 @@ export async function showReport(
   token: CancellationToken,
 ): Promise<void> {
   const document = await topologyOf(session, uri);
-  const answer = document && (await report(session, { uri: document.uri, tab: readTab(tab) }, token));
-  if (document !== undefined && answer) await showReportPage(session, document, answer.html);
+  if (document === undefined) return;
+  const answer = await report(session, { uri: document.uri, tab: readTab(tab) }, token);
+  if (answer === null) return showNoResult(session, token);
+  await showReportPage(session, document, answer.html);
 }
 
 /** Shows a report that was made already. */

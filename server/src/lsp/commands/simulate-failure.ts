@@ -1,6 +1,8 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { formatIn } from '#core/base';
 import { completeRun } from '../../protocol/complete-run';
-import type { FailureChoice, Run } from '../../protocol/requests';
+import { readFailure } from '../../protocol/read-failure';
+import type { Run } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { failureChoices } from '../requests/failure-choices';
@@ -8,22 +10,21 @@ import { scenarioChoices } from '../requests/scenario-choices';
 import { simulateFailure as play } from '../requests/simulate';
 import { languageOf, type Session } from '../session';
 import { choose, pick } from './choose';
-import { showMessage } from './show-message';
+import { chooseFailure } from './choose-failure';
+import { showMessage, showNoResult } from './show-message';
 import { showReportPage } from './show-report';
 import { topologyOf } from './topology';
 
-/** More than this are not read through: the reader first says what kind of thing fails. */
-const choicesMost = 15;
-
-/** `regionwise.simulateFailure [uri, fail]`: the verdict on a failure as a message, and the report with the failure in it. */
+/** `regionwise.simulateFailure [uri, fail, cluster]`: the verdict on a failure as a message, and the report with the failure in it. */
 export async function simulateFailure(
   session: Session,
-  [uri, given]: readonly unknown[],
+  [uri, fail, cluster]: readonly unknown[],
   token: CancellationToken,
 ): Promise<void> {
   const document = await topologyOf(session, uri);
-  const run = document && (typeof given === 'string' ? { fail: given } : await chooseRun(session, document));
-  if (document !== undefined && run !== undefined) await simulateAndShow(session, document, run, token);
+  if (document === undefined) return;
+  const run = readFailure(fail, cluster) ?? (await chooseRun(session, document));
+  if (run !== undefined) await simulateAndShow(session, document, run, token);
 }
 
 /** Plays a run, tells its verdict and shows its report. */
@@ -34,7 +35,7 @@ export async function simulateAndShow(
   token: CancellationToken,
 ): Promise<void> {
   const answer = await play(session, { uri: document.uri, ...run }, token);
-  if (answer === null) return;
+  if (answer === null) return showNoResult(session, token);
   if (answer.problem !== undefined) {
     showMessage(session, 'error', answer.problem);
     return;
@@ -46,6 +47,8 @@ export async function simulateAndShow(
 /** One of the scenarios of a document, and what it happens to. */
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
+  if (scenarios.length === 0)
+    return refuse(session, document, (await failureChoices(session, document)).problem);
   const scenario = await pick(session, messages.whichScenario[languageOf(session, document.uri)], scenarios);
   const picked = scenario && (await pick(session, scenario.label, scenario.runs));
   return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
@@ -53,24 +56,14 @@ export async function chooseScenario(session: Session, document: OpenDocument): 
 
 /** The first list also leads to the scenarios. */
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
-  const language = languageOf(session, document.uri);
-  const [question, scenarios] = [messages.whatFails[language], messages.scenarios[language]];
-  const { domains, problem } = await failureChoices(session, document);
-  if (problem !== undefined) {
-    showMessage(session, 'warning', problem);
-    return undefined;
-  }
-  const isLong = domains.length >= choicesMost;
-  const offered = isLong ? [...new Set(domains.map(({ level }) => level))] : domains.map(titleOf);
-  const first = await choose(session, question, [...offered, scenarios]);
-  if (first === scenarios) return chooseScenario(session, document);
-  const picked = isLong
-    ? await choose(session, question, domains.filter(({ level }) => level === first).map(titleOf))
-    : first;
-  const fail = domains.find((choice) => titleOf(choice) === picked)?.path;
-  return fail === undefined ? undefined : { fail };
+  const { menu, problem } = await failureChoices(session, document);
+  if (menu === undefined) return refuse(session, document, problem);
+  const chosen = await chooseFailure(session, menu);
+  return chosen === 'scenarios' ? chooseScenario(session, document) : chosen;
 }
 
-function titleOf({ path, detail }: FailureChoice): string {
-  return `${path} · ${detail}`;
+function refuse(session: Session, { uri, path }: OpenDocument, problem?: string): undefined {
+  const format = formatIn(languageOf(session, uri));
+  showMessage(session, 'warning', problem ?? format(messages.nothingToSimulate, { path }));
+  return undefined;
 }

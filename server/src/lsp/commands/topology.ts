@@ -1,27 +1,41 @@
+import { formatIn } from '#core/base';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
+import { topology } from '../requests/topology';
 import { languageOfAll, type Session } from '../session';
 import { choose } from './choose';
 import { showMessage } from './show-message';
 
 /**
- * The document that a command is about: the one of its argument, else the only open one with a cluster, else the one
- * that the reader picks. Where there is none, the reader is told to open one.
+ * The topology that a command is about: that of its argument, which may be a plan or a scenario; else the only open one;
+ * else the one that the reader picks. Where there is none, the reader is told which to open.
  */
 export async function topologyOf(session: Session, argument: unknown): Promise<OpenDocument | undefined> {
   const { documents } = session;
-  const hasCluster = (document: OpenDocument) => documents.read(document).clusters.length > 0;
   const named = typeof argument === 'string' ? documents.get(argument) : undefined;
-  const candidates = named === undefined ? documents.all().filter(hasCluster) : [named].filter(hasCluster);
-  const language = languageOfAll(session);
-  if (candidates.length === 0) {
-    showMessage(session, 'warning', messages.openTopology[language]);
-    return undefined;
-  }
-  const paths = candidates.map(({ path }) => path);
-  const path = await choose(session, messages.whichFile[language], paths);
-  const document = candidates.find((candidate) => candidate.path === path);
+  const document = await (named === undefined ? chooseOpen(session) : belongingTo(session, named));
   // The plan and the dumps beside it belong to the answer.
   if (document !== undefined) await documents.settled(document);
   return document;
+}
+
+async function belongingTo(session: Session, named: OpenDocument): Promise<OpenDocument | undefined> {
+  const { documents } = session;
+  const format = formatIn(languageOfAll(session));
+  const found = await topology(session, named);
+  const open = found === null ? undefined : documents.get(found.uri);
+  if (found === null) showMessage(session, 'warning', format(messages.openTopology));
+  else if (open === undefined)
+    showMessage(session, 'warning', format(messages.openFirst, { path: documents.pathOf(found.uri) }));
+  return open;
+}
+
+async function chooseOpen(session: Session): Promise<OpenDocument | undefined> {
+  const { documents } = session;
+  const language = languageOfAll(session);
+  const open = documents.all().filter((document) => documents.read(document).clusters.length > 0);
+  if (open.length === 0) showMessage(session, 'warning', messages.openTopology[language]);
+  const paths = open.map(({ path }) => path);
+  const picked = await choose(session, messages.whichFile[language], paths);
+  return open.find(({ path }) => path === picked);
 }

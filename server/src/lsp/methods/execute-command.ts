@@ -6,10 +6,12 @@ import { explainRule } from '../commands/explain-rule';
 import { newScenario } from '../commands/new-scenario';
 import { design, newTopology } from '../commands/new-topology';
 import { runScenario } from '../commands/run-scenario';
+import { showMessage } from '../commands/show-message';
 import { showReport } from '../commands/show-report';
 import { simulateFailure } from '../commands/simulate-failure';
 import { sizeCluster } from '../commands/size-cluster';
-import type { Session } from '../session';
+import { messages } from '../messages';
+import { languageOfAll, type Session } from '../session';
 
 type Run = (session: Session, args: readonly unknown[], token: CancellationToken) => Promise<void>;
 
@@ -32,7 +34,12 @@ export async function executeCommand(
   { command, arguments: args = [] }: ExecuteCommandParams,
   token: CancellationToken,
 ): Promise<null> {
-  if (isOurs(command)) await runs[command](session, args, token);
+  try {
+    if (isOurs(command)) await runs[command](session, args, token);
+  } catch (fault) {
+    showMessage(session, 'error', messages.commandFailed[languageOfAll(session)]);
+    throw fault;
+  }
   return null;
 }
 

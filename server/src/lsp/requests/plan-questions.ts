@@ -3,14 +3,11 @@ import { askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
 import type { PlanEdit, PlanQuestionsAnswer, PlanQuestionsParams } from '../../protocol/plan-questions';
 import type { OpenDocument, Reading } from '../documents/document';
+import { messages as common } from '../messages';
 import { languageOf, type Session } from '../session';
 import { planFileOf } from './new-plan';
 
 const messages = {
-  noTopology: {
-    en: 'Open and save the topology of a whole cluster first.',
-    'zh-cn': '请先打开并保存一个完整集群的拓扑文件。',
-  },
   broken: {
     en: '{path} cannot be read as a plan. Correct it first.',
     'zh-cn': '无法将 {path} 读取为规划文件，请先修正。',
@@ -32,7 +29,7 @@ export async function planQuestions(
   const format = formatIn(language);
   const document = session.documents.get(uri);
   const file = document && planFileOf(session, document, await session.documents.settled(document));
-  if (document === undefined || file === undefined) return { message: format(messages.noTopology) };
+  if (document === undefined || file === undefined) return { message: format(common.saveWhole) };
   // Editors keep a byte order mark out of a document's positions.
   const before = file.text?.replace(/^\ufeff/, '');
   if (before !== undefined && isBrokenPlan(before))

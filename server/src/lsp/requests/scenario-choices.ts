@@ -1,27 +1,20 @@
 import { type Language, sanitizeLine, type Template } from '#core/base';
 import { scenarioIn } from '#core/check';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
-import { failureWords } from '#core/simulator';
 import { isScenarioName, neighboursMost, resolvePath, sameFolder } from '#core/workspace';
 import type { Run, ScenarioChoice, ScenariosAnswer, ScenariosParams } from '../../protocol/requests';
 import { roleName } from '../../report/role-names';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
-import { domainsOf } from './failure-choices';
+import { failureKinds } from './failure-kinds';
+import { failureParts } from './failure-parts';
 import { writeChoices } from './write-choices';
 
-const labels: Readonly<Record<(typeof failureWords)[number] | 'restart' | 'scaleIn', Template>> = {
-  crash: { en: 'Crash…', 'zh-cn': '进程崩溃…' },
-  power: { en: 'Power cut…', 'zh-cn': '断电…' },
-  hang: { en: 'Hang…', 'zh-cn': '进程卡住…' },
-  pause: { en: 'Paused process…', 'zh-cn': '进程暂停…' },
-  partition: { en: 'Network partition…', 'zh-cn': '网络分区…' },
-  'slow-disk': { en: 'Slow disk…', 'zh-cn': '慢盘…' },
-  'full-disk': { en: 'Full disk…', 'zh-cn': '磁盘写满…' },
+const labels = {
   restart: { en: 'Rolling restart of TiKV', 'zh-cn': '滚动重启 TiKV' },
   scaleIn: { en: 'Scale-in of a store…', 'zh-cn': '缩容一个 store…' },
-};
+} satisfies Record<string, Template>;
 
 /** `regionwise/scenarios`: the scenario files beside a topology, then the usual ones. A scenario offers only itself. */
 export async function scenarioChoices(session: Session, { uri }: ScenariosParams): Promise<ScenariosAnswer> {
@@ -80,16 +73,14 @@ function usual(clusters: readonly Cluster[], language: Language): ScenarioChoice
       ? { label, detail, run }
       : { label, detail: `${cluster} · ${detail}`, run: { ...run, cluster } };
   const idOf = (cluster: Cluster) => (clusters.length > 1 ? clusterId(cluster) : undefined);
-  const domains = domainsOf(clusters);
-  const withDisks = domainsOf(clusters, ['tikv', 'tiflash']);
-  const failures = failureWords.map((how) =>
-    choice(
-      how,
-      (how.endsWith('-disk') ? withDisks : domains).map(({ path, detail, cluster }) =>
-        offer(path, detail, { fail: path, how }, cluster),
-      ),
-    ),
-  );
+  const parts = failureParts(clusters, language);
+  const failures = failureKinds(language).map(({ how, label, needsStores }) => ({
+    label: `${label}…`,
+    detail: '',
+    runs: parts
+      .filter(({ hasStores }) => hasStores || !needsStores)
+      .map((part) => offer(part.label, part.detail, { fail: part.path, how }, part.cluster)),
+  }));
   const restarts = clusters.map((cluster) =>
     offer(cluster.name, 'TiKV', { operation: 'restart' }, idOf(cluster)),
   );

@@ -3,7 +3,7 @@ import { formatIn, type Language, sanitizeLine, type Template } from '#core/base
 import { bulkLoad, missingKey, tableNames, writeTitles } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import type { Run, ScenarioChoice } from '../../protocol/requests';
-import { domainsOf } from './failure-choices';
+import { failureParts } from './failure-parts';
 
 const messages = {
   peak: { en: 'This failure at peak load…', 'zh-cn': '峰值负载下的故障…' },
@@ -62,8 +62,8 @@ export function writeChoices(
       label: format(messages.peak),
       detail: needs('load'),
       runs: clusters.flatMap((cluster) =>
-        domainsOf([cluster]).map(({ path, detail }) =>
-          offer(cluster, path, detail, { fail: path, writes: true }),
+        failureParts([cluster], language).map(({ path, label, detail }) =>
+          offer(cluster, label, detail, { fail: path, writes: true }),
         ),
       ),
     },

@@ -32,13 +32,13 @@ describe('language server: its commands', () => {
   /** What the reader answers, by the beginning of a title; without one, the question is closed. */
   let answers: string[];
 
-  async function start(showsDocuments: boolean): Promise<void> {
+  async function start(showsDocuments: boolean, language = 'en'): Promise<void> {
     [told, shown, asked, answers] = [[], [], [], []];
     const capabilities = {
       window: { showDocument: { support: showsDocuments }, workDoneProgress: true },
       workspace: { workspaceEdit: { documentChanges: true, resourceOperations: ['create' as const] } },
     };
-    client = await LanguageClient.ready({ capabilities });
+    client = await LanguageClient.ready({ capabilities, initializationOptions: { language } });
     const { connection } = client;
     connection.onNotification('window/showMessage', ({ message }: { message: string }) => {
       told.push(message);
@@ -141,7 +141,7 @@ describe('language server: its commands', () => {
   it('ask what fails, and say what comes of it', async () => {
     await start(true);
     const uri = client.open(healthy);
-    answers = ['zone', 'zone=z3'];
+    answers = ['Zones', 'Zone z3'];
     const progress: string[] = [];
     client.connection.onNotification(
       '$/progress',
@@ -160,6 +160,43 @@ describe('language server: its commands', () => {
     assert.equal(told.length, 2);
     assert.equal(asked.length, 2);
     assert.equal(shown.length, 2);
+  });
+
+  it('take several parts and a kind of failure, also from a plan', async () => {
+    await start(true);
+    client.openAt('file:///c/topology.yaml', healthy);
+    const plan = client.openAt('file:///c/topology.plan.yaml', 'workload: { data: 10 GB }\n');
+    answers = ['Several', 'Zone z3', 'h1 (10.1.1.11)', '10.1.1.1 ', 'Nothing else', 'Power cut'];
+    await run('simulateFailure', plan);
+    assert.deepEqual(answers, []);
+    assert.ok(!asked[2]?.some((title) => title.startsWith('Zone z3')), 'a part is offered once');
+    assert.ok(!asked.at(-1)?.some((title) => title.includes(' disk ·')), 'a PD has no disk to fail');
+    assert.match(told.join(), /^✕ Service does not return by itself/);
+  });
+
+  it('ask in Chinese', async () => {
+    await start(true, 'zh-cn');
+    answers = ['多个部分', '可用区 z1', '不再添加'];
+    await run('simulateFailure', client.open(healthy));
+    assert.match(asked.at(-1)?.[0] ?? '', /^进程崩溃 · /);
+  });
+
+  it('say why they cannot go on', async () => {
+    await start(true);
+    const part = client.openAt('file:///part/scale-out.yaml', 'tikv_servers: [{ host: 10.1.1.13 }]\n');
+    const orphan = client.openAt('file:///orphan/a.plan.yaml', 'workload: { data: 10 GB }\n');
+    for (const [command, uri, says] of [
+      ['simulateFailure', part, /only adds nodes/],
+      ['playScenario', part, /only adds nodes/],
+      ['createPlan', part, /whole cluster first/],
+      ['sizeCluster', part, /whole cluster first/],
+      ['newScenario', part, /needs a saved topology/],
+      ['createPlan', client.openAt('untitled:Untitled-1', healthy), /Open and save/],
+      ['showReport', orphan, /Open a topology/],
+    ] as const) {
+      await run(command, uri);
+      assert.match(told.splice(0).join(), says, command);
+    }
   });
 
   it('create a plan, and open it', async () => {
@@ -222,8 +259,8 @@ describe('language server: its commands', () => {
     ['showReport', [], /^Open a topology first\.$/],
     ['showReport', ['file:///not/open.yaml'], /^Open a topology first\.$/],
     ['simulateFailure', [7, 'zone=z1'], /^Open a topology first\.$/],
-    ['explainRule', ['../../secret'], /^There is no such rule\.$/],
-    ['explainRule', [], /^There is no such rule\.$/],
+    ['explainRule', ['../../secret'], /^There is no such rule\. `regionwise explain` lists/],
+    ['explainRule', [], /^The open files have no findings\. Open a file/],
     ['restartServer', [], undefined],
   ];
   for (const [command, args, says] of refused) {

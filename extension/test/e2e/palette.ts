@@ -1,0 +1,48 @@
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** The commands of the palette away from a topology. */
+export async function palette(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const heading = (name: string | RegExp) =>
+    workbench.webview().getByRole('heading', { name }).first().waitFor();
+
+  await tally.step(
+    'several parts fail from the palette of a plan, and the report has the command too',
+    async () => {
+      await workbench.openFile('three-zones/topology.plan.yaml');
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await workbench.pick('Several parts');
+      await page.getByPlaceholder('Which parts fail together?').waitFor();
+      await workbench.pick('Zone z3');
+      await workbench.pick('h1 (10.1.1.11)', () => workbench.screenshot('failure-several'));
+      await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+      await workbench.pick('Power cut', () => workbench.screenshot('failure-kind'));
+      await heading(/z3.*h1/);
+      await workbench.tab('topology.plan.yaml').click({ button: 'middle' });
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await page.getByPlaceholder('What fails?').press('Escape');
+    },
+  );
+
+  await tally.step(
+    'without an editor they take the last cluster, and in a plan without one they ask',
+    async () => {
+      await workbench.closeAll();
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await page.locator('.quick-input-title', { hasText: 'three-zones/topology.yaml' }).waitFor();
+      const plan = join(editor.workspace, 'orphan.plan.yaml');
+      writeFileSync(plan, '');
+      await workbench.openFile('orphan.plan.yaml');
+      await workbench.runCommand('Regionwise: Create Plan…');
+      await page.getByPlaceholder('orphan.plan.yaml belongs to no topology').fill('three-zones');
+      await workbench.pick('three-zones/topology.yaml', () => workbench.screenshot('cluster-choice'));
+      await workbench.tab('topology.plan.yaml').waitFor();
+      await workbench.closeAll();
+      rmSync(plan);
+    },
+  );
+}

@@ -1,0 +1,111 @@
+/** The parts of a cluster that can fail, each once and named as people name them. */
+import { formatIn, groupBy, type Language, type Role, sanitizeLine, type Template } from '#core/base';
+import { type Cluster, clusterId, isMachineLevel } from '#core/input';
+import { type DomainChoice, levelName, listDomains, type Node, nodesOf, shortName } from '#core/model';
+import type { FailurePart } from '../../protocol/failure-menu';
+import { roleName } from '../../report/role-names';
+
+/** Roles that a person wants to know of when they fall, in this order. */
+const shownRoles: readonly Role[] = ['tikv', 'tiflash', 'pd', 'tidb', 'tiproxy'];
+
+/** The levels of `listDomains` whose domains are single processes. */
+const processLevels = ['store', 'pd', 'tidb', 'tiflash', 'tiproxy'];
+
+/** The word before the name of a place, and the heading over such places. Other labels go by their keys. */
+const places: ReadonlyMap<string, readonly [one: Template, all: Template]> = new Map([
+  ['region', place('Region', 'Regions', '地域')],
+  ['zone', place('Zone', 'Zones', '可用区')],
+  ['az', place('Zone', 'Zones', '可用区')],
+  ['dc', place('Data centre', 'Data centres', '数据中心')],
+  ['room', place('Room', 'Rooms', '机房')],
+  ['rack', place('Rack', 'Racks', '机架')],
+  ['host', place('Host', 'Hosts', '主机')],
+]);
+
+function place(one: string, all: string, chinese: string): readonly [Template, Template] {
+  return [
+    { en: one, 'zh-cn': chinese },
+    { en: all, 'zh-cn': chinese },
+  ];
+}
+
+const groups = {
+  machines: { en: 'Machines', 'zh-cn': '机器' },
+  pods: { en: 'Pods', 'zh-cn': '各 Pod' },
+  processes: { en: 'Processes on shared machines', 'zh-cn': '混合部署的进程' },
+} satisfies Record<string, Template>;
+
+type Named = Pick<FailurePart, 'label' | 'group'> & {
+  readonly domain: DomainChoice;
+  /** The places around a machine. */
+  readonly within?: string | undefined;
+};
+
+/** All failure domains of a cluster. One machine may be among them as a host, as a machine and as a store. */
+export function domainsIn(cluster: Cluster): DomainChoice[] {
+  return listDomains({ nodes: nodesOf(cluster), levels: cluster.replication.locationLabels.value });
+}
+
+/** `3 TiKV`, `1 PD`: what a person wants to know of some nodes. */
+export function roleCounts(nodes: readonly Node[]): string[] {
+  return shownRoles.flatMap((role) => {
+    const count = nodes.filter((node) => node.role === role).length;
+    return count === 0 ? [] : [`${count} ${roleName(role)}`];
+  });
+}
+
+/** Places, then machines or Pods, then the processes that share their machine. */
+export function failureParts(clusters: readonly Cluster[], language: Language): FailurePart[] {
+  return clusters.flatMap((cluster) => {
+    const domains = domainsIn(cluster).filter(({ nodes }) => roleCounts(nodes).length > 0);
+    const named = groupBy(nameEachOnce(domains, language), ({ group }) => group);
+    return [...named.values()].flat().map(({ domain: { path, nodes }, label, group, within }) => ({
+      path,
+      label: sanitizeLine(label),
+      detail: sanitizeLine([...roleCounts(nodes), ...(within === undefined ? [] : [within])].join(' · ')),
+      group: sanitizeLine(group),
+      hasStores: nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'),
+      ...(clusters.length > 1 && { cluster: clusterId(cluster) }),
+    }));
+  });
+}
+
+/** A zone stays beside its only machine: nodes of unknown location may stand in the zone, but not on the machine. */
+function nameEachOnce(domains: readonly DomainChoice[], language: Language): Named[] {
+  const isSmall = ({ level }: DomainChoice) => isMachineLevel(level) || processLevels.includes(level);
+  const alike = groupBy(domains, (domain) =>
+    isSmall(domain) ? JSON.stringify(domain.nodes.map(({ id }) => id)) : domain.path,
+  );
+  return [...alike.values()].flatMap((same) => name(same, language) ?? []);
+}
+
+/** Names the domains that hold the same nodes as one part. */
+function name(same: readonly DomainChoice[], language: Language): Named | undefined {
+  const format = formatIn(language);
+  const [first] = same;
+  const [node] = first?.nodes ?? [];
+  if (first === undefined || node === undefined) return undefined;
+  const alone = same.find(({ level }) => processLevels.includes(level));
+  const isMachine = same.some(({ level }) => level === 'machine');
+  if (!isMachine && alone !== undefined) {
+    const label = `${roleName(node.role)} ${node.name}`;
+    return { domain: alone, label, group: format(groups.processes) };
+  }
+  if (!isMachine) return placeName(first, language);
+  const { machineName, address } = node;
+  const [, host = machineName, within] = /^(.*?)(?: \((.*)\))?$/s.exec(shortName(first.path)) ?? [];
+  const hasOwnName = host.toLowerCase() !== machineName.toLowerCase();
+  return {
+    domain: address === undefined && !hasOwnName ? (alone ?? first) : first,
+    label: hasOwnName ? `${host} (${machineName})` : machineName,
+    group: format(address === undefined ? groups.pods : groups.machines),
+    within,
+  };
+}
+
+function placeName(domain: DomainChoice, language: Language): Named {
+  const level = levelName(domain.level);
+  const [one, all] = places.get(level.toLowerCase()) ?? [];
+  const label = `${one?.[language] ?? level} ${shortName(domain.path)}`;
+  return { domain, label, group: all?.[language] ?? level };
+}
