@@ -180,6 +180,11 @@ export async function clicks(page: Page, tally: Tally): Promise<void> {
       .waitFor({ state: 'attached' });
     await page.getByRole('tab', { name: 'topology.yaml' }).click();
   });
+  await tally.step('a second menu has the kind of failure', async () => {
+    await page.getByLabel('Kind of failure').selectOption({ label: 'Power cut' });
+    const chosen = page.locator('#failures [label="Power cut…"] option:checked', { hasText: 'Zone z3' });
+    await chosen.waitFor({ state: 'attached' });
+  });
 }
 
 export async function pasteOutput(page: Page): Promise<void> {
