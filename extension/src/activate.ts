@@ -4,6 +4,7 @@ import { ChangePanels } from '../webview/change-panels';
 import { ImportPanel } from '../webview/import-panel';
 import { ReportPanels } from '../webview/panel';
 import { type CreateClient, Session } from './client';
+import { ClusterView } from './cluster-view/cluster-view';
 import { ClusterAtHand } from './commands/clusterAtHand';
 import { compareDeployed } from './commands/compareDeployed';
 import { createPlan } from './commands/createPlan';
@@ -30,6 +31,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const session: Session = new Session(context, createClient, (params) => {
     status.update(params);
     reports.analysed(params.uri);
+    if ((params.clusters ?? 0) > 0) clusterView.offer();
   });
   const outcomes: Outcomes = new Outcomes({
     follows: (uri) => reports.follows(uri),
@@ -39,11 +41,13 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const changes = new ChangePanels(context.workspaceState);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const desk = { session, outcomes, reports };
+  const clusterView = new ClusterView(session, outcomes);
   const atHand = new ClusterAtHand(session, () => reports.activeCluster ?? imports.activeCluster);
 
   // The editor says nothing when a command fails that a page has started.
   const register = (command: string, run: (...args: unknown[]) => unknown) =>
     editorCommands.registerCommand(command, async (...args: unknown[]) => {
+      clusterView.offer();
       try {
         await run(...args);
       } catch (error) {
@@ -63,6 +67,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     reports,
     outcomes,
     imports,
+    clusterView,
     new ScenarioTests(session),
     registerRulePages(session),
     atHand,

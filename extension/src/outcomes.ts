@@ -2,6 +2,7 @@ import {
   type DecorationOptions,
   DecorationRangeBehavior,
   type Disposable,
+  EventEmitter,
   l10n,
   MarkdownString,
   Position,
@@ -13,6 +14,7 @@ import {
   window,
   workspace,
 } from 'vscode';
+import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
 import { runName } from '../../server/src/protocol/run-name';
 import { moveMarks } from './marks';
@@ -59,9 +61,13 @@ export class Outcomes implements Disposable {
   private readonly drawn = new Map<string, Drawn>();
   private readonly types = new Map<OutcomeLine['state'], TextEditorDecorationType>();
   private readonly subscriptions: Disposable[];
+  private readonly changes = new EventEmitter<Uri>();
+  /** Fires with a topology whose outcome was drawn or cleared. */
+  readonly onDidChange = this.changes.event;
 
   constructor(private readonly player: Rerunner) {
     this.subscriptions = [
+      this.changes,
       window.onDidChangeVisibleTextEditors(() => this.redraw()),
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length > 0) this.follow(document);
@@ -72,6 +78,17 @@ export class Outcomes implements Disposable {
   /** The failure that is drawn for a topology. */
   failureOf(uri: Uri): Shown | undefined {
     return this.drawn.get(uri.toString())?.failure;
+  }
+
+  /** What is down in each outcome that is on show. */
+  simulated(): SimulatedDown[] {
+    return [...this.drawn.values()]
+      .filter(({ outdated }) => !outdated)
+      .map(({ uri, failure, files }) => ({
+        uri: uri.toString(),
+        cluster: failure.cluster,
+        down: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ down = [] }) => down)),
+      }));
   }
 
   draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[]): void {
@@ -87,10 +104,13 @@ export class Outcomes implements Disposable {
     }
     this.drawn.set(uri.toString(), { uri, failure, files, outdated: false });
     this.redraw();
+    this.changes.fire(uri);
   }
 
   clear(uri: Uri): void {
-    if (this.drawn.delete(uri.toString())) this.redraw();
+    if (!this.drawn.delete(uri.toString())) return;
+    this.redraw();
+    this.changes.fire(uri);
   }
 
   dispose(): void {

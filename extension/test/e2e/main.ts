@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { changes } from './changes';
+import { clusterView } from './cluster-view';
 import { design } from './design';
 import { startEditor } from './editor';
 import { importClipboard } from './import';
@@ -33,6 +34,7 @@ async function main(): Promise<void> {
     await changes(workbench, editor, tally);
     await design(workbench, editor, tally);
     await importClipboard(workbench, editor, tally);
+    await clusterView(workbench, tally);
     tally.close();
   } finally {
     await browser.close();

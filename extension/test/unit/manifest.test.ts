@@ -6,7 +6,13 @@ const read = (path: string): string => readFileSync(path, 'utf8');
 const json = (path: string): Record<string, unknown> => JSON.parse(read(path));
 
 /** All sources of the extension: the two folders, one level of sub-folders. */
-const sources = ['extension/src', 'extension/src/commands', 'extension/webview'].flatMap((folder) =>
+const folders = [
+  'extension/src',
+  'extension/src/cluster-view',
+  'extension/src/commands',
+  'extension/webview',
+];
+const sources = folders.flatMap((folder) =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.ts'))
     .map((name) => read(`${folder}/${name}`)),
@@ -32,10 +38,14 @@ describe('the manifest of the extension', () => {
     );
   });
 
-  it('contributes the commands that the code registers, and keeps none from the palette', () => {
+  it('contributes the commands that the code registers, and keeps only those of the view’s rows from the palette', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
+    const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();
     const ofExtension = [
+      'regionwise.clusters.fail',
+      'regionwise.clusters.goTo',
+      'regionwise.clusters.simulate',
       'regionwise.importClipboard',
       'regionwise.openSample',
       'regionwise.restartServer',
@@ -43,7 +53,10 @@ describe('the manifest of the extension', () => {
     ];
     const registered = [...Object.values(commands), ...ofExtension].sort();
     assert.deepEqual(contributed, registered);
-    assert.equal(contributes.menus.commandPalette, undefined);
+    assert.deepEqual(
+      gated,
+      ofExtension.filter((command) => command.startsWith('regionwise.clusters.')),
+    );
   });
 
   it('declares the settings that the server asks for', () => {

@@ -1,0 +1,177 @@
+import {
+  type CancellationToken,
+  CancellationTokenSource,
+  Disposable,
+  type TextDocument,
+  Uri,
+  workspace,
+} from 'vscode';
+import {
+  type ClustersAnswer,
+  type ClustersParams,
+  clustersRequest,
+} from '../../../server/src/protocol/clusters';
+import { settingsSection } from '../../../server/src/protocol/requests';
+import type { Session } from '../client';
+import { isOurs } from '../documents';
+import type { Outcomes } from '../outcomes';
+import { looksLikeTopology, topologyFiles } from './workspace-clusters';
+
+/** Nothing is asked until the files have rested so long. */
+const restMs = 400;
+
+/** A file that looks like a topology. */
+export interface ClusterFile {
+  readonly uri: Uri;
+  answer?: ClustersAnswer;
+  /** The URIs that the answer rests on. */
+  reads: ReadonlySet<string>;
+  /** The answer has the verdicts of the texts as they are now. */
+  isCurrent: boolean;
+}
+
+/** The clusters of the workspace. They follow the files only between `follow` and `rest`; otherwise nothing listens. */
+export class ClusterFiles {
+  /** The workspace was searched, and each file was asked for its clusters. */
+  isListed = false;
+  private readonly files = new Map<string, ClusterFile>();
+  /** Files that may have become a topology, or ceased to be one. */
+  private readonly touched = new Map<string, Uri>();
+  private needsSearch = true;
+  private listeners: Disposable | undefined;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  private running: CancellationTokenSource | undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly outcomes: Outcomes,
+    private readonly changed: () => void,
+  ) {}
+
+  /** By path. */
+  all(): ClusterFile[] {
+    return [...this.files.values()].sort((one, other) => one.uri.path.localeCompare(other.uri.path));
+  }
+
+  follow(): void {
+    if (this.listeners !== undefined) return;
+    const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql}');
+    // A deleted folder is reported without its files.
+    const deletions = workspace.createFileSystemWatcher('**', true, true);
+    const saved = (uri: Uri) => this.touch(uri, (file) => isNear(file.uri, uri));
+    const edited = (document: TextDocument) => {
+      if (isOurs(document)) this.touch(document.uri);
+    };
+    this.listeners = Disposable.from(
+      watcher,
+      deletions,
+      watcher.onDidCreate(saved),
+      watcher.onDidChange(saved),
+      watcher.onDidDelete(saved),
+      deletions.onDidDelete((folder) => {
+        const reads = this.all().flatMap((file) => [...file.reads]);
+        if (reads.some((uri) => uri.startsWith(`${folder}/`))) this.renew();
+      }),
+      workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        if (contentChanges.length > 0) edited(document);
+      }),
+      workspace.onDidOpenTextDocument((document) => {
+        if (!this.files.has(document.uri.toString())) edited(document);
+      }),
+      workspace.onDidCloseTextDocument(edited),
+      workspace.onDidRenameFiles(() => this.renew()),
+      workspace.onDidChangeWorkspaceFolders(() => this.renew()),
+      workspace.onDidChangeConfiguration((change) => {
+        if (change.affectsConfiguration(settingsSection)) this.renew();
+      }),
+      this.outcomes.onDidChange((uri) => this.touch(uri, () => false, 0)),
+    );
+    this.renew(0);
+  }
+
+  rest(): void {
+    this.listeners?.dispose();
+    this.listeners = undefined;
+    this.stop();
+  }
+
+  private renew(waitMs = restMs): void {
+    this.needsSearch = true;
+    this.outdate(() => true, waitMs);
+  }
+
+  private touch(uri: Uri, isHit = (_: ClusterFile) => false, waitMs = restMs): void {
+    const key = uri.toString();
+    this.touched.set(key, uri);
+    this.outdate((file) => file.reads.has(key) || isHit(file), waitMs);
+  }
+
+  private outdate(isHit: (file: ClusterFile) => boolean, waitMs: number): void {
+    const hit = [...this.files.values()].filter((file) => file.isCurrent && isHit(file));
+    for (const file of hit) file.isCurrent = false;
+    if (hit.length > 0) this.changed();
+    this.stop();
+    const running = new CancellationTokenSource();
+    this.running = running;
+    this.timer = setTimeout(() => void this.update(running.token), waitMs);
+  }
+
+  private stop(): void {
+    clearTimeout(this.timer);
+    this.running?.cancel();
+  }
+
+  /** Names come first, then one verdict after the other, so that the editor's own questions get their turn. */
+  private async update(token: CancellationToken): Promise<void> {
+    await this.search(token);
+    for (const file of this.all()) if (file.answer === undefined) await this.ask(file, false, token);
+    if (token.isCancellationRequested) return;
+    this.isListed = true;
+    this.changed();
+    const open = new Set(workspace.textDocuments.map(({ uri }) => uri.toString()));
+    const outdated = this.all().filter(({ isCurrent }) => !isCurrent);
+    const openFirst = [...outdated.filter(({ uri }) => open.has(uri.toString())), ...outdated];
+    for (const file of new Set(openFirst)) await this.ask(file, true, token);
+  }
+
+  private async search(token: CancellationToken): Promise<void> {
+    const known = this.needsSearch ? this.all().map(({ uri }) => uri) : [];
+    const doubtful = [...known, ...this.touched.values()];
+    const found = this.needsSearch ? await topologyFiles() : [];
+    const looks = await Promise.all(doubtful.map(looksLikeTopology));
+    if (token.isCancellationRequested) return;
+    for (const uri of doubtful.filter((_, at) => !looks[at])) this.files.delete(uri.toString());
+    for (const uri of [...found, ...doubtful.filter((_, at) => looks[at])]) {
+      const key = uri.toString();
+      if (!this.files.has(key)) this.files.set(key, { uri, reads: new Set([key]), isCurrent: false });
+    }
+    this.needsSearch = false;
+    this.touched.clear();
+  }
+
+  private async ask(file: ClusterFile, withTrees: boolean, token: CancellationToken): Promise<void> {
+    if (token.isCancellationRequested) return;
+    const uri = file.uri.toString();
+    const params: ClustersParams = { uri, withTrees, simulated: this.outcomes.simulated() };
+    const answer = await this.session
+      .request<ClustersAnswer>(clustersRequest, params, token)
+      .catch((error: unknown): ClustersAnswer => {
+        if (!token.isCancellationRequested) this.session.output.error(String(error));
+        // The names stay, without their verdicts.
+        return { files: {}, clusters: file.answer?.clusters.map(({ tree: _, ...named }) => named) ?? [] };
+      });
+    if (token.isCancellationRequested) return;
+    file.answer = answer;
+    file.reads = new Set([uri, ...Object.values(answer.files).map((one) => Uri.parse(one).toString())]);
+    file.isCurrent = withTrees;
+    this.changed();
+  }
+}
+
+/** Whether a new file may belong to a topology: it is beside it, in a folder beside it, or holds settings above it. */
+function isNear(topology: Uri, file: Uri): boolean {
+  const folderOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
+  const [own, other] = [folderOf(topology.path), folderOf(file.path)];
+  const isSettings = /\/\.regionwise\.ya?ml$/.test(file.path);
+  return own === other || own === folderOf(other) || (isSettings && own.startsWith(`${other}/`));
+}

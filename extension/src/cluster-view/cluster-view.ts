@@ -1,0 +1,112 @@
+import { Disposable, EventEmitter, commands as editorCommands, l10n, Uri, window } from 'vscode';
+import { commands } from '../../../server/src/protocol/requests';
+import { failedParts } from '../../../server/src/protocol/run-name';
+import { revealSource } from '../../webview/reveal-source';
+import type { Session } from '../client';
+import type { Outcomes } from '../outcomes';
+import { ClusterFiles } from './cluster-files';
+import { clusterRows, type Row, rowCommands, rowsBelow, treeItem } from './rows';
+import { hasTopology } from './workspace-clusters';
+
+const viewId = 'regionwise.clusters';
+
+/** Set once the workspace has a cluster, or the user has run a command. */
+const offeredKey = 'regionwise.offersClusters';
+
+/** Set while the workspace is known to have no cluster. The view then offers ways to make one. */
+const emptyKey = 'regionwise.noClusters';
+
+/** The workspace's clusters in the side bar. It asks the server only while it is visible. */
+export class ClusterView implements Disposable {
+  private readonly changes = new EventEmitter<Row[] | undefined>();
+  private readonly files: ClusterFiles;
+  private readonly subscription: Disposable;
+  private roots: Row[] = [];
+  private isOffered = false;
+
+  constructor(
+    session: Session,
+    private readonly outcomes: Outcomes,
+  ) {
+    const view = window.createTreeView<Row>(viewId, {
+      showCollapseAll: true,
+      treeDataProvider: {
+        onDidChangeTreeData: this.changes.event,
+        getChildren: (row) => (row === undefined ? this.roots : rowsBelow(row)),
+        getTreeItem: (row) => treeItem(row, this.roots.length === 1),
+      },
+    });
+    const redraw = () => {
+      const roots = clusterRows(this.files.all());
+      if (roots.length > 0 && this.replaceInPlace(roots)) return;
+      this.roots = roots;
+      const isEmpty = this.roots.length === 0;
+      view.message = isEmpty && !this.files.isListed ? l10n.t('Looking for clusters…') : '';
+      void editorCommands.executeCommand('setContext', emptyKey, isEmpty && this.files.isListed);
+      this.changes.fire(undefined);
+    };
+    this.files = new ClusterFiles(session, outcomes, redraw);
+    const follow = () => (view.visible ? this.files.follow() : this.files.rest());
+    this.subscription = Disposable.from(
+      view,
+      this.changes,
+      view.onDidChangeVisibility(follow),
+      editorCommands.registerCommand(rowCommands.goTo, goTo),
+      editorCommands.registerCommand(rowCommands.fail, (row: Row) => this.fail(row)),
+      editorCommands.registerCommand(rowCommands.simulate, async (row: Row) => {
+        await goTo(row);
+        await editorCommands.executeCommand(commands.playScenario, uriOf(row));
+      }),
+    );
+    redraw();
+    follow();
+    void hasTopology().then((found) => found && this.offer());
+  }
+
+  /** Puts the view into the activity bar, without opening it. */
+  offer(): void {
+    if (!this.isOffered) void editorCommands.executeCommand('setContext', offeredKey, true);
+    this.isOffered = true;
+  }
+
+  dispose(): void {
+    this.files.rest();
+    this.subscription.dispose();
+  }
+
+  /** Redraws only the clusters that changed, since a click on a row is lost while it is redrawn. False if the list is another. */
+  private replaceInPlace(roots: readonly Row[]): boolean {
+    if (roots.length !== this.roots.length || roots.some(({ id }, at) => id !== this.roots[at]?.id))
+      return false;
+    const changed = this.roots.flatMap((row, at) => {
+      const now = roots[at];
+      const isSame =
+        now?.cluster === row.cluster && JSON.stringify(now.content) === JSON.stringify(row.content);
+      return isSame ? [] : [Object.assign(row, now)];
+    });
+    if (changed.length > 0) this.changes.fire(changed);
+    return true;
+  }
+
+  /** Adds the row to the crash that is on show. For a cluster, the command asks what fails. */
+  private async fail(row: Row): Promise<void> {
+    const { uri, cluster } = row.cluster;
+    const shown = this.outcomes.failureOf(Uri.parse(uri));
+    const isCrash = (shown?.how ?? 'crash') === 'crash' && (shown?.cluster ?? cluster) === cluster;
+    const isMarked = this.outcomes.simulated().some((run) => run.uri === row.file.uri.toString());
+    const before = shown && isCrash && isMarked ? failedParts(shown) : [];
+    const { fail } = row.content;
+    await goTo(row);
+    const parts = fail && [...new Set([...before, fail])].join(',');
+    await editorCommands.executeCommand(commands.simulateFailure, uri, parts, cluster);
+  }
+}
+
+function uriOf({ file, cluster, content: { at } }: Row): string {
+  return (at && file.answer?.files[at.path]) ?? cluster.uri;
+}
+
+function goTo(row: Row): Promise<void> {
+  const { line = 0, character = 0 } = row.content.at ?? {};
+  return revealSource(uriOf(row), { type: 'reveal', line, character });
+}

@@ -1,0 +1,26 @@
+import type { Tally } from '../../../tools/ci/tally';
+import type { Workbench } from './workbench';
+
+/** The side bar, in the workspace of the imported cluster: one of its three stores is down. */
+export async function clusterView(workbench: Workbench, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const row = (words: RegExp) => page.locator('.sidebar .monaco-list-row', { hasText: words }).first();
+
+  await tally.step('the side bar judges a closed file, marks what is down, and fails a machine', async () => {
+    await workbench.closeAll();
+    await workbench.clickUntil(
+      page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }),
+      row(/^10\.8\.2\.1\s*down/),
+    );
+    await row(/^cluster\s*\w.* · v8\.5\.0/).waitFor();
+    const machine = row(/^10\.8\.3\.1/);
+    await workbench.repeatUntil(
+      async () => {
+        await machine.hover();
+        await machine.getByRole('button', { name: 'Fail' }).click();
+      },
+      row(/^10\.8\.3\.1\s*down/),
+    );
+    await workbench.screenshot('cluster-view');
+  });
+}
