@@ -41,7 +41,11 @@ function tiupFilesOf(state: ClusterState): Texts {
   const { servers, maps, leaving } = withoutServers(topology, [...topology.leaving]);
   const held = new Map(maps).set('server_configs > pd', inForce);
   for (const { node, store } of cluster.stores.filter(({ node }) => node.role === 'tikv')) {
-    const labels = store.labels.map(({ key, value }) => `${key}: ${value}`).sort();
+    // While a level is renamed, PD has both labels and places copies by one.
+    const labels = store.labels
+      .filter(({ key }) => replication.locationLabels.includes(key))
+      .map(({ key, value }) => `${key}: ${value}`)
+      .sort();
     held.set(
       `${node.id} > config`,
       new Map(maps.get(`${node.id} > config`)).set(labelsKey, `{ ${labels.join(', ')} }`),
