@@ -36,8 +36,10 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await heading('1. Add 1 TiKV in z1');
   });
 
-  await tally.step('a step leads to its line, and its boxes can be ticked', async () => {
+  await tally.step('a step leads to its line, a field names the cluster, and boxes can be ticked', async () => {
     await workbench.followLink(workbench.webview().getByRole('button', { name: 'shop.yaml:24' }), 24);
+    await workbench.webview().getByLabel('Cluster name').fill('shop');
+    await workbench.webview().locator('.command code', { hasText: /CLUSTER=\W?shop/ }).first().waitFor();
     await workbench.webview().getByRole('checkbox').first().check();
     await workbench.screenshot('change');
   });
@@ -46,10 +48,13 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.runCommand('File: Focus on Files Explorer');
     await workbench.reload();
     await workbench.webview().getByRole('checkbox', { checked: true }).waitFor();
-    await workbench.clickUntil(
-      workbench.webview().getByRole('button', { name: 'Open as Markdown' }),
-      page.locator('.view-line', { hasText: '[x]' }).first(),
-    );
+    const title = page.locator('.view-line', { hasText: /#\sChange\splan/ });
+    await workbench.clickUntil(workbench.webview().getByRole('button', { name: 'Open as Markdown' }), title);
+    // The names and helpers fill the first screen.
+    await workbench.repeatUntil(async () => {
+      await title.click();
+      await page.keyboard.press('PageDown');
+    }, page.locator('.view-line', { hasText: '[x]' }).first());
     await workbench.screenshot('change-markdown');
   });
 

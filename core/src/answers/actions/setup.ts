@@ -20,8 +20,8 @@ const messages = {
   },
   jsonText: { en: 'escapes a text for a JSON string', 'zh-cn': '将文本转义为 JSON 字符串的内容' },
   clusterName: {
-    en: 'set it to the name in tiup cluster list, or give regionwise --cluster-name',
-    'zh-cn': '请设为 tiup cluster list 中的名称，或向 regionwise 传入 --cluster-name',
+    en: 'set it as in tiup cluster list, or give regionwise --cluster-name',
+    'zh-cn': '请设为 tiup cluster list 中的名称，或使用 --cluster-name',
   },
 } satisfies Record<string, Template>;
 
