@@ -6,7 +6,13 @@ module.exports = {
   require: process.env.TESTS_FOLDER ? ['./tools/mocha/bundled.cjs'] : ['tsx/cjs', './tools/mocha/seed.ts'],
   timeout: 60_000,
   // The engines make many short-lived objects. V8's compiler has no idle core here, and inlining is most of its work.
-  'node-option': ['max-semi-space-size=64', 'no-turbo-inlining'],
+  // With a larger budget it leaves more of the functions that run only a few times alone.
+  'node-option': [
+    'max-semi-space-size=64',
+    'no-turbo-inlining',
+    'interrupt-budget=600000',
+    'no-flush-bytecode',
+  ],
   parallel: true,
   jobs: Math.max(2, availableParallelism()),
 };

@@ -36,13 +36,20 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await heading('1. Add 1 TiKV in z1');
   });
 
-  await tally.step('a step leads to its line, a field names the cluster, and boxes can be ticked', async () => {
-    await workbench.followLink(workbench.webview().getByRole('button', { name: 'shop.yaml:24' }), 24);
-    await workbench.webview().getByLabel('Cluster name').fill('shop');
-    await workbench.webview().locator('.command code', { hasText: /CLUSTER=\W?shop/ }).first().waitFor();
-    await workbench.webview().getByRole('checkbox').first().check();
-    await workbench.screenshot('change');
-  });
+  await tally.step(
+    'a step leads to its line, a field names the cluster, and boxes can be ticked',
+    async () => {
+      await workbench.followLink(workbench.webview().getByRole('button', { name: 'shop.yaml:24' }), 24);
+      await workbench.webview().getByLabel('Cluster name').fill('shop');
+      await workbench
+        .webview()
+        .locator('.command code', { hasText: /CLUSTER=\W?shop/ })
+        .first()
+        .waitFor();
+      await workbench.webview().getByRole('checkbox').first().check();
+      await workbench.screenshot('change');
+    },
+  );
 
   await tally.step('the ticks outlast a reload, and go into the Markdown', async () => {
     await workbench.runCommand('File: Focus on Files Explorer');

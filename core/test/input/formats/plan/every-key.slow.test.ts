@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { cached } from '#core/base/collections/maps';
 import { check } from '#core/check/check';
 import { simulate } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
@@ -74,27 +75,24 @@ function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean, text
     { path: 'a.plan.yaml', text: planWith(keys) },
   ];
   const options = { language: 'en' } as const;
-  const sized = size(files, options);
-  assert.ok(sized.ok);
-  const { figures, needs, uses, growth, budgets } = sized.result;
   const findings = check(files, options).files.flatMap((file) => file.findings);
   const others = findings.filter(({ code }) => code !== 'plan/idle-key').map(({ message }) => message);
-  const numbers = figures.map(({ name, scope, value }) => [name, scope, value]);
-  const played = isPlayed ? simulate(files, { ...options, fail: 'zone=z0', seed: 1 }) : undefined;
-  const survived = survive(files, options);
-  return {
-    told: JSON.stringify([
-      numbers,
-      needs,
-      uses,
-      growth,
-      budgets,
-      others,
-      survived.ok && survived.result,
-      played?.ok && played.result,
-    ]),
-    idle: findings.length - others.length,
+  const sized = () => {
+    const answer = size(files, options);
+    assert.ok(answer.ok);
+    const { figures, needs, uses, growth, budgets } = answer.result;
+    return [figures.map(({ name, scope, value }) => [name, scope, value]), needs, uses, growth, budgets];
   };
+  const questions = [
+    () => others,
+    sized,
+    () => survive(files, options),
+    () => isPlayed && simulate(files, { ...options, fail: 'zone=z0', seed: 1 }),
+  ];
+  // One answer that differs is enough, so each is worked out when it is first compared.
+  const texts = new Map<number, string>();
+  const answerAt = (at: number) => cached(texts, at, () => JSON.stringify(questions[at]?.()));
+  return { answers: questions.map((_, at) => () => answerAt(at)), idle: findings.length - others.length };
 }
 
 const usual = {
@@ -137,7 +135,7 @@ describe('every key of a plan either changes an answer or is told to change none
       const after = answers({ ...others, [path]: value }, isPlayed, text);
       const isTold = after.idle > 0;
       assert.equal(
-        after.told === before.told,
+        after.answers.every((answer, index) => answer() === before.answers[index]?.()),
         isTold,
         isTold ? 'told, and has an effect' : 'no effect, and not told',
       );
