@@ -290,9 +290,7 @@ export class Workbench {
     await this.page.locator('.tab').waitFor({ state: 'detached' });
   }
 
-  /** No check reads a picture, so those of passing steps are taken only with `SCREENSHOTS=1`. */
   async screenshot(name: string): Promise<void> {
-    if (process.env.SCREENSHOTS === undefined && !name.startsWith('failed-')) return;
     await this.page.screenshot({ path: `${this.screenshots}/${name}.png` });
   }
 }

@@ -79,9 +79,10 @@ export async function writing(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.openFile('slips.yaml');
     await workbench.problems('tiup/unknown-section');
     await workbench.screenshot('fix-all-before');
-    await workbench.focusEditor();
-    await workbench.runCommand('Fix All');
-    await workbench.edited();
+    await workbench.repeatUntil(async () => {
+      await workbench.focusEditor();
+      await workbench.runCommand('Fix All');
+    }, workbench.page.locator('.tab.active.dirty'));
     await workbench.save();
     await workbench.screenshot('fix-all-after');
     assert.equal(
