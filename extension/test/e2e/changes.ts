@@ -57,9 +57,10 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.webview().getByRole('checkbox', { checked: true }).waitFor();
     const title = page.locator('.view-line', { hasText: /#\sChange\splan/ });
     await workbench.clickUntil(workbench.webview().getByRole('button', { name: 'Open as Markdown' }), title);
-    // The names and helpers fill the first screen.
+    // The names and helpers fill the first screen, and the first key only takes the cursor to its end.
     await workbench.repeatUntil(async () => {
       await title.click();
+      await page.keyboard.press('PageDown');
       await page.keyboard.press('PageDown');
     }, page.locator('.view-line', { hasText: '[x]' }).first());
     await workbench.screenshot('change-markdown');
