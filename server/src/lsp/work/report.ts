@@ -89,6 +89,20 @@ function linesOf(
     const index = lines.get(path);
     return index === undefined
       ? []
-      : [{ path, line: toRange(head, index).start.line, text, hover: detail, state, down }];
+      : [
+          {
+            path,
+            line: toRange(head, index).start.line,
+            text,
+            hover: detail,
+            state,
+            down: down.filter(isVisible),
+          },
+        ];
   });
+}
+
+/** An id with control characters is not sent to a client, so the side bar does not mark that node. */
+function isVisible(id: string): boolean {
+  return !/\p{C}/u.test(id);
 }
