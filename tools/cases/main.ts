@@ -44,7 +44,9 @@ function runFolder({ runner, folder, sockets }: Work): void {
   });
   server.listen(socket, () => {
     const args = [runner, folder, '--cli', `node ${resolve('tools/cases/client.cjs')} ${socket}`];
-    execFile(process.execPath, args, (error, out, err) => {
+    // Node reads these certificates at each start, which then takes twice as long. No case needs them.
+    const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+    execFile(process.execPath, args, { env }, (error, out, err) => {
       server.close();
       parentPort?.postMessage({
         ok: error === null,

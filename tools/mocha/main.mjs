@@ -34,6 +34,8 @@ try {
     ...(flags.all && { PROPERTY_FACTOR: '1' }),
     ...process.env,
     TESTS_FOLDER: folder,
+    // Node reads these certificates at each start, which then takes twice as long. No test needs them.
+    NODE_EXTRA_CA_CERTS: undefined,
   };
   const args = ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', ...files];
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
