@@ -7,3 +7,6 @@ export { maxHorizonMonths } from './library/validate';
 export { report, reporting } from './report';
 export { simulatingOn, withObjectives } from './simulate';
 export { sizeDescribed } from './size';
+export type { Prospects } from './what-if/prospects';
+export type { WhatIfTile } from './what-if/tiles';
+export { WhatIf, type WhatIfResult } from './what-if/what-if';

@@ -1,6 +1,6 @@
 /**
  * Writes the files of a cluster: from a workload (`design`), from a few answers (`new`), or from a running cluster
- * (`import`). `plan` asks for what the plan of a cluster lacks.
+ * (`import`). `plan` asks for what the plan of a cluster lacks, and `what-if` writes other values into its files.
  */
 
 export { type AnswerField, answerPlan } from './design/answer-fields';
@@ -29,3 +29,5 @@ export {
 } from './new/write-drafts';
 export { askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
 export { planDraft } from './plan/draft';
+export type { WhatIfControl, WhatIfStep } from './what-if/controls';
+export { type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';

@@ -1,15 +1,9 @@
 /** The first lens of a section: how many nodes it needs, and how many it has. */
 
-import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
-import { ordersOf } from '../../answers/size/needs';
+import { countsOf } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
-import { outOfReach } from '../../answers/size/out-of-reach';
-import { guessesOf } from '../../answers/size/outcome';
-import { remembered } from '../../base/collections/remembered';
 import { message, render, type Template } from '../../base/messages/message';
-import { usesOf } from '../../model/capacity/uses';
-import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component } from '../../model/results/size-result';
@@ -45,20 +39,6 @@ const messages = {
   },
   cpu: { en: 'CPU {percent} %', 'zh-cn': 'CPU {percent} %' },
 } satisfies Record<string, Template>;
-
-/** What `size` finds of the counts. Without a plan nothing is counted. */
-export const countsOf = remembered((described: Description) => {
-  const { demand } = described;
-  if (demand.subject.plan === undefined) return { problem: undefined, orders: [], guesses: [], uses: [] };
-  const counters = countersOf(described, demand);
-  const problem = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' });
-  return {
-    problem,
-    orders: problem === undefined ? ordersOf(described, usualHorizon, demand, counters) : [],
-    guesses: guessesOf(described),
-    uses: usesOf(described, usualHorizon),
-  };
-});
 
 /** `here` nodes stand in the section. A component whose need is never counted is `undefined`. */
 export function countFigure(

@@ -1,6 +1,7 @@
 /** The lenses of TiFlash with its data in S3: its two kinds of nodes, the bucket and the caches. */
 
 import { hotDataInputs } from '../../answers/size/figures/hot-data';
+import { pricedSheet } from '../../answers/size/listed';
 import type { Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, roundFamily } from '../../base/units/print';
@@ -9,7 +10,6 @@ import { instanceSettings } from '../../input/config/instance-settings';
 import { familiesOf } from '../../model/sizing/families';
 import { printRoughly } from './amounts';
 import { worstBudget } from './budgets';
-import { pricedSheet } from './cost';
 import type { LensContext, LensFigure } from './figure';
 
 const messages = {

@@ -1,5 +1,6 @@
 /** The lenses above each section of a topology: its count, its disk and its memory, in that order. */
 
+import { countsOf } from '../../answers/size/listed';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -9,7 +10,7 @@ import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
 import { componentOf } from '../../model/sizing/components';
 import { diskFigures, memoryFigures } from './budgets';
-import { countFigure, countsOf, cpuFigures } from './count';
+import { countFigure, cpuFigures } from './count';
 import type { LensContext, LensFigure } from './figure';
 import { type Kinds, kindNames, s3Figures } from './s3';
 

@@ -1,0 +1,45 @@
+/** The nodes that the files list: their counts and their cost today. `size` prices those that are needed at its horizon instead. */
+
+import { remembered } from '../../base/collections/remembered';
+import { exactly } from '../../base/units/quantity';
+import type { Sheet } from '../../engines/formula/sheet';
+import { usesOf } from '../../model/capacity/uses';
+import type { Description } from '../../model/description/describe';
+import { billedMonthInputs } from '../../model/sizing/billed-month';
+import { countersOf, usualHorizon } from './count-nodes';
+import { machineInputs } from './machines';
+import { ordersOf } from './needs';
+import { outOfReach } from './out-of-reach';
+import { guessesOf } from './outcome';
+
+/** What `size` finds of the counts. Without a plan nothing is counted. */
+export const countsOf = remembered((described: Description) => {
+  const { demand } = described;
+  if (demand.subject.plan === undefined) return { problem: undefined, orders: [], guesses: [], uses: [] };
+  const counters = countersOf(described, demand);
+  const problem = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' });
+  return {
+    problem,
+    orders: problem === undefined ? ordersOf(described, usualHorizon, demand, counters) : [],
+    guesses: guessesOf(described),
+    uses: usesOf(described, usualHorizon),
+  };
+});
+
+/** USD a month for machines, S3 and traffic. Undefined where a machine has no price. */
+export function listedCost(described: Description): number | undefined {
+  if (!described.demand.subject.plan?.prices.nodes.size || countsOf(described).problem !== undefined)
+    return undefined;
+  return pricedSheet(described).value('total_cost')?.mid;
+}
+
+/** The formulas with the machines that the files list, and with today's traffic and data in S3. */
+export function pricedSheet(described: Description): Sheet {
+  const { subject, sheet } = described.demand;
+  const listed = countsOf(described).orders.map((order) => ({
+    ...order,
+    count: exactly(order.present),
+    add: [],
+  }));
+  return sheet.with([...machineInputs(subject, listed), ...billedMonthInputs(described.demand, 0)]);
+}

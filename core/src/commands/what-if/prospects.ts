@@ -1,0 +1,51 @@
+/** What a cluster survives, how long it is enough and what it costs, as `survive`, `size` and the lens say it. */
+
+import { listedCost } from '../../answers/size/listed';
+import { surviving } from '../../answers/survive/survive';
+import { type Language, render } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { errorsFirst, withErrors } from '../../check/errors-first';
+import type { Cluster } from '../../input/cluster/cluster';
+import { describeCluster } from '../../model/description/describe';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import type { SizeResult } from '../../model/results/size-result';
+import type { Workspace } from '../../workspace/workspace';
+import { sizeDescribed } from '../size';
+
+export interface Prospects {
+  /** The verdict of `survive`. */
+  readonly survival: AnswerOutcome;
+  /** Null where `size` refuses, because no count of nodes is enough. */
+  readonly size: SizeResult | null;
+  /** Why `size` refuses. */
+  readonly sizeProblem?: string;
+  /** USD a month for the nodes that the files list. Null where a machine has no price. */
+  readonly costUsd: number | null;
+}
+
+export interface ProspectOptions {
+  readonly language: Language;
+  /** `2027-06-30`. Without it, months are counted from now. */
+  readonly today?: string | undefined;
+}
+
+/** Asks `survive` and `size` about one cluster of a workspace. */
+export function* prospectsOf(
+  cluster: Cluster,
+  workspace: Workspace,
+  { language, today }: ProspectOptions,
+): Steps<Prospects> {
+  const plan = workspace.plans.get(cluster);
+  const described = describeCluster(cluster, plan);
+  yield;
+  const { outcome } = yield* surviving(described, { language });
+  yield;
+  const size = sizeDescribed(cluster, plan, language, { today });
+  yield;
+  return {
+    survival: errorsFirst(outcome, cluster, workspace, language),
+    size: size.ok ? withErrors(size.result, cluster, workspace, language) : null,
+    ...(!size.ok && { sizeProblem: render(size.problem, language) }),
+    costUsd: listedCost(described) ?? null,
+  };
+}
