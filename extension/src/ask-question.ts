@@ -1,9 +1,7 @@
-/** Asks the questions of the language server, one after the other. */
+/** Asks the questions of the language server in quick picks. */
 import { l10n, QuickInputButtons, type QuickPickItem, window } from 'vscode';
 import type { TopologyQuestion } from '../../server/src/protocol/requests';
-
-/** The reader wants the question before. */
-const goBack = Symbol('back');
+import { askEach, goBack, type Next } from '../webview/acts/questions';
 
 interface Answer extends QuickPickItem {
   readonly value: string;
@@ -11,36 +9,15 @@ interface Answer extends QuickPickItem {
   readonly isRefused?: boolean;
 }
 
-type Asking = { readonly question: TopologyQuestion };
-
 /**
  * Asks until `next` has no more questions, and returns what it has then. Nothing where the reader gives up. `drafts` keeps
  * what was last chosen or typed for each question, and a question that comes again starts with it.
  */
-export async function askAll<Last extends object>(
-  next: (answers: Readonly<Record<string, string>>) => Promise<Asking | Last>,
+export function askAll<Last extends object>(
+  next: Next<Last>,
   drafts = new Map<string, string>(),
 ): Promise<Last | undefined> {
-  const given: [id: string, value: string][] = [];
-  for (;;) {
-    const step = await next(Object.fromEntries(given));
-    if (!isAsking(step)) return step;
-    const { id } = step.question;
-    // An answer that cannot be taken is asked for again.
-    const at = given.findIndex(([other]) => other === id);
-    if (at >= 0) given.splice(at);
-    const value = await askQuestion(step.question, drafts, async (typed) => {
-      const tried = await next({ ...Object.fromEntries(given), [id]: typed });
-      return isAsking(tried) && tried.question.id === id ? tried.question.problem : undefined;
-    });
-    if (value === undefined) return undefined;
-    if (value === goBack) given.pop();
-    else given.push([id, value]);
-  }
-}
-
-function isAsking(step: object): step is Asking {
-  return 'question' in step;
+  return askEach(next, (question, problemOf) => askQuestion(question, drafts, problemOf));
 }
 
 /** Lets the reader choose, or type where that is allowed. Nothing where they give up. */

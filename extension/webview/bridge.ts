@@ -2,6 +2,7 @@
  * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
  * links into the source, lets its drawings and its `data-simulate` and `data-ask` buttons simulate failures, and keeps what is needed to show the page again where it was.
  */
+import { connectActs } from './acts/buttons';
 import { connectClicks, markOutdated } from './drawing/clicks';
 import { focusedPart, focusPart } from './drawing/focus';
 import { connectInputs } from './live/inputs';
@@ -74,6 +75,8 @@ document.addEventListener('click', (event) => {
   event.preventDefault();
   api.postMessage(message);
 });
+
+connectActs((message) => api.postMessage(message));
 
 const form = document.querySelector<HTMLElement>('[data-inputs]');
 if (form !== null) connectInputs(form, (message) => api.postMessage(message));

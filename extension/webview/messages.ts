@@ -1,5 +1,6 @@
 /** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
 import { type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
+import { type ActMessage, readAct } from './acts/message';
 
 /** A click on something that has a place in the source. */
 export interface RevealMessage {
@@ -61,6 +62,7 @@ export type PageUpdate = { readonly serial: number } & (
 );
 
 export type PageMessage =
+  | ActMessage
   | InputsMessage
   | DesignMessage
   | TicksMessage
@@ -88,6 +90,7 @@ export interface PageState {
 /** Reads a message from the page; nothing where it is none of ours. */
 export function readMessage(value: unknown): PageMessage | undefined {
   if (!isRecord(value)) return undefined;
+  if (value.type === 'act') return readAct(value);
   if (value.type === 'simulate') {
     const played = readRun(value);
     return played === undefined ? undefined : { type: 'simulate', ...played };

@@ -25,6 +25,8 @@ import {
 import type { Session } from '../src/client';
 import type { Outcomes } from '../src/outcomes';
 import { saveScenario } from '../src/save-scenario';
+import { Actions } from './acts/actions';
+import { editorHost } from './acts/editor-host';
 import { runAfter } from './drawing/down';
 import { type PageMessage, readMessage, readState } from './messages';
 import { messagePage } from './page';
@@ -136,6 +138,7 @@ interface Playing {
 /** One report: the page of `regionwise/report` for a document, kept up to date. */
 class ReportPanel {
   private readonly subscriptions: Disposable[];
+  private readonly actions: Actions;
   private files: Readonly<Record<string, string>> = {};
   /** The page on show, as the server made it: the same one again would only flicker. */
   private shown = '';
@@ -159,6 +162,7 @@ class ReportPanel {
     private readonly session: Session,
     private readonly outcomes: Outcomes,
   ) {
+    this.actions = new Actions(editorHost(session));
     this.subscriptions = [
       panel.webview.onDidReceiveMessage((value: unknown) => {
         const message = readMessage(value);
@@ -232,6 +236,9 @@ class ReportPanel {
 
   private async hear(message: PageMessage): Promise<void> {
     switch (message.type) {
+      case 'act':
+        if (await this.actions.run(this.uri.toString(), message)) await this.refresh();
+        return;
       case 'reveal':
         return revealSource(
           message.path === undefined ? this.uri.toString() : this.files[message.path],

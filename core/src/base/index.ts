@@ -11,6 +11,7 @@ export type { Role } from './facts/roles';
 export { parseVersion } from './facts/versions';
 export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';
+export { fnv1a } from './findings/fingerprint';
 export { nearest } from './findings/nearest';
 export { safeFixes } from './findings/safe-fixes';
 export { escapeMarkdown } from './messages/markdown';

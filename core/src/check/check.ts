@@ -41,7 +41,7 @@ export function toCheckResult(analysis: Analysis): CheckResult {
 }
 
 /** One finding in the reader's language, with ranges as the Language Server Protocol has them. */
-function toFindingResult(finding: Finding, analysis: Analysis): FindingResult {
+export function toFindingResult(finding: Finding, analysis: Analysis): FindingResult {
   const { code, severity, upstreamPath, topic, tags } = finding;
   const format = (message: Finding['message']) => render(message, analysis.language);
   return {

@@ -1,6 +1,7 @@
 /** Runs the rules over a workspace, applies settings and suppressions, and collects the findings and their fixes. */
 
 export { type Analysis, type AnalysisOptions, analyse, withFindingsOf } from './analyse';
+export { toFindingResult } from './check';
 export { errorsFirst, withErrors } from './errors-first';
 export { type FixedFiles, fixAll } from './fix';
 export { pageOf, severityName } from './rule-page';

@@ -27,7 +27,7 @@ export {
   tableNames,
   writeTitles,
 } from './new/write-drafts';
-export { askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
+export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
 export { planDraft } from './plan/draft';
 export type { WhatIfControl, WhatIfStep } from './what-if/controls';
 export { type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';

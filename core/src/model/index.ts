@@ -40,6 +40,7 @@ export type {
   CheckSummary,
   FindingResult,
   FixedResult,
+  FixResult,
   LoneResult,
   SimulatedEvent,
   SimulateResult,

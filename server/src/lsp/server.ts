@@ -12,6 +12,7 @@ import { clustersRequest } from '../protocol/clusters';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import { type ImportAnswer, importRequest } from '../protocol/import';
 import { type PlanQuestionsAnswer, planQuestionsRequest } from '../protocol/plan-questions';
+import { type ReportActionAnswer, reportActionRequest } from '../protocol/report-action';
 import {
   type ChangeAnswer,
   changeRequest,
@@ -66,6 +67,7 @@ import { selectionRanges } from './methods/selection-range';
 import { workspaceSymbols } from './methods/workspace-symbol';
 import type { ResponseError } from './protocol-values';
 import { registerForNews } from './registrations';
+import { reportAction } from './requests/actions/report-action';
 import { changePlan } from './requests/change-plan';
 import { clusters, noClusters } from './requests/clusters';
 import { design } from './requests/design';
@@ -220,6 +222,10 @@ function answer(session: Session): void {
   connection.onRequest<SaveScenarioAnswer | null, void>(
     saveScenarioRequest,
     by(saveScenarioRequest, nothing, saveScenario),
+  );
+  connection.onRequest<ReportActionAnswer | null, void>(
+    reportActionRequest,
+    by(reportActionRequest, nothing, reportAction),
   );
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<PlanQuestionsAnswer | null, void>(

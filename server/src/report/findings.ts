@@ -4,10 +4,12 @@ import {
   type CheckedFile,
   countBySeverity,
   type FindingResult,
+  type FixResult,
   type Headline,
   severities,
 } from '#core/model';
-import { placeLink, type View } from './links';
+import { fixDigest } from './fix-digest';
+import { actButton, placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
 const messages = {
@@ -53,8 +55,23 @@ function findingItem(path: string, finding: FindingResult, view: View): Markup {
   const others = related.map(
     (other) => html`<p>${placeLink(other.path, other.range.start, view)} ${prose(other.message)}</p>`,
   );
-  const titles = fixes.map(
-    ({ title }) => html`<p>${messages.fix[language]}${punctuation[language].colon}${prose(title)}</p>`,
-  );
+  const buttons = fixes.flatMap((fix) => fixButton(path, finding, fix, view) ?? []);
+  const titles =
+    buttons.length > 0
+      ? html`<p class="acts">${buttons}</p>`
+      : fixes.map(
+          ({ title }) => html`<p>${messages.fix[language]}${punctuation[language].colon}${prose(title)}</p>`,
+        );
   return html`<li><span class="sign ${severity}" role="img" aria-label="${severityName(severity, language)}">${signs[severity]}</span><div><p>${prose(message)}</p><p>${placeLink(path, range.start, view)} <code>${code}</code></p>${others}${titles}</div></li>`;
+}
+
+/** The button of a quick fix. Undefined in a page that stands by itself. */
+export function fixButton(
+  path: string,
+  finding: FindingResult,
+  fix: FixResult,
+  view: View,
+  label = prose(fix.title),
+): Markup | undefined {
+  return actButton({ kind: 'fix', path, code: finding.code, digest: fixDigest(finding, fix) }, label, view);
 }

@@ -1,6 +1,7 @@
 /** What leads out of the page: to a line of a file, or to the editor around it. */
 
 import type { Language, Position, Template } from '#core/base';
+import type { ReportAction } from '../protocol/report-action';
 import { html, type Markup } from './markup';
 
 export interface Links {
@@ -22,6 +23,8 @@ export interface View extends Links {
   readonly language: Language;
   /** Of a simulated failure that the reader can add to. */
   readonly down?: readonly DownPart[] | undefined;
+  /** The id of the cluster that its buttons act on. */
+  readonly cluster?: string;
   /** Of the part, unique in the page. Its own ids begin with this. */
   readonly id: string;
 }
@@ -50,4 +53,16 @@ export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: 
 /** A button that an editor shows and answers. */
 export function askButton(ask: keyof typeof asks, language: Language): Markup {
   return html`<button type="button" class="again" data-ask="${ask}" hidden>${asks[ask][language]}</button>`;
+}
+
+/** A button that changes files. Undefined in a page that stands by itself, where no editor could carry it out. */
+export function actButton(
+  action: ReportAction,
+  label: Markup | string,
+  { hrefOf, cluster }: View,
+  kind = 'act',
+): Markup | undefined {
+  if (hrefOf !== undefined) return undefined;
+  const of = cluster === undefined ? undefined : html` data-cluster="${cluster}"`;
+  return html`<button type="button" class="${kind}" data-act="${JSON.stringify(action)}"${of}>${label}</button>`;
 }

@@ -45,7 +45,7 @@ export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}
   const sections = clusters.map((cluster, at) =>
     clusterSection(
       isAlone ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster,
-      viewOf(`cluster-${at + 1}`),
+      { ...viewOf(`cluster-${at + 1}`), cluster: cluster.id },
       {
         tab: tab ?? (at === simulated ? 'failures' : 'overview'),
         isOpen: at === open,

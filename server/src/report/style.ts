@@ -60,6 +60,9 @@ a, .link { color: var(--link); text-underline-offset: 2px; }
 .unseen { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden; clip-path: inset(50%); }
 .again { padding: 2px 10px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 12.5px; line-height: 20px; white-space: nowrap; }
 .again:hover { border-color: var(--link); }
+.acts { display: flex; flex-wrap: wrap; gap: 6px; margin: 4px 0; }
+.act { max-width: 100%; padding: 2px 10px; border: 1px solid var(--link); border-radius: 6px; color: var(--link); font-size: 12.5px; font-weight: 400; line-height: 20px; text-align: left; }
+.act:hover { background: color-mix(in srgb, var(--link) 10%, var(--bg)); }
 footer { margin-top: 28px; }
 
 .ok { --tone: var(--green); }

@@ -248,6 +248,14 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const answer = await client.request(method, { ...params, answers: { 'workload.qps': '7k' } });
     assert.match(JSON.stringify(answer), /"isNew":false.*data: 10 GB, qps: 7k/);
   },
+  async 'regionwise/reportAction'(method) {
+    const params = {
+      uri,
+      action: { kind: 'ask', keys: ['workload.qps'] },
+      answers: { 'workload.qps': '7k' },
+    };
+    assert.match(JSON.stringify(await client.request(method, params)), /documentChanges.*qps: 7k/);
+  },
   async 'regionwise/newScenario'(method) {
     const { drafts } = await client.request<custom.NewScenarioAnswer>(method, { uri });
     assert.equal(drafts[0]?.uri, 'file:///shop/zone-outage.scenario.yaml');

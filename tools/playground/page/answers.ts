@@ -1,4 +1,5 @@
 import type { LSPClient } from '@codemirror/lsp-client';
+import type { Actions } from '../../../extension/webview/acts/actions';
 import { runAfter } from '../../../extension/webview/drawing/down';
 import type { PageMessage } from '../../../extension/webview/messages';
 import {
@@ -49,6 +50,7 @@ export class Answers {
     private readonly elements: Elements,
     private readonly say: (word: Word) => string,
     frameScript: string,
+    private readonly actions: Actions,
   ) {
     this.frame = new ReportFrame(elements.frames, frameScript, (message) => this.hear(message));
   }
@@ -143,6 +145,10 @@ export class Answers {
       const { path } = message;
       const uri = path === undefined ? this.editors.mainUri : this.files[path];
       if (uri !== undefined) this.editors.reveal(uri, message);
+    } else if (type === 'act') {
+      void this.actions
+        .run(this.editors.mainUri, message)
+        .then((isDone) => (isDone ? this.refresh() : undefined));
     } else if (type === 'simulate') {
       const { type: _, ...run } = message;
       this.play(run);

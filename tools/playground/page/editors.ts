@@ -5,6 +5,7 @@ import type { LSPClient } from '@codemirror/lsp-client';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
+import type { TextEdit } from 'vscode-languageserver';
 import type { OutcomeLine } from '../../../server/src/protocol/requests';
 import type { Opened } from './address';
 import { colours } from './colours';
@@ -51,11 +52,7 @@ export class Editors {
 
   /** Takes the place of all that is open. */
   replace({ name, files }: Opened): void {
-    for (const { tab, panel, view } of this.open) {
-      view.destroy();
-      tab.remove();
-      panel.remove();
-    }
+    this.open.forEach(close);
     this.folder = name;
     this.open = files.map((file) => this.create(file));
     this.show(this.open[0]);
@@ -65,6 +62,45 @@ export class Editors {
     const editor = this.create(file);
     this.open = [...this.open, editor];
     this.show(editor);
+    this.events.onEdit();
+  }
+
+  textOf(uri: string): string | undefined {
+    return this.at(uri)?.view.state.doc.toString();
+  }
+
+  /** Applies edits as one step of the file's history, and shows the first. A file that is not there is created. */
+  edit(uri: string, edits: readonly TextEdit[]): void {
+    const editor = this.at(uri) ?? this.create({ name: uri.slice(uri.lastIndexOf('/') + 1), text: '' });
+    if (!this.open.includes(editor)) this.open = [...this.open, editor];
+    const { doc } = editor.view.state;
+    const offset = ({ line, character }: TextEdit['range']['start']) =>
+      line < doc.lines ? doc.line(line + 1).from + character : doc.length;
+    const changes = edits.map(({ range, newText }) => ({
+      from: offset(range.start),
+      to: offset(range.end),
+      insert: newText,
+    }));
+    this.select(editor);
+    editor.view.dispatch({
+      changes,
+      userEvent: 'fix',
+      effects: EditorView.scrollIntoView(Math.min(...changes.map(({ from }) => from)), { y: 'center' }),
+    });
+  }
+
+  /** Gives a file an earlier text back. Without one, the file is removed. */
+  restore(uri: string, text: string | undefined): void {
+    const editor = this.at(uri);
+    if (editor === undefined) return;
+    const { view } = editor;
+    if (text !== undefined) {
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, userEvent: 'fix' });
+      return;
+    }
+    this.open = this.open.filter((other) => other !== editor);
+    close(editor);
+    this.select(this.open[0]);
     this.events.onEdit();
   }
 
@@ -84,7 +120,7 @@ export class Editors {
 
   /** The tab says how many findings a file has. */
   mark(uri: string, count: number): void {
-    const tab = this.open.find((editor) => editor.uri === uri)?.tab;
+    const tab = this.at(uri)?.tab;
     if (tab !== undefined) tab.dataset.count = count === 0 ? '' : String(count);
   }
 
@@ -99,7 +135,7 @@ export class Editors {
 
   /** Puts the cursor on a place and shows it; `line` and `character` from 0. */
   reveal(uri: string, { line, character }: { readonly line: number; readonly character: number }): void {
-    const editor = this.open.find((each) => each.uri === uri);
+    const editor = this.at(uri);
     if (editor === undefined) return;
     this.show(editor);
     const { view } = editor;
@@ -107,6 +143,10 @@ export class Editors {
     const anchor = Math.min(from + character, to);
     view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
     view.focus();
+  }
+
+  private at(uri: string): Editor | undefined {
+    return this.open.find((editor) => editor.uri === uri);
   }
 
   private create({ name, text }: TextFile): Editor {
@@ -148,13 +188,17 @@ export class Editors {
   }
 
   private show(shown: Editor | undefined): void {
+    this.select(shown);
+    this.events.onShow();
+  }
+
+  private select(shown: Editor | undefined): void {
     for (const editor of this.open) {
       const isShown = editor === shown;
       editor.panel.hidden = !isShown;
       editor.tab.ariaSelected = String(isShown);
       editor.tab.tabIndex = isShown ? 0 : -1;
     }
-    this.events.onShow();
   }
 
   /** The tabs are one stop for Tab; the arrow keys walk through them. */
@@ -166,4 +210,10 @@ export class Editors {
     this.show(next);
     next.tab.focus();
   }
+}
+
+function close({ tab, panel, view }: Editor): void {
+  view.destroy();
+  tab.remove();
+  panel.remove();
 }

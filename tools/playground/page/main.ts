@@ -1,16 +1,20 @@
 import { hoverTooltips, LSPClient, renameKeymap, serverCompletion } from '@codemirror/lsp-client';
 import { keymap } from '@codemirror/view';
 import type { Language } from '#core/base/messages/message';
-import type { DesignAnswer } from '../../../server/src/protocol/design';
+import { Actions } from '../../../extension/webview/acts/actions';
+import type { DesignAnswer, WizardAnswer } from '../../../server/src/protocol/design';
 import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
 import {
   type InitializationOptions,
   type NewPlanAnswer,
   type NewPlanParams,
+  type NewTopologyParams,
   newPlanRequest,
+  newTopologyRequest,
   type StatusParams,
   statusNotification,
 } from '../../../server/src/protocol/requests';
+import { actionHost, showNotice } from './action-host';
 import { keep, keepSoon, type Opened, readAddress } from './address';
 import { Answers } from './answers';
 import { Designs } from './designs';
@@ -19,7 +23,7 @@ import { Editors } from './editors';
 import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
 import { translate, type Word, words } from './messages';
-import { NewCluster } from './new-cluster';
+import { QuestionDialog } from './question-dialog';
 import type { Sample, TextFile } from './sample';
 import { startServer } from './server';
 
@@ -61,12 +65,14 @@ const client = new LSPClient({
 const editors = new Editors(client, byId('tabs'), byId('editors'), {
   onEdit: () => {
     if (byId('import-notes').childElementCount === 0) showImport('', []);
+    offerPlan();
     answers.refreshSoon();
     keepSoon(() => editors.opened());
   },
   onShow: () => showPane('source'),
   onPaste: (text) => void importPasted(text),
 });
+const dialog = new QuestionDialog();
 const answers = new Answers(
   client,
   editors,
@@ -74,6 +80,7 @@ const answers = new Answers(
   { region: byId('answers'), frames: byId('frames'), message: byId('message') },
   say,
   dataOf('frame-script'),
+  new Actions(actionHost(client, editors, dialog, () => say('failed'))),
 );
 
 const openNew = (files: readonly TextFile[]) => turnTo({ name: 'new-cluster', files });
@@ -81,9 +88,18 @@ const designs = new Designs(client, say, dataOf('frame-script'), async ({ files,
   await openNew(files);
   showImport(next, []);
 });
-const newCluster = new NewCluster(client, (last) =>
-  'files' in last ? openNew(last.files) : designs.show(last.wish),
-);
+
+/** Asks what a new cluster is to be like. `plan` is the URI of a plan that has the workload. */
+async function newCluster(plan?: string): Promise<void> {
+  const last = await dialog.askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
+    client.request<NewTopologyParams, WizardAnswer>(newTopologyRequest, {
+      answers,
+      design: true,
+      ...(plan !== undefined && { plan }),
+    }),
+  );
+  if (last !== undefined) await ('files' in last ? openNew(last.files) : designs.show(last.wish));
+}
 
 /** Where there is room for one pane only, the other is hidden. */
 function showPane(pane: 'source' | 'answers'): void {
@@ -96,9 +112,14 @@ function open(opened: Opened): void {
   showImport('', []);
   menu.value = samples.some(({ name }) => name === opened.name) ? opened.name : '';
   describe();
-  addPlan.hidden = opened.files.some(({ name }) => name.endsWith('.plan.yaml'));
-  design.hidden = !addPlan.hidden;
+  offerPlan();
+  showNotice('');
   showPane('answers');
+}
+
+function offerPlan(): void {
+  addPlan.hidden = editors.planUri !== undefined;
+  design.hidden = !addPlan.hidden;
 }
 
 /** The line of the sample that is open. */
@@ -156,7 +177,7 @@ byId('paste').addEventListener('click', async () => {
   await turnTo({ name: 'my-cluster', files: [{ name: 'topology.yaml', text: '' }] });
   editors.reveal(editors.mainUri, { line: 0, character: 0 });
 });
-byId('begin').addEventListener('click', () => void newCluster.begin());
+byId('begin').addEventListener('click', () => void newCluster());
 window.addEventListener('popstate', async () => {
   await openAddress();
   answers.turn();
@@ -183,10 +204,8 @@ addPlan.addEventListener('click', async () => {
   const plan = await client.request<NewPlanParams, NewPlanAnswer | null>(newPlanRequest, asked);
   if (plan?.text === undefined) return;
   editors.add({ name: plan.uri.slice(plan.uri.lastIndexOf('/') + 1), text: plan.text });
-  addPlan.hidden = true;
-  design.hidden = false;
 });
-design.addEventListener('click', () => void newCluster.begin(editors.planUri));
+design.addEventListener('click', () => void newCluster(editors.planUri));
 
 async function start(): Promise<void> {
   speak();

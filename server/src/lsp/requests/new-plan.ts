@@ -1,7 +1,7 @@
 import type { WorkspaceEdit } from 'vscode-languageserver';
 import type { Edit } from '#core/base';
 import { planDraft } from '#core/generate';
-import { type Cluster, withPlanKey } from '#core/input';
+import { type Cluster, isDescribedIn, withPlanKey } from '#core/input';
 import { planPath, unanswerable } from '#core/workspace';
 import type { NewPlanAnswer, NewPlanParams } from '../../protocol/requests';
 import type { OpenDocument, Reading } from '../documents/document';
@@ -31,9 +31,18 @@ export function planFileOf(session: Session, document: OpenDocument, reading: Re
   if (cluster === undefined) return undefined;
   // A cluster in several manifests may have its plan beside another of them.
   const plan = reading.analysis.plans.get(cluster);
-  const path = plan?.path ?? planPath(document.path);
-  const uri = session.documents.uriAt(path) ?? planUri(document);
-  return uri === undefined ? undefined : { cluster, plan, path, uri, text: textAt(session, path) };
+  const topology = isDescribedIn(cluster, document.path) ? document.path : cluster.path;
+  const path = plan?.path ?? planPath(topology);
+  const uri = session.documents.uriAt(path) ?? planUriAt(session, path);
+  return uri === undefined ? undefined : { cluster, plan, topology, path, uri, text: textAt(session, path) };
+}
+
+export type PlanFile = NonNullable<ReturnType<typeof planFileOf>>;
+
+/** The URI that a new plan at `path` gets: beside its topology. */
+export function planUriAt({ documents, companions }: Session, path: string): string | undefined {
+  const topology = [...documents.all(), ...companions.all()].find((file) => planPath(file.path) === path);
+  return topology && planUri(topology);
 }
 
 /** The edit of a fix that starts the document's plan. Undefined if the client cannot make it. */
@@ -69,11 +78,12 @@ function plannable({ analysis, clusters }: Reading): Cluster | undefined {
 }
 
 /** A document that was never saved has nothing beside it. */
-function planUri({ uri, path }: OpenDocument): string | undefined {
+function planUri({ uri, path }: Pick<OpenDocument, 'uri' | 'path'>): string | undefined {
   if (uri.startsWith('untitled:')) return undefined;
   return resolveUri(uri, planPath(path.split('/').at(-1) ?? path));
 }
 
-function textAt({ documents, companions }: Session, path: string): string | undefined {
+/** The text of an open document or of a file beside one. Undefined if there is no such file. */
+export function textAt({ documents, companions }: Session, path: string): string | undefined {
   return (documents.at(path) ?? companions.at(path))?.getText();
 }

@@ -1,11 +1,11 @@
 import { formatIn, LineIndex, type Template } from '#core/base';
-import { askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
+import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
 import type { PlanEdit, PlanQuestionsAnswer, PlanQuestionsParams } from '../../protocol/plan-questions';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages as common } from '../messages';
 import { languageOf, type Session } from '../session';
-import { planFileOf } from './new-plan';
+import { type PlanFile, planFileOf } from './new-plan';
 
 const messages = {
   broken: {
@@ -25,16 +25,23 @@ export async function planQuestions(
   session: Session,
   { uri, answers = {}, keys }: PlanQuestionsParams,
 ): Promise<PlanQuestionsAnswer> {
-  const language = languageOf(session, uri);
-  const format = formatIn(language);
   const document = session.documents.get(uri);
   const file = document && planFileOf(session, document, await session.documents.settled(document));
-  if (document === undefined || file === undefined) return { message: format(common.saveWhole) };
+  return nextPlanStep(file, { answers, keys, language: languageOf(session, uri) });
+}
+
+/** The same for a plan that is found already. */
+export function nextPlanStep(
+  file: PlanFile | undefined,
+  { answers, keys, language }: Omit<AskOptions, 'text'>,
+): PlanQuestionsAnswer {
+  const format = formatIn(language);
+  if (file === undefined) return { message: format(common.saveWhole) };
   // Editors keep a byte order mark out of a document's positions.
   const before = file.text?.replace(/^\ufeff/, '');
   if (before !== undefined && isBrokenPlan(before))
     return { message: format(messages.broken, { path: file.path }) };
-  const text = before ?? `# ${format(messages.title, { name: document.path.split('/').at(-1) ?? '' })}\n`;
+  const text = before ?? `# ${format(messages.title, { name: file.topology.split('/').at(-1) ?? '' })}\n`;
   const next = askPlan(file, { text, answers, keys, language });
   if ('question' in next) return next;
   if (next.text !== text)

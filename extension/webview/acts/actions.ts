@@ -1,0 +1,81 @@
+/** Carries out the buttons of a report, for VS Code and the playground alike. */
+import type {
+  ActionEdit,
+  DocumentEdit,
+  ReportActionAnswer,
+  ReportActionParams,
+} from '../../../server/src/protocol/report-action';
+import type { ActMessage } from './message';
+import type { Next } from './questions';
+
+/** What an action does to one file. */
+export interface FileChange {
+  readonly uri: string;
+  readonly isNew: boolean;
+  /** The version that the edits were made for; null for a file that was not open. */
+  readonly version: number | null;
+  readonly edits: DocumentEdit['edits'];
+}
+
+/** What differs between the hosts. */
+export interface ActionHost {
+  /** Sends `regionwise/reportAction`. A failure is answered with a message. */
+  request(params: ReportActionParams): Promise<ReportActionAnswer>;
+  /** Shows the questions of `next`, as `askEach` does. */
+  askAll<Last extends object>(next: Next<Last>): Promise<Last | undefined>;
+  /** Applies all changes as one step that can be undone, or none. `outdated`: a text has changed meanwhile. */
+  apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
+  show(message: string): void;
+}
+
+/** An edit that a keystroke has outdated is worked out again, at most so often. */
+const attemptsMost = 3;
+
+export class Actions {
+  private readonly underWay = new Set<string>();
+
+  constructor(private readonly host: ActionHost) {}
+
+  /** Asks what is to be asked and applies the edit. Returns whether the files were changed. */
+  async run(uri: string, { action, cluster }: ActMessage): Promise<boolean> {
+    const params = { uri, action, ...(cluster !== undefined && { cluster }) };
+    const key = JSON.stringify(params);
+    if (this.underWay.has(key)) return false;
+    this.underWay.add(key);
+    try {
+      return await this.carryOut(params);
+    } finally {
+      this.underWay.delete(key);
+    }
+  }
+
+  private async carryOut(params: ReportActionParams): Promise<boolean> {
+    const { host } = this;
+    let given = {};
+    let answer: ReportActionAnswer | undefined = await host.askAll<
+      Exclude<ReportActionAnswer, { question: unknown }>
+    >((answers) => {
+      given = answers;
+      return host.request({ ...params, answers });
+    });
+    for (let attempt = 1; answer !== undefined && 'edit' in answer; attempt++) {
+      const { words }: ActionEdit = answer;
+      const outcome = await host.apply(changesOf(answer), words);
+      if (outcome === 'done') return true;
+      const isWorthRepeating = outcome === 'outdated' && attempt < attemptsMost;
+      answer = isWorthRepeating ? await host.request({ ...params, answers: given }) : undefined;
+      if (answer === undefined || 'question' in answer) answer = { message: words.refused };
+    }
+    if (answer !== undefined && 'message' in answer) host.show(answer.message);
+    return false;
+  }
+}
+
+function changesOf({ edit: { documentChanges } }: ActionEdit): FileChange[] {
+  const created = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
+  return documentChanges.flatMap((change) =>
+    'kind' in change
+      ? []
+      : { ...change.textDocument, isNew: created.includes(change.textDocument.uri), edits: change.edits },
+  );
+}

@@ -1,0 +1,102 @@
+/** How VS Code asks the questions of an action and applies its edit. */
+import { l10n, Range, type TextDocument, Uri, ViewColumn, WorkspaceEdit, window, workspace } from 'vscode';
+import {
+  type ActionEdit,
+  type ReportActionAnswer,
+  reportActionRequest,
+} from '../../../server/src/protocol/report-action';
+import { askAll } from '../../src/ask-question';
+import type { Session } from '../../src/client';
+import type { ActionHost, FileChange } from './actions';
+
+export function editorHost(session: Session): ActionHost {
+  return {
+    request: async (params) => {
+      // The server answers for open documents only; a report may outlive its editor.
+      await workspace.openTextDocument(Uri.parse(params.uri));
+      const answer = await session.request<ReportActionAnswer | null>(reportActionRequest, params);
+      return answer ?? { message: l10n.t('The questions failed. The log says why.') };
+    },
+    askAll,
+    apply,
+    show: (message) => void window.showInformationMessage(message),
+  };
+}
+
+/** A changed file. `before` is undefined if it is new. */
+interface Changed {
+  readonly document: TextDocument;
+  readonly before: string | undefined;
+  readonly after: string;
+  /** No editor shows it and it had no unsaved changes, so nobody else would save it. */
+  readonly isSaved: boolean;
+}
+
+async function apply(changes: readonly FileChange[], words: ActionEdit['words']) {
+  const files = await Promise.all(
+    changes.map(async (change) => {
+      const uri = Uri.parse(change.uri);
+      const old = change.isNew ? undefined : await workspace.openTextDocument(uri);
+      return {
+        ...change,
+        uri,
+        old,
+        before: old?.getText(),
+        isSaved: old?.isDirty === false && !editorOf(old),
+      };
+    }),
+  );
+  if (files.some(({ old, version }) => (version === null ? old?.isDirty : old?.version !== version)))
+    return 'outdated';
+  const edit = new WorkspaceEdit();
+  for (const { uri, isNew, edits } of files) {
+    const contents = new TextEncoder().encode(edits.map(({ newText }) => newText).join(''));
+    if (isNew) edit.createFile(uri, { contents, overwrite: false });
+    else for (const { range, newText } of edits) edit.replace(uri, toRange(range), newText);
+  }
+  if (!(await workspace.applyEdit(edit))) return 'refused';
+  const changed = await Promise.all(
+    files.map(async ({ uri, before, isSaved, edits: [first] }): Promise<Changed> => {
+      const document = await workspace.openTextDocument(uri);
+      if (first !== undefined) editorOf(document)?.revealRange(toRange(first.range));
+      if (isSaved) await document.save();
+      return { document, before, after: document.getText(), isSaved };
+    }),
+  );
+  void offerUndo(changed, words);
+  return 'done';
+}
+
+/** An edit in sight speaks for itself, and its editor can undo it. */
+async function offerUndo(changed: readonly Changed[], words: ActionEdit['words']): Promise<void> {
+  const unseen = changed.find(({ document }) => editorOf(document) === undefined);
+  if (unseen === undefined) return;
+  const chosen = await window.showInformationMessage(words.done, words.open, words.undo);
+  if (chosen === words.open)
+    await window.showTextDocument(unseen.document.uri, { viewColumn: ViewColumn.One, preview: false });
+  if (chosen === words.undo && !(await undo(changed))) void window.showWarningMessage(words.notUndone);
+}
+
+async function undo(changed: readonly Changed[]): Promise<boolean> {
+  // VS Code closes a document that no editor shows after a while.
+  const files = await Promise.all(
+    changed.map(async (one) => ({ ...one, document: await workspace.openTextDocument(one.document.uri) })),
+  );
+  if (files.some(({ document, after }) => document.getText() !== after)) return false;
+  const edit = new WorkspaceEdit();
+  for (const { document, before } of files) {
+    if (before === undefined) edit.deleteFile(document.uri);
+    else edit.replace(document.uri, new Range(0, 0, document.lineCount, 0), before);
+  }
+  if (!(await workspace.applyEdit(edit))) return false;
+  for (const { document, isSaved } of files) if (isSaved) await document.save();
+  return true;
+}
+
+function editorOf(document: TextDocument) {
+  return window.visibleTextEditors.find((editor) => editor.document === document);
+}
+
+function toRange({ start, end }: FileChange['edits'][number]['range']): Range {
+  return new Range(start.line, start.character, end.line, end.character);
+}

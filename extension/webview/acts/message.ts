@@ -1,0 +1,18 @@
+/** What a page posts for a button that changes files. */
+import type { ReportAction } from '../../../server/src/protocol/report-action';
+
+export interface ActMessage {
+  readonly type: 'act';
+  readonly action: ReportAction;
+  readonly cluster?: string;
+}
+
+/** Reads the message. The server checks the rest of the action. */
+export function readAct({ action, cluster }: Readonly<Record<string, unknown>>): ActMessage | undefined {
+  if (!isAction(action)) return undefined;
+  return { type: 'act', action, ...(typeof cluster === 'string' && { cluster }) };
+}
+
+function isAction(value: unknown): value is ReportAction {
+  return typeof value === 'object' && value !== null && 'kind' in value && typeof value.kind === 'string';
+}

@@ -1,0 +1,17 @@
+import type { AskAction, ReportActionAnswer } from '../../../protocol/report-action';
+import { planFileOf } from '../new-plan';
+import { nextPlanStep } from '../plan-questions';
+import { editAnswer, outdated, type Target } from './target';
+
+/** The next question for keys of the plan, or the edit that writes the answers. */
+export function askAction(
+  target: Target,
+  { keys }: AskAction,
+  answers: Readonly<Record<string, string>>,
+): ReportActionAnswer {
+  const { session, document, reading, cluster, language } = target;
+  if (cluster === undefined) return { message: outdated[language] };
+  const file = planFileOf(session, document, { ...reading, clusters: [cluster] });
+  const next = nextPlanStep(file, { answers, keys, language });
+  return 'edit' in next ? editAnswer(target, [{ path: file?.path ?? '', ...next.edit }]) : next;
+}

@@ -1,0 +1,16 @@
+import { toFindingResult, withFindingsOf } from '#core/check';
+import type { FixAction, ReportActionAnswer } from '../../../protocol/report-action';
+import { fixDigest } from '../../../report/fix-digest';
+import { editAnswer, outdated, type Target } from './target';
+
+/** The edit of a quick fix, if the current texts still have that very fix. */
+export function fixAction(target: Target, { path, code, digest }: FixAction): ReportActionAnswer {
+  const analysis = withFindingsOf(new Set([path]), target.reading.analysis);
+  const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
+  for (const finding of findings) {
+    const result = toFindingResult(finding, analysis);
+    const fix = result.fixes.find((one) => fixDigest(result, one) === digest);
+    if (fix !== undefined) return editAnswer(target, fix.edits);
+  }
+  return { message: outdated[target.language] };
+}

@@ -1,0 +1,35 @@
+import type { Template } from '#core/base';
+import { clusterId } from '#core/input';
+import type { ReportActionAnswer, ReportActionParams } from '../../../protocol/report-action';
+import { languageOf, type Session } from '../../session';
+import { askAction } from './ask';
+import { fixAction } from './fix';
+import { outdated, type Target } from './target';
+
+const unknownAction: Template = {
+  en: 'This button belongs to another version of Regionwise. Open the report again.',
+  'zh-cn': '该按钮来自其他版本的 Regionwise，请重新打开报告。',
+};
+
+/** `regionwise/reportAction`: the next question or the edit for a button of the report. */
+export async function reportAction(
+  session: Session,
+  { uri, cluster: id, action, answers = {} }: ReportActionParams,
+): Promise<ReportActionAnswer> {
+  const language = languageOf(session, uri);
+  const document = session.documents.get(uri);
+  if (document === undefined) return { message: outdated[language] };
+  const reading = await session.documents.settled(document);
+  // The report of a plan or a scenario shows a cluster of another file.
+  const clusters = [...reading.clusters, ...reading.analysis.clusters];
+  const cluster = clusters.find((one) => id === undefined || clusterId(one) === id);
+  const target: Target = { session, document, reading, cluster, language };
+  switch (action.kind) {
+    case 'fix':
+      return fixAction(target, action);
+    case 'ask':
+      return askAction(target, action, answers);
+    default:
+      return { message: unknownAction[language] };
+  }
+}

@@ -1,0 +1,71 @@
+/** What an action of the report works on, and how its edits reach the client. */
+import { formatIn, groupBy, joinList, type Language, type Template } from '#core/base';
+import type { Cluster } from '#core/input';
+import type { FixResult } from '#core/model';
+import type { ReportActionAnswer } from '../../../protocol/report-action';
+import type { OpenDocument, Reading } from '../../documents/document';
+import { messages as common } from '../../messages';
+import type { Session } from '../../session';
+import { planUriAt, textAt } from '../new-plan';
+
+export interface Target {
+  readonly session: Session;
+  readonly document: OpenDocument;
+  /** Of the texts as they are now. */
+  readonly reading: Reading;
+  /** Undefined if the files no longer have the cluster of the button. */
+  readonly cluster: Cluster | undefined;
+  readonly language: Language;
+}
+
+export const outdated: Template = {
+  en: 'The files have changed since this page was drawn, so nothing was edited. Try again on the new page.',
+  'zh-cn': '页面生成后文件已有改动，因此未做修改。请在更新后的页面上重试。',
+};
+
+const messages = {
+  created: { en: 'Created {files}.', 'zh-cn': '已创建 {files}。' },
+  changed: { en: 'Changed {files}.', 'zh-cn': '已修改 {files}。' },
+  refused: {
+    en: '{files} could not be changed. Check that the file and its folder are writable, and try again.',
+    'zh-cn': '无法修改 {files}。请确认文件及其所在目录可写，然后重试。',
+  },
+  notUndone: {
+    en: '{files} has been edited since. Use Undo in its editor.',
+    'zh-cn': '{files} 之后又有改动，请在其编辑器中撤销。',
+  },
+  undo: { en: 'Undo', 'zh-cn': '撤销' },
+  open: { en: 'Open', 'zh-cn': '打开' },
+} satisfies Readonly<Record<string, Template>>;
+
+/** The answer for edits of the current texts. An edit of a plan that does not exist yet creates it. */
+export function editAnswer({ session, language }: Target, edits: FixResult['edits']): ReportActionAnswer {
+  const format = formatIn(language);
+  const changes = [];
+  const byPath = groupBy(edits, ({ path }) => path);
+  for (const [path, own] of byPath) {
+    const uri = session.documents.uriAt(path) ?? planUriAt(session, path);
+    if (uri === undefined) return { message: format(common.saveWhole) };
+    if (textAt(session, path) === undefined) changes.push({ kind: 'create' as const, uri });
+    changes.push({
+      textDocument: { uri, version: session.documents.get(uri)?.version ?? null },
+      edits: own.map(({ range, newText }) => ({ range, newText })),
+    });
+  }
+  const paths = [...byPath.keys()];
+  const files = joinList(
+    paths.map((path) => path.slice(path.lastIndexOf('/') + 1)),
+    language,
+  );
+  const isNew = paths.every((path) => textAt(session, path) === undefined);
+  return {
+    edit: { documentChanges: changes },
+    words: {
+      done: format(isNew ? messages.created : messages.changed, { files }),
+      refused: format(messages.refused, { files }),
+      notUndone: format(messages.notUndone, { files }),
+      undo: format(messages.undo),
+      open: format(messages.open),
+    },
+  };
+}

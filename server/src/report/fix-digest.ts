@@ -1,0 +1,7 @@
+import { fnv1a } from '#core/base';
+import type { FindingResult, FixResult } from '#core/model';
+
+/** Names a fix by its finding and its exact edits. It is the same in every language. */
+export function fixDigest({ fingerprint, range }: FindingResult, { edits }: FixResult): string {
+  return fnv1a(JSON.stringify([fingerprint, range, edits]));
+}
