@@ -1,5 +1,6 @@
 /** Where the machines of a component can be added or taken away: a site is one tier in one zone. */
 
+import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -174,9 +175,10 @@ function evenOrder(
       if (--next.left === 0) open = open.filter((one) => one !== next);
       steps.get(next.group)?.push(taken++);
     }
-    const times = [...steps].map(
-      ([group, own]) => [group, own.findLastIndex((at) => at < count) + 1] as const,
-    );
+    const times = [...steps].map(([group, own]) => {
+      const machines = fewest((times) => (own[times] ?? count) >= count, 0, own.length);
+      return [group, machines ?? 0] as const;
+    });
     return new Map(times.filter(([, machines]) => machines > 0));
   };
 }

@@ -1,7 +1,7 @@
 /** Whether a fleet has enough of everything for a demand: with all nodes up, and after each failure of the plan. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
 import type { Component } from '../results/size-result';
@@ -39,11 +39,12 @@ export interface Capacity {
 /** Where the data is with all nodes up. */
 export const allUp = remembered((fleet: Fleet) => situationOf(fleet.rules, coarsened(fleet).groups, false));
 
-/** Where the data is after each kind of failure, once PD has rebuilt what it can. */
+/** Where the data is after each kind of failure, once PD has rebuilt what it can. A search seldom asks for all. */
 export const afterFailures = remembered((fleet: Fleet) =>
-  singleFailures(coarsened(fleet)).map((failure) => ({
-    ...failure,
-    situation: situationOf(fleet.rules, failure.survivors, true),
+  singleFailures(coarsened(fleet)).map(({ domain, survivors }) => ({
+    domain,
+    survivors,
+    situation: once(() => situationOf(fleet.rules, survivors, true)),
   })),
 );
 
@@ -63,7 +64,7 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
       .filter(({ use, limit }) => isBeyond(use, limit))
       .map((usage) => ({ ...usage, failure: undefined })),
     ...failures.flatMap(({ domain, situation }) =>
-      usagesBeyond(situation, lasting).map((usage) => ({ ...usage, failure: domain })),
+      usagesBeyond(situation(), lasting).map((usage) => ({ ...usage, failure: domain })),
     ),
   ];
   return {
@@ -88,7 +89,7 @@ export function lacksNodes(
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
   const lasting = duringFailures(loads);
   return (
-    failures.some(({ situation }) => isShort(situation, lasting)) ||
+    failures.some(({ situation }) => isShort(situation(), lasting)) ||
     tooFewOf(coarsened(fleet), demand, failures).some(isAsked)
   );
 }
@@ -98,12 +99,12 @@ export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
   const lasting = duringFailures(loads);
-  return [{ domain: undefined, situation: allUp(fleet) }, ...failures].flatMap(({ domain, situation }) =>
-    usagesOf(situation, domain === undefined ? loads : lasting).map((usage) => ({
-      ...usage,
-      failure: domain,
-    })),
-  );
+  return [
+    ...usagesOf(allUp(fleet), loads).map((usage) => ({ ...usage, failure: undefined })),
+    ...failures.flatMap(({ domain, situation }) =>
+      usagesOf(situation(), lasting).map((usage) => ({ ...usage, failure: domain })),
+    ),
+  ];
 }
 
 /** A snapshot is restored into a cluster that has all of its nodes. */

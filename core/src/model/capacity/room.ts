@@ -23,7 +23,7 @@ export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
   const kinds = new Map(groups.map((group) => [group.place, kindOf(group)]));
   const most = new Map<string, number>();
   for (const { situation } of afterFailures(fleet))
-    for (const { group, shares } of situation)
+    for (const { group, shares } of situation())
       for (const { index, room } of shares) {
         const key = `${kinds.get(group.place)} ${index}`;
         most.set(key, Math.max(most.get(key) ?? 0, room));

@@ -1,15 +1,16 @@
 /** The part of its component's work that each process gets. It does not depend on how much work there is. */
 
-import { sum } from '../../base/collections/sum';
 import type { Component } from '../results/size-result';
 import type { CopyRule } from './copy-rules';
-import type { Group } from './fleet';
-import { type Holding, spreadCopies, spreadLeaders } from './spread';
+import type { Group, Process } from './fleet';
+import { type Holding, type Stores, spreadCopies, spreadLeaders } from './spread';
 
 /** Of one process. Copies are counted in copies of all data. */
 export interface Share {
   readonly component: Component;
+  /** On its machine, and among all processes of the situation. */
   readonly index: number;
+  readonly serial: number;
   /** Copies while the disks are empty, and when they are full. They differ only if the disks do. */
   readonly whenEmpty: number;
   readonly whenFull: number;
@@ -32,33 +33,47 @@ export function situationOf(
   isRepair: boolean,
   away: readonly Group[] = [],
 ): Situation {
-  const storesIn = (groups: readonly Group[]) =>
-    groups.flatMap((group) => group.processes.map((one) => ({ group, process: one })));
   const up = storesIn(serving);
   const stores = [...up, ...storesIn(away)];
   const spread = (byDisk: boolean, isCrowded: boolean) =>
     spreadCopies(stores, rules, { byDisk, isRepair, isCrowded }).slice(0, up.length);
-  const disks = new Set(
-    stores.flatMap(({ process: one }) => (one.component === 'tikv' ? one.diskWeight : [])),
-  );
+  const tikv = stores.filter(({ process: one }) => one.component === 'tikv');
+  const hasEqualDisks = tikv.every(({ process: one }) => one.diskWeight === tikv[0]?.process.diskWeight);
   const whenFull = spread(true, false);
-  const whenEmpty = disks.size > 1 ? spread(false, false) : whenFull;
+  const whenEmpty = hasEqualDisks ? whenFull : spread(false, false);
   const room = isRepair ? spread(true, true) : whenFull;
   const leaders = spreadLeaders(up, whenEmpty, rules);
-  let at = -1;
-  const total = (holdings: readonly Holding[]) => sum([...(holdings[at]?.values() ?? [])]);
+  let [serial, store] = [0, 0];
   return serving.map((group) => ({
     group,
-    shares: group.processes.map(({ component, index }) => {
-      at++;
+    shares: group.processes.map((one) => {
+      const at = isStore(one) ? store++ : up.length;
       return {
-        component,
-        index,
-        whenEmpty: total(whenEmpty),
-        whenFull: total(whenFull),
-        room: total(room),
+        component: one.component,
+        index: one.index,
+        serial: serial++,
+        whenEmpty: totalOf(whenEmpty[at]),
+        whenFull: totalOf(whenFull[at]),
+        room: totalOf(room[at]),
         leaders: leaders[at] ?? 0,
       };
     }),
   }));
+}
+
+function isStore({ component, rules }: Process): boolean {
+  return component === 'tikv' || rules.length > 0;
+}
+
+function storesIn(groups: readonly Group[]): Stores[] {
+  const stores: Stores[] = [];
+  for (const group of groups)
+    for (const one of group.processes) if (isStore(one)) stores.push({ group, process: one });
+  return stores;
+}
+
+function totalOf(holding: Holding | undefined): number {
+  let total = 0;
+  for (const copies of holding?.values() ?? []) total += copies;
+  return total;
 }

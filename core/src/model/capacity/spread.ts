@@ -38,7 +38,7 @@ interface Branch {
   readonly weight: number;
   readonly held: number;
   readonly children: readonly Branch[];
-  readonly leaf?: Leaf;
+  readonly leaf: Leaf | undefined;
 }
 
 /** Rules that share stores are placed again, each on top of all others. */
@@ -75,13 +75,15 @@ export function spreadCopies(
 }
 
 function branch(count: number, children: readonly Branch[], takesOne: boolean): Branch {
-  let [slots, weight, held] = [0, 0, 0];
+  let slots = 0;
+  let weight = 0;
+  let held = 0;
   for (const child of children) {
     slots += child.count * child.slots;
     weight += child.count * child.weight;
     held += child.count * child.held;
   }
-  return { count, children, slots: takesOne ? 1 : slots, weight, held };
+  return { count, children, slots: takesOne ? 1 : slots, weight, held, leaf: undefined };
 }
 
 /** The tree of the rule's location labels from `depth` down. */
@@ -91,34 +93,36 @@ function branchesOf(
   depth: number,
   options: SpreadOptions,
 ): Branch[] {
-  const isolation = rule.locationLabels.indexOf(rule.isolationLevel);
-  const store = (leaf: Leaf, count = 1): Branch => ({
-    count,
-    slots: 1,
-    weight: leaf.weight,
-    held: leaf.held,
-    children: [],
-    leaf,
-  });
-  const machines = (own: readonly Leaf[], takesOne: boolean) =>
-    [...groupBy(own, ({ group }) => group)].map(([{ count }, same]) =>
-      branch(
-        count,
-        same.map((leaf) => store(leaf)),
-        takesOne,
-      ),
-    );
   const key = rule.locationLabels[depth]?.toLowerCase();
   if (key === undefined)
-    return options.isRepair ? machines(leaves, true) : leaves.map((leaf) => store(leaf, leaf.group.count));
-  return [...groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase())].flatMap(
-    ([value, own]) => {
-      if (value === ownValue) return machines(own, options.isRepair || depth === isolation);
+    return options.isRepair
+      ? machinesOf(leaves, true)
+      : leaves.map((leaf) => storeOf(leaf, leaf.group.count));
+  const isIsolated = depth === rule.locationLabels.indexOf(rule.isolationLevel);
+  const branches: Branch[] = [];
+  groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase()).forEach((own, value) => {
+    if (value === ownValue) branches.push(...machinesOf(own, options.isRepair || isIsolated));
+    else {
       const children = branchesOf(own, rule, depth + 1, options);
-      if (value === undefined || (options.isCrowded && depth !== isolation)) return children;
-      return branch(1, children, depth === isolation);
-    },
+      if (value === undefined || (options.isCrowded && !isIsolated)) branches.push(...children);
+      else branches.push(branch(1, children, isIsolated));
+    }
+  });
+  return branches;
+}
+
+function machinesOf(leaves: readonly Leaf[], takesOne: boolean): Branch[] {
+  return [...groupBy(leaves, ({ group }) => group).values()].map((same) =>
+    branch(
+      same[0].group.count,
+      same.map((leaf) => storeOf(leaf, 1)),
+      takesOne,
+    ),
   );
+}
+
+function storeOf(leaf: Leaf, count: number): Branch {
+  return { count, children: [], slots: 1, weight: leaf.weight, held: leaf.held, leaf };
 }
 
 /** Divides the `copies` that a Region has in a place, on average, among its children. */

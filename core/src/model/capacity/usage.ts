@@ -1,6 +1,6 @@
 /** How much of each resource the busiest node uses. */
 
-import { groupBy } from '../../base/collections/maps';
+import { append, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
@@ -36,16 +36,21 @@ interface Row {
   readonly users: readonly Share[];
 }
 
-const rowsOf = remembered((situation: Situation) =>
-  groupBy(
-    situation.flatMap(({ group, shares }) =>
-      group.pools.map(
-        (pool): Row => ({ group, pool, users: shares.filter(({ index }) => pool.users.includes(index)) }),
-      ),
-    ),
-    ({ pool }) => pool.resource,
-  ),
-);
+/** Not kept: a search tries thousands of situations, and their rows would fill the memory. */
+function rowsOf(situation: Situation): Map<Resource, Row[]> {
+  const rows = new Map<Resource, Row[]>();
+  for (const { group, shares } of situation)
+    for (const pool of group.pools) {
+      const users = those(shares, ({ index }) => pool.users.includes(index));
+      append(rows, pool.resource, { group, pool, users });
+    }
+  return rows;
+}
+
+/** `filter`, without a copy where all pass. Most machines run one process. */
+function those(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
+  return shares.every(passes) ? shares : shares.filter(passes);
+}
 
 /** A work with its amount. */
 export interface Load {
@@ -141,11 +146,13 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
   const { component, resource, copied, copies, usual, place, costOn } = work;
   // A server with more memory gets no more connections, and one whose memory is unknown gets its part too.
   const isEven = resource === 'memory';
+  const isOwn = (share: Share) => share.component === component;
   const rows: Row[] = [];
-  const sizes = new Map<Share, Sized>();
+  // By the serial of the process.
+  const sizes: Sized[] = [];
   let isAnyNear = false;
   for (const row of all) {
-    const own = row.users.filter((share) => share.component === component);
+    const own = those(row.users, isOwn);
     const known = row.pool.capacity ?? usual;
     const size = (known ?? (isEven ? Number.POSITIVE_INFINITY : 0)) / own.length;
     if (own.length === 0 || size <= 0) continue;
@@ -153,20 +160,21 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
     const isNear = place !== undefined && isAt(row.group.place, place);
     isAnyNear ||= isNear;
     for (const share of own) {
-      const least = Math.min(size, sizes.get(share)?.size ?? size);
-      sizes.set(share, { share, count: row.group.count, size: least, isNear });
+      const least = Math.min(size, sizes[share.serial]?.size ?? size);
+      sizes[share.serial] = { share, count: row.group.count, size: least, isNear };
     }
   }
   let capacity = 0;
   let askedCapacity = 0;
-  for (const { count, size, isNear } of sizes.values()) {
+  const users = sizes.filter(Boolean);
+  for (const { count, size, isNear } of users) {
     capacity += count * size;
     if (isNear === isAnyNear) askedCapacity += count * (isEven ? 1 : size);
   }
   const drawn = (share: Share) => {
     // Any member of PD may be the one that leads. Servers without Regions get queries by their size.
     if (component === 'pd') return amount;
-    const sized = sizes.get(share);
+    const sized = sizes[share.serial];
     const asked = sized?.isNear !== isAnyNear ? 0 : isEven ? 1 : sized.size;
     const queries = component === 'tikv' ? share.leaders : asked / (askedCapacity || 1);
     const held =
@@ -177,7 +185,7 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
     return perNode + cost * amount * ((copied * held) / copies + (1 - copied) * queries);
   };
   let total = 0;
-  for (const { share, count } of sizes.values()) total += count * drawn(share);
+  for (const { share, count } of users) total += count * drawn(share);
   return { work, rows, drawn, mean: total / capacity };
 }
 

@@ -33,7 +33,7 @@ function sweepOnce(rows: Rows, load: Load, dice: Dice): number {
       // The emptiest are tried most.
       const unit = dice.unit();
       const to = order[Math.floor(unit * unit * order.length)] ?? from;
-      if (!load.isWorthMoving(from, to) || !mayMove(rows, row, slot, from, to)) continue;
+      if (!load.isWorthMoving(from, to) || !rows.mayMove(row, slot, from, to)) continue;
       const isNearer = rule?.meetsOthers === true && rows.isNearer(row, slot, from, to);
       rows.put(row, slot, to);
       load.add(from, -1);
@@ -47,10 +47,4 @@ function sweepOnce(rows: Rows, load: Load, dice: Dice): number {
 
 function sorted({ candidates }: SlotRule, { scores }: Load): Int32Array {
   return Int32Array.from(candidates).sort((a, b) => (scores[a] ?? 0) - (scores[b] ?? 0));
-}
-
-/** PD asks for the isolation score alone, not for the isolation level. Source: placement/fit.go, Replace. */
-export function mayMove(rows: Rows, row: number, slot: number, from: number, to: number): boolean {
-  if (from === to || rows.has(row, to)) return false;
-  return rows.distance(row, slot, to) >= rows.distance(row, slot, from);
 }

@@ -4,7 +4,6 @@
  * is equally likely, as after years of splits, merges and moves.
  */
 import type { Dice } from './dice';
-import { mayMove } from './level';
 import { noStore, type Rows } from './rows';
 
 /** Swaps tried for each copy: more change nothing that a sample of any size shows. */
@@ -26,7 +25,7 @@ function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
   const otherSlot = rule.count === 1 ? slot : rule.first + dice.below(rule.count);
   const here = rows.at(row, slot);
   const there = rows.at(other, otherSlot);
-  if (here === noStore || there === noStore || other === row) return;
+  if (here === noStore || there === noStore || here === there || other === row) return;
   if (!isAsGood(rows, row, slot, here, there) || !isAsGood(rows, other, otherSlot, there, here)) return;
   rows.put(row, slot, there);
   rows.put(other, otherSlot, here);
@@ -34,6 +33,6 @@ function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
 
 /** For the rule checker as well as for balance. */
 function isAsGood(rows: Rows, row: number, slot: number, from: number, to: number): boolean {
-  if (!mayMove(rows, row, slot, from, to)) return false;
+  if (!rows.mayMove(row, slot, from, to)) return false;
   return rows.ruleOf[slot]?.meetsOthers !== true || !rows.isNearer(row, slot, from, to);
 }

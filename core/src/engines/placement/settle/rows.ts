@@ -97,6 +97,25 @@ export class Rows {
   }
 
   /**
+   * Whether the slot's copy may go to another store: the row has none there, and the copy is no nearer to those of its rule.
+   * PD asks for the isolation score alone, not for the isolation level. Source: placement/fit.go, Replace.
+   */
+  mayMove(row: number, slot: number, from: number, to: number): boolean {
+    const { width, places, stores } = this;
+    const { pairs, first, count } = this.ruleOf[slot] ?? this.nobody;
+    let before = 0;
+    let after = 0;
+    for (let other = 0; other < width; other++) {
+      const there = places[row * width + other] ?? noStore;
+      if (there === to) return false;
+      if (other === slot || other < first || other >= first + count || there === noStore) continue;
+      before += pairs?.[from * stores + there] ?? 0;
+      after += pairs?.[to * stores + there] ?? 0;
+    }
+    return after >= before;
+  }
+
+  /**
    * The stores of all copies that the slot's copy is kept apart from once it is there: those of other rules are among them.
    * Source: checker/rule_checker.go, getBetterLocation.
    */
