@@ -21,7 +21,7 @@ export {
 export { hasKnownDisks, isInS3 } from './results/disk-fill';
 export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';
-export { domainName, levelName, levelWord, shortName } from './results/names';
+export { levelName, levelWord, partName, partNames } from './results/names';
 export type { NextStep } from './results/next-step';
 export {
   type AnswerOutcome,
@@ -31,6 +31,7 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
+export { lastingErrors } from './results/simulation/lasting';
 export { percent } from './results/percent';
 export type { ClusterReport, ReportData, SeenNode } from './results/report';
 export { resourceNames } from './results/resource';

@@ -20,10 +20,11 @@ export function summaryMarkdown(
   summary: Summary,
   { language, all = false }: { readonly language: Language; readonly all?: boolean },
 ): string {
-  const { outcome, subject, diff = [], figures, table, notes, next, sections } = summary;
+  const { outcome, explanation = '', subject, diff = [], figures, table, notes, next, sections } = summary;
   const { colon } = punctuation[language];
   return paragraphs([
     `**${inlineMarkdown(formatOutcome(outcome))}**`,
+    inlineMarkdown(explanation),
     all ? inlineMarkdown(subject.join(' · ')) : '',
     codeBlock(
       diff.map(({ text }) => sanitizeLine(text)),

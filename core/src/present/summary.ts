@@ -5,6 +5,8 @@ import type { Headline, OutcomeStatus } from '../model/results/outcome';
 
 export interface Summary {
   readonly outcome: Headline;
+  /** Why the headline is so. It stands right below it. */
+  readonly explanation?: string | undefined;
   /** What the answer is about, in a few short parts: the cluster first, the path of its file last. */
   readonly subject: readonly string[];
   /** Of a change: lines that begin with `+`, `-` or `~`. */

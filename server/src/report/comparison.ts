@@ -73,9 +73,9 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
 }
 
 /** Without a file, its first event tells one run from another. */
-function nameOf({ scenario, failure, events: [first] }: SimulateResult): string {
+function nameOf({ scenario, failure, failedNames, events: [first] }: SimulateResult): string {
   return (
     scenario?.split('/').at(-1) ??
-    (failure === '' ? (first?.subject ?? '') : `${failure} ${first?.what ?? ''}`)
+    (failure === '' ? (first?.name ?? '') : `${failedNames.join(' + ')} ${first?.what ?? ''}`)
   );
 }

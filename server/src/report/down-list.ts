@@ -1,5 +1,5 @@
 import { formatIn, type Language, type Template } from '#core/base';
-import { domainName, type TopologyNode } from '#core/model';
+import type { TopologyNode } from '#core/model';
 import { instancesIn } from './drawing';
 import type { DownPart } from './links';
 import { html, type Markup } from './markup';
@@ -13,8 +13,7 @@ const messages = {
 export function downList(parts: readonly DownPart[], topology: TopologyNode, language: Language): Markup {
   const format = formatIn(language);
   const numbers = new Map(instancesIn(topology).map(({ id }, at) => [id, at]));
-  const chips = parts.map(({ path, ids }) => {
-    const domain = domainName(path);
+  const chips = parts.map(({ path, name: domain, ids }) => {
     const nodes = ids.flatMap((id) => numbers.get(id) ?? []).join(' ');
     return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${domain}</button>`;
   });

@@ -15,6 +15,8 @@ export interface Links {
 /** A failure domain that is down, with the ids of its nodes. */
 export interface DownPart {
   readonly path: string;
+  /** As people say it. */
+  readonly name: string;
   readonly ids: readonly string[];
 }
 

@@ -1,3 +1,4 @@
+import { eventSentence } from '#core/present';
 import { type Language, punctuation } from '#core/base';
 import {
   idsIn,
@@ -67,8 +68,7 @@ export function momentAt(
   });
   const lastMs = events.findLast((event) => event.tMs <= tMs)?.tMs;
   const happened = events
-    .filter((event) => event.tMs === lastMs)
-    .map(({ subject, what }) => subject + signs.colon + what);
+    .filter((event) => event.tMs === lastMs).map(eventSentence);
   const text = [...happened.slice(0, eventsMost), ...(happened.length > eventsMost ? ['…'] : [])].join(' · ');
   return {
     time: timeLabel(tMs, result, language),

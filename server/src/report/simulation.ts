@@ -1,4 +1,4 @@
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, joinList, type Language, type Template } from '#core/base';
 import {
   type ClusterReport,
   componentNames,
@@ -45,9 +45,9 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
       ? format(messages.scenario, { name })
       : failure === ''
         ? result.writes === undefined
-          ? events[0]?.subject
+          ? events[0]?.name
           : format(messages.writes, { time: printLongDuration(result.horizonMs, language) })
-        : format(messages.failure, { failure });
+        : format(messages.failure, { failure: joinList(result.failedNames, language) });
   const buttons = [
     view.down && askButton('save', language),
     (['another', 'compare', 'clear'] as const).map((ask) => askButton(ask, language)),

@@ -24,7 +24,7 @@ const messages = {
 export function summaryBlock(summary: Summary, view: View, picture?: Markup, lead?: Markup): Markup {
   const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
   // The page names the cluster and its file itself.
-  const about = subject.slice(1, -1).join(' · ');
+  const about = summary.explanation ?? subject.slice(1, -1).join(' · ');
   const folds = sections.map((section, at) => {
     const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
     return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` });

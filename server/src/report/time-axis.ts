@@ -3,15 +3,17 @@
  * Where data is written and nothing fails it is linear, so that a slope is a rate.
  */
 
+import { eventSentence } from '#core/present';
 import { formatIn, type Language, type Template } from '#core/base';
 import {
   width as columnsOf,
+  idsIn,
+  lastingErrors,
   monthMs,
   printLongDuration,
   printMonths,
   type SimulatedEvent,
   type SimulateResult,
-  shortName,
 } from '#core/model';
 import type { Point, Tick } from './chart';
 import { allCurves, changes, type Shares } from './curves';
@@ -92,13 +94,21 @@ export function stopsOf(runs: readonly SimulateResult[]): number[] {
   });
 }
 
-/** When most requests wait or fail; else when most copies are missing, or a node is first impaired; else when a disk is fullest. */
-export function worstTime({ client, curve, absences }: SimulateResult): number {
+/**
+ * When the worst lasting state begins: requests go on failing, or most copies are missing and the elections are over. Without
+ * one, when most requests wait, a node is first impaired, or a disk is fullest.
+ */
+export function worstTime({ client, curve, absences, horizonMs }: SimulateResult): number {
   const peak = (shares: Shares) =>
     shares.reduce((most, one) => (one.share > most.share ? one : most), { tMs: -1, share: 0 }).tMs;
+  const missingMs = peak(curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })));
+  const calmMs = client.errors.find(({ tMs, share }) => tMs > missingMs && share === 0)?.tMs ?? -1;
+  const down = (tMs: number) => [...idsIn(absences, 'failed', tMs)].join();
   const times = [
+    lastingErrors(client)?.fromMs ?? -1,
+    calmMs <= horizonMs && down(calmMs) !== '' && down(calmMs) === down(Math.max(0, missingMs)) ? calmMs : -1,
     peak(client.errors),
-    peak(curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated }))),
+    missingMs,
     absences.find(({ why }) => why !== 'notJoined')?.fromMs ?? -1,
     peak(curve.map(({ tMs, usedShare }) => ({ tMs, share: Math.max(0, ...usedShare) }))),
   ];
@@ -198,8 +208,8 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
   }));
 }
 
-function eventName({ subject, what }: SimulatedEvent): string {
-  const text = `${/^[^\s,]+=[^\s,]+$/.test(subject) ? shortName(subject) : subject} ${what}`;
+function eventName(event: SimulatedEvent): string {
+  const text = eventSentence(event);
   if (columnsOf(text) <= labelColumns) return text;
   // By words, so that no address is cut into another one.
   const words = text.split(' ');

@@ -8,7 +8,7 @@ import { needsNodes } from '../../model/capacity/judge';
 import { isHardLimit } from '../../model/capacity/serving-load';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import { levelWord } from '../../model/results/names';
+import {partName, levelWord } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import type { Judgement } from './judgement';
@@ -120,6 +120,6 @@ function shortfallMessage(
   const level = levelWord(placedFleetOf(cluster).tolerance.keys.at(-1) ?? 'host');
   return message(messages.failed, {
     ...args,
-    failure: failure === '' ? message(messages.anyDomain, { level }) : failure,
+    failure: failure === '' ? message(messages.anyDomain, { level }) : partName(failure),
   });
 }

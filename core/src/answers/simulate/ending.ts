@@ -1,5 +1,6 @@
 /** What was played, and the state that it ended in: all that an answer is made of. */
 
+import { partNames } from '../../model/results/names';
 import type { Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
@@ -71,6 +72,11 @@ export function endingOf(run: SimulationRun, layout: Layout, language: Language)
     ),
     together: togetherShare(cluster, layout.regions, world.regions),
   };
+}
+
+/** What a step names, as people say it. */
+export function namesOf({ script }: Pick<Ending, 'script'>, selector: string): string[] {
+  return partNames(selector, { among: script.cluster.nodes });
 }
 
 /** The Regions of the cluster, after all splits and merges. */

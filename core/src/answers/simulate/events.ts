@@ -1,4 +1,4 @@
-/** What happens when, in the order of time. The subject and `what` of an event read as one sentence. */
+/** What happens when, in the order of time. The name and `what` of an event read as one sentence. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, render, type Template } from '../../base/messages/message';
@@ -7,7 +7,7 @@ import type { FailureMode } from '../../input/formats/scenario/scenario';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulatedEvent, SimulatedStore, TimeRange } from '../../model/results/results';
 import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
-import type { Ending } from './ending';
+import { type Ending, namesOf } from './ending';
 import { electionsOf, gapMs } from './leaderless';
 import { operationName } from './operations';
 import { recoveryEvents } from './recovery';
@@ -101,8 +101,9 @@ export function timeline(
   const events: SimulatedEvent[] = [];
   const add: Add = (tMs, messages, subject, step) => {
     const what = render('template' in messages ? messages : message(messages), language);
-    if (tMs <= horizonMs)
-      events.push({ tMs, what, subject, ...(step?.line === undefined ? {} : { line: step.line }) });
+    const name = subject === step?.subject ? namesOf(ending, subject).join(' + ') : subject;
+    const line = step?.line;
+    if (tMs <= horizonMs) events.push({ tMs, what, subject, name, ...(line === undefined ? {} : { line }) });
   };
   for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
   for (const [fromMs, together] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {

@@ -17,8 +17,43 @@ const messages = {
   never: { en: 'never', 'zh-cn': '不会发生' },
   notPlayed: { en: 'not simulated', 'zh-cn': '未模拟' },
   leaderless: { en: 'time without a leader', 'zh-cn': '无 leader 时长' },
+  early: { en: 'The simulation ends too early', 'zh-cn': '模拟结束得过早' },
+  missed: {
+    en: '{happened} (expected {text})',
+    'zh-cn': '{happened}（期望 {text}）',
+    short: { en: '{happened}', 'zh-cn': '{happened}' },
+  },
   unmet: { en: 'Expected {text}, but got {got}.', 'zh-cn': '期望 {text}，实际为 {got}。' },
 } satisfies Record<string, Template>;
+
+/** What happened, by the metric of the expectation. */
+const happenings: Readonly<Record<string, Template>> = {
+  downtime: { en: 'Downtime is up to {got}', 'zh-cn': '中断最长 {got}' },
+  rto: { en: 'Regions are without a leader for {got}', 'zh-cn': 'Region 无 leader 的时间为 {got}' },
+  unavailable: { en: '{got} of the Regions are unavailable', 'zh-cn': '{got} 的 Region 不可用' },
+  degraded: { en: '{got} of the Regions lack a copy', 'zh-cn': '{got} 的 Region 缺少副本' },
+  lost: { en: '{got} of the Regions are lost', 'zh-cn': '{got} 的 Region 丢失' },
+  usedShare: { en: 'A disk is {got} full', 'zh-cn': '磁盘使用率达 {got}' },
+  'repair.bytes': { en: 'The repair copies {got}', 'zh-cn': '补副本共复制 {got}' },
+  'repair.startsMs': { en: 'The repair starts after {got}', 'zh-cn': '{got}后开始补副本' },
+  'repair.endsMs': { en: 'The repair is done after {got}', 'zh-cn': '{got}后副本补齐' },
+  accepted: { en: '{got} of the writes are accepted', 'zh-cn': '{got} 的写入被接受' },
+  written: { en: 'The cluster accepts {got}', 'zh-cn': '集群写入速度为 {got}' },
+  hottest: { en: 'One store takes {got} of the writes', 'zh-cn': '单个 store 承担 {got} 的写入' },
+  regions: { en: 'The cluster has {got} Regions', 'zh-cn': '集群有 {got} 个 Region' },
+  'writes.lowSpaceMs': { en: 'A disk is low on space after {got}', 'zh-cn': '{got}后磁盘空间不足' },
+  'writes.fullMs': { en: 'A disk is full after {got}', 'zh-cn': '{got}后磁盘写满' },
+};
+
+/** The same where the time never comes. */
+const omissions: Readonly<Record<string, Template>> = {
+  downtime: { en: 'The downtime does not end', 'zh-cn': '中断不会结束' },
+  rto: { en: 'Regions stay without a leader', 'zh-cn': 'Region 始终没有 leader' },
+  'repair.startsMs': { en: 'The repair never starts', 'zh-cn': '补副本始终未开始' },
+  'repair.endsMs': { en: 'The repair is never done', 'zh-cn': '副本始终未补齐' },
+  'writes.lowSpaceMs': { en: 'No disk gets low on space', 'zh-cn': '没有磁盘空间不足' },
+  'writes.fullMs': { en: 'No disk gets full', 'zh-cn': '没有磁盘写满' },
+};
 
 /** By the sign of `got - wanted`. */
 const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
@@ -69,6 +104,22 @@ export function expectationResults(
       line,
     };
   });
+}
+
+/** What happened in place of the first expectation that is not met. `results`: one for each of the script. */
+export function missedHeadline({ script, language }: Ending, results: readonly ExpectationResult[]): Message | undefined {
+  const at = results.findIndex(({ ok }) => !ok);
+  const [result, expectation] = [results[at], script.expectations[at]];
+  if (result === undefined || expectation === undefined) return undefined;
+  const { got, title } = result;
+  const { metric, text } = expectation;
+  const template =
+    got === messages.notPlayed[language]
+      ? messages.early
+      : (got === messages.never[language] ? omissions : happenings)[metric];
+  if (template === undefined) return message(messages.unmet, { text: title, got });
+  const wanted = template === messages.early ? title : text.replace(`${metric} `, '');
+  return message(messages.missed, { happened: message(template, { got }), text: wanted });
 }
 
 export function unmetMessages(results: readonly ExpectationResult[]): Message[] {

@@ -1,5 +1,6 @@
 /** The conditions of `simulate`'s verdict. */
 
+import type { OutageResult } from '../../model/results/simulation/lasting';
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
@@ -7,7 +8,7 @@ import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import { monthMs, printDuration } from '../../model/results/amounts';
-import { domainName, levelWord } from '../../model/results/names';
+import { partName, levelWord } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
@@ -29,11 +30,13 @@ import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement'
 import { type TiflashFailure, tiflashChecks } from '../conditions/tiflash';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
+import { missedHeadline } from './expectations';
+import { outageHeadline } from './outage';
 import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
 
 const messages = {
-  stands: { en: 'Service does not return by itself', 'zh-cn': '服务无法自行恢复' },
+  failing: { en: '{share} of the requests fail until you act', 'zh-cn': '{share} 的请求持续失败，需人工处理' },
   overloaded: {
     en: 'The nodes that are left cannot carry the load',
     'zh-cn': '剩余节点无法承载负载',
@@ -41,7 +44,6 @@ const messages = {
   },
   overloadedAllUp: { en: 'The nodes cannot carry the load', 'zh-cn': '现有节点无法承载负载' },
   open: { en: 'An operation does not end', 'zh-cn': '有操作未能完成' },
-  unexpected: { en: 'An expectation is not met', 'zh-cn': '有期望未满足' },
   late: {
     en: 'Recovery takes up to {got} (goal {wanted})',
     'zh-cn': '恢复最长需要 {got}（目标 {wanted}）',
@@ -127,7 +129,7 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
                 : {
                     ...writes,
                     status: writes.status,
-                    weight: writes.status === 'failed' && !hasOutage ? 1 : 0,
+                    weight: writes.status === 'failed' && !hasOutage ? 2 : 0,
                   },
             rests: roomAssumptions(cluster),
           },
@@ -135,6 +137,7 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
   const failed = (isFailed: boolean, headline: Message) =>
     isFailed ? trouble('failed', headline) : undefined;
   const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
+  const missed = missedHeadline(ending, expect);
   const checks: Check[] = [
     ...service,
     ...tiflashChecks(cluster, tiflashFailures(ending, good)),
@@ -160,10 +163,7 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
       : [
           {
             what: 'expect',
-            trouble: failed(
-              expect.some(({ ok }) => !ok),
-              message(messages.unexpected),
-            ),
+            trouble: missed && trouble('failed', missed),
           },
         ]),
     ...verdict.objectives.map(({ name, ok, got, wanted }) => ({
@@ -178,12 +178,11 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
 /** Regions keep their quorums, PD its majority, a TiDB server is left, and requests succeed again. */
 function serviceChecks(
   ending: Ending,
-  { client, unavailable, healsMs }: Simulated,
+  { client, unavailable, healsMs, outage }: Simulated,
   good: readonly Message[],
 ): Check[] {
   const { language, last, script } = ending;
   const cluster = script.start;
-  const stands = (isDown: boolean) => (isDown ? trouble('failed', message(messages.stands)) : undefined);
   const undecided = undecidedRoles(ending);
   const roles = joinList(undecided.map(roleName), language);
   const recovered = recoveryHeadline(ending);
@@ -196,24 +195,33 @@ function serviceChecks(
           message(messages.places, { roles }),
         ]),
   );
-  const check = (what: string, role: Role, harm: Trouble | undefined, rests: Assumption[]): Check =>
+  const check = (what: string, role: Role, found: Trouble | undefined, rests: Assumption[]): Check =>
     undecided.includes(role)
-      ? { what, trouble: harm ?? open, rests: [locationAssumption(cluster), ...rests] }
-      : { what, trouble: harm, rests };
-  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || last.noQuorum > 0;
+      ? { what, trouble: found ?? open, rests: [locationAssumption(cluster), ...rests] }
+      : { what, trouble: found, rests };
+  // After an unsafe recovery, what it has lost matters more than the outage that it has ended.
+  const worst = recovered && outage?.toMs !== null ? undefined : outage;
+  const harm = (what: OutageResult['what'], share: number): Trouble | undefined => {
+    const own = worst?.what === what ? worst : share > 0 && { what, share, fromMs: 0, toMs: null };
+    if (!own) return undefined;
+    return { ...trouble('failed', outageHeadline(own, client, language)), weight: Number(own === worst) };
+  };
+  const offline = harm('quorums', unavailable.at(-1)?.share || last.noQuorum);
+  const hasOutage = offline !== undefined;
+  const failing = message(messages.failing, { share: percent(client.errors.at(-1)?.share ?? 1, language) });
   const doubt = quorumDoubt(ending, hasOutage, good);
   const { recoveredMs } = client;
   const waited =
     healsMs !== undefined && recoveredMs !== null && recoveredMs.high > 0 && recoveredMs.low >= healsMs;
   const isExplained = hasOutage && doubt !== undefined && !stopsService(last.service);
   return [
-    check('quorums', 'tikv', doubt ?? stands(hasOutage), quorumAssumptions(cluster)),
-    check('pd', 'pd', stands(last.service.pd === 'lost'), pdAssumptions(cluster)),
-    check('tidb', 'tidb', stands(stopsService({ ...last.service, pd: 'quorum' })), tidbAssumptions(cluster)),
+    check('quorums', 'tikv', doubt ?? offline, quorumAssumptions(cluster)),
+    check('pd', 'pd', harm('pd', Number(last.service.pd === 'lost')), pdAssumptions(cluster)),
+    check('tidb', 'tidb', harm('tidb', Number(stopsService({ ...last.service, pd: 'quorum' }))), tidbAssumptions(cluster)),
     check(
       'requests',
       'tiflash',
-      stands(recoveredMs === null && !isExplained) ??
+      (recoveredMs === null && !isExplained ? trouble('failed', failing) : undefined) ??
         (roles === '' && recovered ? trouble('warning', recovered) : undefined) ??
         (roles === '' && waited ? trouble('warning', message(messages.returns)) : undefined),
       [],
@@ -301,7 +309,7 @@ function lossOf({ script, failures: [failure, other] }: Ending): string[] {
   const [domain, second] = failure?.domains ?? [];
   const isOne = script.file === undefined && other === undefined && second === undefined;
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
-  return isOne && isLoss && domain !== undefined ? [domainName(domain.path)] : [];
+  return isOne && isLoss && domain !== undefined ? [partName(domain.path, { withLevel: true, among: script.cluster.nodes })] : [];
 }
 
 /** The components with nodes of unknown location, whose failure with the rest would change the answer. */

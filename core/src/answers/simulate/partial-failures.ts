@@ -6,7 +6,7 @@ import { percent } from '../../model/results/percent';
 import type { Hindrance } from '../../simulator/simulation/hindrance';
 import type { Failure } from '../../simulator/simulation/script/script';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
-import type { Ending } from './ending';
+import { type Ending, namesOf } from './ending';
 
 const messages = {
   cut: { en: 'The network link {sides} is cut.', 'zh-cn': '{sides} 之间的网络中断。' },
@@ -72,8 +72,11 @@ export function partialFailureMessages(ending: Ending): Message[] {
   ];
 }
 
-function messagesOf({ stage, language, cluster }: Ending, failure: Failure): Message[] {
-  const { how, subject, named, cut, domains } = failure;
+function messagesOf(ending: Ending, failure: Failure): Message[] {
+  const { stage, language, cluster } = ending;
+  const { how, named, cut, domains } = failure;
+  const name = (selector = failure.subject) => namesOf(ending, selector).join(' + ');
+  const subject = name();
   if (how.kind === 'partition' && cut !== undefined) {
     const perhaps = perhapsFailed(domains, 'tidb');
     const unknown =
@@ -81,7 +84,7 @@ function messagesOf({ stage, language, cluster }: Ending, failure: Failure): Mes
         ? []
         : [message(messages.perhapsCut, { why: unknownLocation(cluster, perhaps, language) })];
     return [
-      message(messages.cut, { sides: `${how.from ?? subject} ${how.oneWay ? '→' : '↔'} ${how.to}` }),
+      message(messages.cut, { sides: `${name(how.from)} ${how.oneWay ? '→' : '↔'} ${name(how.to)}` }),
       ...unknown,
     ];
   }

@@ -18,13 +18,14 @@ import { thinned } from '../../simulator/simulation/shares';
 import { withSetup } from '../diagnosis/advice/next-steps';
 import { withOutageFirst } from '../survive/outage-first';
 import { assumptionsOf } from './assumptions';
-import type { Ending } from './ending';
+import { type Ending, namesOf } from './ending';
 import { timeline } from './events';
 import { expectationResults, unmetMessages } from './expectations';
 import { rtoOf, unavailableOf } from './leaderless';
 import { loadMessages, loadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
+import { offlineByStore, outageOf } from './outage';
 import { simulateOutcome, undecidedRoles } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { recoveredOf, recoveryMessages } from './recovery';
@@ -80,19 +81,23 @@ export function resultOf(
   const recovery = recoveredOf(ending);
   const cause = restartCause(stage, language);
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
+  const outage = outageOf(ending, unavailable);
+  const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
   const result: Omit<SimulateResult, 'outcome'> = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
     path: cluster.path,
     ...(script.file === undefined ? {} : { scenario: script.file.path }),
     seed: script.seed,
-    failure: [...new Set(failures.map(({ subject }) => subject))].join(','),
+    failure,
+    failedNames: namesOf(ending, failure),
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
     failed: idsOf(nodesIn(lost)),
     perhapsFailed: idsOf(lost.flatMap(({ perhaps }) => perhaps)),
     unplaced: undecidedRoles(ending).map(roleName),
     lost: ending.worst.lost,
+    ...(outage && { outage }),
     verdict: {
       ok,
       sentence: joinSentences(sentences, language),
@@ -134,9 +139,11 @@ const empty = { leaders: 0, peers: 0, usedBytes: 0 };
 function storesOf(ending: Ending): SimulatedStore[] {
   const { script, cluster, stage, last } = ending;
   const { world, ledger } = stage;
+  const offline = offlineByStore(ending);
   const disks = groupBy(cluster.stores, ({ disk }) => disk);
   const holding = cluster.stores.map(({ node, state, store, disk }, place): SimulatedStore => {
     const [first, second] = disks.get(disk) ?? [];
+    const noQuorum = offline.get(store.id) ?? 0;
     const otherBytes = world.otherBytes[place] ?? 0;
     const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
     return {
@@ -148,6 +155,7 @@ function storesOf(ending: Ending): SimulatedStore[] {
       ...(first && second ? { sharedDisk: first.node.id } : {}),
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
       after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
+      ...(noQuorum > 0 && { noQuorum }),
       fullAtMs: Number.isFinite(fullAtMs) ? fullAtMs : null,
       ...storeWrites(ending, place),
     };

@@ -13,7 +13,7 @@ import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulat
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
-import { type Ending, regionsAtEnd } from './ending';
+import { type Ending, namesOf, regionsAtEnd } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
 import { recoveredOf } from './recovery';
@@ -159,9 +159,10 @@ export function lossMessages(
 }
 
 /** What a cluster survives one after the other, it may not survive at once. In a series, `a + b` fail together. */
-function failureMessage({ failures, language }: Ending): Message | undefined {
+function failureMessage(ending: Ending): Message | undefined {
+  const { failures, language } = ending;
   const moments = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map((together) => [
-    ...new Set(together.map(({ subject }) => subject)),
+    ...new Set(together.flatMap(({ subject }) => namesOf(ending, subject))),
   ]);
   const [first] = moments;
   if (first === undefined) return undefined;

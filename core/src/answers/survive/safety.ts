@@ -12,7 +12,7 @@ import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import { levelWord } from '../../model/results/names';
+import {partName, levelWord } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import type { Safety } from '../../model/results/safety';
@@ -129,7 +129,7 @@ export function safetyOf(
   { level, down }: SafetyQuestion,
   language: Language,
 ): Safety {
-  const domain = troubles[0]?.paths[0] ?? '';
+  const domain = partName(troubles[0]?.paths[0] ?? '');
   const template = answer === 'unsafe' && domain === '' ? messages.already : messages[answer];
   const parts = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
   const sentence = joinSentences(parts, language);
@@ -154,8 +154,8 @@ function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Mess
   const given = new Set(question.down.flatMap(({ nodes }) => nodes));
   const dumped = cluster.nodes.filter((node) => node.isDown && !given.has(node));
   const names = [
-    ...question.down.map(({ path }) => path),
-    ...dumped.map(({ role, id, name }) => processDomain(role, id, name)),
+    ...question.down.map(({ path }) => partName(path)),
+    ...dumped.map(({ role, id, name }) => partName(processDomain(role, id, name))),
   ];
   return names.length === 0
     ? []

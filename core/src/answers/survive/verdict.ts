@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureLevel } from '../../model/description/failures/levels';
-import { domainName, levelName } from '../../model/results/names';
+import { partName, levelName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { recoveryOf, stopsService } from '../../model/results/state';
@@ -116,7 +116,7 @@ function harmOf(
   language: Language,
 ): Message {
   const { unavailable, range, service } = judgement;
-  const names = example.map(({ path }) => domainName(path));
+  const names = example.map(({ path }) => partName(path, { withLevel: true }));
   const failure = joinList(names, language);
   const isOpen = unavailable === 0 || example.some(({ perhaps }) => perhaps.stores.length > 0);
   if (range.high > 0 && isOpen)

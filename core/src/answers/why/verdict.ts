@@ -1,5 +1,6 @@
 /** The answer in a few sentences where something is supposed to fail. */
 
+import { partName } from '../../model/results/names';
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
 import { deadMembers } from '../../model/description/nodes';
@@ -31,6 +32,10 @@ const messages = {
   helped: {
     en: 'PD rebuilds all copies that are lost with {failed}. This affects {share} of the Regions.',
     'zh-cn': 'PD 会补齐随 {failed} 丢失的全部副本，涉及 {share} 的 Region。',
+  },
+  nothingMore: {
+    en: 'No Region loses a copy with {failed}, so it adds nothing to PD’s work.',
+    'zh-cn': '没有 Region 因 {failed} 失去副本，PD 不会因此增加修复任务。',
   },
   nothing: {
     en: 'No Region loses a copy with {failed}, so PD has nothing to repair.',
@@ -93,13 +98,14 @@ function repaired(
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
   const isReplaced = isShort && stores.size > 0 && stores.size <= whole.failoverPods;
   const failed = joinList(
-    domains.map(({ path }) => path),
+    domains.map(({ path }) => partName(path, { among: whole.nodes })),
     language,
   );
   const share = percent(counts.helped / Math.max(1, counts.count), language);
   // Without a store that fails PD may still have other work.
   const isHelped = lost.size > 0 && counts.helped > 0;
-  const done = isHelped ? messages.helped : messages.nothing;
+  const hasOtherWork = counts.helped > 0 || whole.nodes.some(({ role, isDown }) => role === 'tikv' && isDown);
+  const done = isHelped ? messages.helped : hasOtherWork ? messages.nothingMore : messages.nothing;
   const open = isHelped ? whole.openIsolation[0] : undefined;
   return [
     ...(counts.stuck > 0 ? [] : ifIsolationAllows(open, message(done, { failed, share }))),

@@ -1,3 +1,4 @@
+import { partName } from '../../model/results/names';
 import { type Hit, hitOf } from '../../answers/survive/copies/hit';
 import type { PlacementNode } from '../../answers/survive/copies/placement-tree';
 import type { RulePart } from '../../answers/survive/copies/rule-parts';
@@ -184,7 +185,7 @@ function placeSteps(
   const failed = hit.failed.get(node) ?? 0;
   if (failed === 0 || copies === 0 || steps.length >= stepsMax) return;
   const { shape } = node;
-  const place = node.path === '' ? format(messages.cluster) : node.path;
+  const place = node.path === '' ? format(messages.cluster) : partName(node.path);
   if (failed === shape.stores) return;
   if (shape.kind === 'pool') {
     const { stores } = shape;
@@ -196,7 +197,7 @@ function placeSteps(
     const index = shape.groups.findIndex((group) => group.shape === child.shape);
     const certain = fixed[index] ?? 0;
     const more = free.find(({ group }) => group === index);
-    const args = { place, copies, domain: child.path, fixed: certain };
+    const args = { place, copies, domain: partName(child.path), fixed: certain };
     const failsWhole = hit.failed.get(child) === child.shape.stores;
     if (more !== undefined)
       steps.push(

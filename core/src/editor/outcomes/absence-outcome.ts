@@ -6,8 +6,8 @@ import { printDuration } from '../../model/results/amounts';
 
 const messages = {
   removed: { en: '✕ scaled in after {time}', 'zh-cn': '✕ {time}后完成缩容' },
-  leaving: { en: '▼ its scale-in does not end', 'zh-cn': '▼ 缩容未能完成' },
-  back: { en: '✕ gone for {time}, then back', 'zh-cn': '✕ 丢失 {time}后恢复' },
+  leaving: { en: '↓ its scale-in does not end', 'zh-cn': '↓ 缩容未能完成' },
+  back: { en: '✕ down for {time}, then back', 'zh-cn': '✕ 宕机 {time}后恢复' },
   restarted: { en: '↻ restarted after {time}', 'zh-cn': '↻ {time}后完成重启' },
   joins: { en: '+ joins', 'zh-cn': '+ 加入集群' },
   stays: { en: '✕ does not join', 'zh-cn': '✕ 未能加入集群' },

@@ -18,8 +18,8 @@ export interface LineOutcome {
 }
 
 const messages = {
-  all: { en: '✕ all {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 全部丢失' },
-  some: { en: '✕ {gone} of {count} Pods gone', 'zh-cn': '✕ {count} 个 Pod 中丢失 {gone} 个' },
+  all: { en: '✕ all {count} Pods down', 'zh-cn': '✕ {count} 个 Pod 全部宕机' },
+  some: { en: '✕ {gone} of {count} Pods down', 'zh-cn': '✕ {count} 个 Pod 中 {gone} 个宕机' },
   each: { en: 'each Pod {text}', 'zh-cn': '每个 Pod {text}' },
   few: { en: 'some Pods {text}', 'zh-cn': '部分 Pod {text}' },
 } satisfies Record<string, Template>;

@@ -1,3 +1,5 @@
+import { tiflashNodes } from '../../present/summaries/simulate/tiflash';
+import { printNumber } from '../../base/units/print';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
@@ -20,51 +22,49 @@ export interface Outcome {
 }
 
 const messages = {
-  down: {
-    en: '✕ {state} · had {peers} peers',
-    'zh-cn': '✕ {state} · 原有 {peers} 个 peer',
-  },
+  down: { en: '✕ down', 'zh-cn': '✕ 宕机' },
+  allOffline: { en: '✕ down · its Regions have no quorum', 'zh-cn': '✕ 宕机 · 其 Region 失去多数派' },
+  someOffline: { en: '✕ down · some Regions have no quorum', 'zh-cn': '✕ 宕机 · 部分 Region 失去多数派' },
+  inState: { en: '✕ {state}', 'zh-cn': '✕ {state}' },
   full: {
     en: '▲ low space after {time} · {before} → {after}',
     'zh-cn': '▲ {time}后空间不足 · {before} → {after}',
   },
   grows: {
-    en: '▲ disk {before} → {after} · +{peers} peers',
-    'zh-cn': '▲ 磁盘 {before} → {after} · +{peers} 个 peer',
+    en: '{mark} disk {before} → {after} · +{peers} peers',
+    'zh-cn': '{mark} 磁盘 {before} → {after} · +{peers} 个 peer',
   },
   growsAndLeads: {
-    en: '▲ disk {before} → {after} · +{peers} peers · +{leaders} leaders',
-    'zh-cn': '▲ 磁盘 {before} → {after} · +{peers} 个 peer · +{leaders} 个 leader',
+    en: '{mark} disk {before} → {after} · +{peers} peers · +{leaders} leaders',
+    'zh-cn': '{mark} 磁盘 {before} → {after} · +{peers} 个 peer · +{leaders} 个 leader',
   },
-  leads: { en: '▲ +{leaders} leaders', 'zh-cn': '▲ +{leaders} 个 leader' },
+  leads: { en: '↑ {leaders} leaders', 'zh-cn': '↑ {leaders} 个 leader' },
   same: { en: '', 'zh-cn': '' },
-  downAlone: { en: '✕ {state}', 'zh-cn': '✕ {state}' },
-  moreData: { en: '▲ {data} times the data', 'zh-cn': '▲ 数据量为原来的 {data} 倍' },
-  moreLeaders: { en: '▲ {leads} times the leaders', 'zh-cn': '▲ leader 数为原来的 {leads} 倍' },
+  moreData: { en: '↑ {data} times the data', 'zh-cn': '↑ 数据量为原来的 {data} 倍' },
+  moreLeaders: { en: '↑ {leads} times the leaders', 'zh-cn': '↑ leader 数为原来的 {leads} 倍' },
   store: {
     en: 'leaders {leadersBefore} → {leadersAfter}, peers {peersBefore} → {peersAfter}, {usedBefore} → {usedAfter} of {capacity}',
     'zh-cn':
       'leader {leadersBefore} → {leadersAfter}，peer {peersBefore} → {peersAfter}，{usedBefore} → {usedAfter}，共 {capacity}',
   },
-  shrinks: { en: '▼ disk {before} → {after}', 'zh-cn': '▼ 磁盘 {before} → {after}' },
-  lessData: { en: '▼ {data} times the data', 'zh-cn': '▼ 数据量为原来的 {data} 倍' },
-  noLeaders: { en: '▼ no leaders', 'zh-cn': '▼ 不再承载 leader' },
-  gone: { en: '✕ gone', 'zh-cn': '✕ 丢失' },
-  goneOf: {
-    en: '✕ gone · {left} of {count} {role} left',
-    'zh-cn': '✕ 丢失 · {count} 个 {role} 剩 {left} 个',
+  shrinks: { en: '↓ disk {before} → {after}', 'zh-cn': '↓ 磁盘 {before} → {after}' },
+  lessData: { en: '↓ {data} times the data', 'zh-cn': '↓ 数据量为原来的 {data} 倍' },
+  noLeaders: { en: '↓ no leaders', 'zh-cn': '↓ 不再承载 leader' },
+  downOf: {
+    en: '✕ down · {left} of {count} {role} left',
+    'zh-cn': '✕ 宕机 · {count} 个 {role} 剩 {left} 个',
   },
   perhaps: {
-    en: '? may be gone too · location unknown',
-    'zh-cn': '? 可能一并丢失 · 位置未知',
+    en: '? may be down too · location unknown',
+    'zh-cn': '? 可能一并宕机 · 位置未知',
   },
   noMajority: {
     en: '▲ PD has no majority · {left} of {count} left',
     'zh-cn': '▲ PD 失去多数派 · {count} 个剩 {left} 个',
   },
   connections: {
-    en: '▲ connections {before} → {after}',
-    'zh-cn': '▲ 连接占比 {before} → {after}',
+    en: '↑ connections {before} → {after}',
+    'zh-cn': '↑ 连接占比 {before} → {after}',
   },
   serves: { en: 'keeps serving', 'zh-cn': '继续服务' },
 } satisfies Record<string, Template>;
@@ -94,6 +94,20 @@ export function outcomesOf(
   const failed = idsIn(result.absences, 'failed', endMs);
   const format = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
     render(message(template, args), language);
+  // The simulation may end before PD misses a store.
+  const isDown = ({ address, after }: SimulatedStore) =>
+    failed.has(address) || after.state === 'Down' || after.state === 'Disconnected';
+  const mostOffline = Math.max(0, ...result.stores.filter(isDown).map(({ noQuorum = 0 }) => noQuorum));
+  const downMark = ({ role, noQuorum = 0 }: SimulatedStore) => {
+    if (role !== 'tikv') {
+      const all = result.stores.filter((one) => one.role === role);
+      const left = all.filter((one) => !isDown(one)).length;
+      return format(messages.downOf, { left, count: all.length, role: format(tiflashNodes[role]) });
+    }
+    // Where one store has nothing but Regions without a quorum, it stands out.
+    if (noQuorum === 1) return format(messages.allOffline);
+    return format(noQuorum > 0 && mostOffline < 1 ? messages.someOffline : messages.down);
+  };
   const serverOutcome = serverOutcomes(instances, result, format, language);
   return instances.map((instance): Outcome => {
     const { id } = instance;
@@ -105,16 +119,17 @@ export function outcomesOf(
     if (store === undefined)
       return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined && !isInS3(store);
-    const args = argumentsOf(store, language);
+        const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
+    const args = { ...argumentsOf(store, language), mark: state === 'filling' ? '▲' : '↑' };
     const detail = isKnown ? format(messages.store, args) : '';
-    const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
     if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
       const text = state === 'failed' ? `${past.text} · ${store.after.state}` : past.text;
       return { id, state: past.state, text, detail };
     }
-    // The play ended before PD missed it.
-    if (failed.has(id) && state !== 'failed')
-      return { id, state: 'failed', text: format(messages.gone), detail };
+    if (isDown(store)) {
+      const text = downMark(store);
+      return { id, state: 'failed', text, detail: detail || text };
+    }
     const written = state === 'failed' ? undefined : writeMark(result, store, language);
     if (written !== undefined) {
       const isFirst = written.state === 'full' || written.state === 'filling';
@@ -161,7 +176,7 @@ function serverOutcomes(
       return stated(
         id,
         'failed',
-        name === undefined ? format(messages.gone) : format(messages.goneOf, { ...countAt(end), role: name }),
+        name === undefined ? format(messages.down) : format(messages.downOf, { ...countAt(end), role: name }),
       );
     }
     if (perhaps.has(id)) return stated(id, 'filling', format(messages.perhaps));
@@ -194,7 +209,7 @@ function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
 }
 
 function templateWithoutDisks({ before, after }: SimulatedStore, state: OutcomeState): Template {
-  if (state === 'failed') return messages.downAlone;
+  if (state === 'failed') return messages.inState;
   if (before.peers === 0) return messages.same;
   if (state === 'grows') return messages.moreData;
   if (after.peers < before.peers * nearlyAll) return messages.lessData;
@@ -206,7 +221,7 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
   const leads = store.after.leaders > store.before.leaders;
   switch (state) {
     case 'failed':
-      return messages.down;
+      return messages.inState;
     case 'full':
       return messages.full;
     case 'filling':
@@ -221,15 +236,14 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
 
 function argumentsOf(store: SimulatedStore, language: Language) {
   const { before, after, fullAtMs } = store;
-  const count = (value: number) => String(Math.round(value));
-  const failed = after.state !== 'Up';
+  const count = (value: number) => printNumber(Math.round(value));
   return {
     state: after.state,
     before: percent(diskFill(store, 'before'), language),
     after: percent(diskFill(store, 'after'), language),
     time: fullAtMs === null ? '' : printDuration(fullAtMs, language),
-    leaders: count(failed ? before.leaders : after.leaders - before.leaders),
-    peers: count(failed ? before.peers : after.peers - before.peers),
+    leaders: count(after.leaders - before.leaders),
+    peers: count(after.peers - before.peers),
     data: times(before.usedBytes, after.usedBytes),
     leads: times(before.leaders, after.leaders),
     leadersBefore: count(before.leaders),

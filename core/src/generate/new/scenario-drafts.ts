@@ -6,7 +6,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { listDomains } from '../../model/description/failures/failure-domain';
 import { nodesOf } from '../../model/description/nodes';
-import { domainName, levelWord } from '../../model/results/names';
+import { partName, levelWord } from '../../model/results/names';
 import {
   bulkLoad,
   bulkLoadLines,
@@ -68,7 +68,7 @@ export function scenarioDrafts(
   const draft = (name: string, title: Template, args: Arguments, events: string[], expect: string[]) =>
     fromLines(name, title, args, ['events:', ...list(events)], expect);
   const [table] = tableNames(plan);
-  const about = ({ path }: { readonly path: string }) => ({ domain: domainName(path) });
+  const about = ({ path }: { readonly path: string }) => ({ domain: partName(path, { withLevel: true }) });
   return [
     draft(
       `${levelWord(largest.level).replace(/\W/g, '-')}-outage`,

@@ -4,6 +4,7 @@ import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
+import type { OutageResult } from './simulation/lasting';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
@@ -233,6 +234,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly seed: number;
   /** What failed, as given; empty where nothing did. */
   readonly failure: string;
+  /** The same as people say it: `z2`, `h7`. */
+  readonly failedNames: readonly string[];
   /** When the last failure is over; absent where one is for good. */
   readonly healsMs?: number;
   readonly horizonMs: number;
@@ -243,6 +246,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly unplaced: readonly string[];
   /** Share of Regions without any copy left. */
   readonly lost: number;
+  /** The worst one. Absent where none lasts. */
+  readonly outage?: OutageResult;
   readonly verdict: SimulateVerdict;
   /** One for each expectation of the scenario, and for each of its `do` events. */
   readonly expect: readonly ExpectationResult[];
@@ -272,6 +277,8 @@ export interface SimulatedEvent {
   readonly tMs: number;
   readonly what: string;
   readonly subject: string;
+  /** The subject as people say it. */
+  readonly name: string;
   /** Of the event in the scenario file that led to it, from 0. */
   readonly line?: number;
 }
@@ -378,6 +385,8 @@ export interface SimulatedStore {
   readonly sharedDisk?: string;
   readonly before: StoreMoment;
   readonly after: StoreMoment;
+  /** The share of its Regions that are without a quorum at the end. Absent where none is. */
+  readonly noQuorum?: number;
   /** When it crossed PD's low-space line, by default 80 %; null where it did not. */
   readonly fullAtMs: number | null;
   /** When it reached `storage.reserve-space`, where data is written and it does. */
@@ -388,7 +397,7 @@ export interface SimulatedStore {
 
 export interface CurvePoint {
   readonly tMs: number;
-  /** Share of Regions with fewer copies than before. */
+  /** Share of Regions that miss a copy, also one on a store that was down before. */
   readonly underReplicated: number;
   /** Share of each store's disk in use, in the order of `stores`. */
   readonly usedShare: readonly number[];

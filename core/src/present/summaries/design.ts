@@ -1,5 +1,6 @@
 /** The summary of `design`: what to buy, where it stands and what it costs. */
 
+import { partName } from '../../model/results/names';
 import { shellWord } from '../../answers/actions/shell';
 import { sum } from '../../base/collections/sum';
 import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
@@ -242,7 +243,7 @@ function simulatedRemark({ simulated }: Design, language: Language): string[] {
   if (simulated === null) return [];
   const { failure, usualMs, downtimeMs } = simulated;
   const [usual, time] = [printDuration(usualMs, language), printDuration(downtimeMs, language)];
-  return [formatIn(language)(messages.simulated, { failure, usual, time })];
+  return [formatIn(language)(messages.simulated, { failure: partName(failure, { withLevel: true }), usual, time })];
 }
 
 function nextStep(

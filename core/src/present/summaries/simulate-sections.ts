@@ -6,7 +6,7 @@ import { printBytes, printDuration, printLongDuration } from '../../model/result
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
-import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import type { SimulatedEvent, SimulatedStore, SimulateResult } from '../../model/results/results';
 import { scopeName } from '../../model/sizing/components';
 import type { Cell, Section, Value } from '../summary';
 import { detailSection, left, marked, right } from './parts';
@@ -73,9 +73,9 @@ function sourceOf(path: string | undefined, line: number | undefined): Value['so
   return path === undefined || line === undefined ? undefined : { path, line };
 }
 
-/** Chinese has no space between two of its own words. */
-function eventSentence(subject: string, what: string): string {
-  return /\p{Script=Han}$/u.test(subject) ? subject + what : `${subject} ${what}`;
+/** `z2 fails`. Chinese has no space between two of its own words. */
+export function eventSentence({ name, what }: Pick<SimulatedEvent, 'name' | 'what'>): string {
+  return /\p{Script=Han}$/u.test(name) ? name + what : `${name} ${what}`;
 }
 
 export function simulateSections(result: SimulateResult, language: Language): Section[] {
@@ -109,9 +109,9 @@ export function simulateSections(result: SimulateResult, language: Language): Se
       }),
       table: {
         columns: [right(format(messages.time)), left(format(messages.event))],
-        rows: events.map(({ tMs, subject, what, line }) => [
+        rows: events.map(({ tMs, name, what, line }) => [
           time(tMs),
-          { text: eventSentence(subject, what), source: sourceOf(scenario, line) },
+          { text: eventSentence({ name, what }), source: sourceOf(scenario, line) },
         ]),
       },
     },

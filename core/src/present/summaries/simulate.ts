@@ -1,6 +1,7 @@
-/** The summary of `simulate`: downtime, data lost, repair and peak load. */
+/** The summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
 
-import { formatIn, type Language, message, type Template } from '../../base/messages/message';
+import { lastingErrors } from '../../model/results/simulation/lasting';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { busyShare } from '../../model/results/overload';
@@ -11,12 +12,16 @@ import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
 import { type SummaryOptions, summaryOf } from './parts';
+import { blockReason } from './simulate/block-reason';
+import { tiflashValue } from './simulate/tiflash';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
 
 const messages = {
   fails: { en: '{failure} fails', 'zh-cn': '{failure} 故障' },
   failsFor: { en: '{failure} fails for {time}', 'zh-cn': '{failure} 故障 {time}' },
+  fail: { en: '{failure} fail', 'zh-cn': '{failure} 故障' },
+  failFor: { en: '{failure} fail for {time}', 'zh-cn': '{failure} 故障 {time}' },
   writesFor: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
   downtime: { en: 'Downtime', 'zh-cn': '中断时长' },
   none: { en: 'none', 'zh-cn': '无' },
@@ -31,16 +36,16 @@ const messages = {
     'zh-cn': '若波及 PD leader，所有请求等待或失败',
   },
   atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
+  between: { en: '{usual} to {time}', 'zh-cn': '{usual}至 {time}' },
   upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
   goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
   ifUp: { en: '{time} if the failure spares {roles}', 'zh-cn': '若 {roles} 不受影响：{time}' },
   dataLost: { en: 'Data lost', 'zh-cn': '数据丢失' },
   regions: { en: '{share} of the Regions', 'zh-cn': '{share} 的 Region' },
   noCopy: { en: 'no copy is left', 'zh-cn': '已没有任何副本' },
-  atRisk: { en: 'at risk', 'zh-cn': '有风险' },
   noQuorum: {
-    en: '{share} of the Regions may lose recent writes if the stores do not return',
-    'zh-cn': '若 store 无法恢复，{share} 的 Region 可能丢失最近的写入',
+    en: 'recent writes are at risk if the stores never return',
+    'zh-cn': '若 store 无法恢复，可能丢失最近的写入',
   },
   possible: { en: 'possible', 'zh-cn': '可能丢失' },
   forced: {
@@ -50,7 +55,6 @@ const messages = {
   noneExpected: { en: 'none expected', 'zh-cn': '预计无' },
   inSync: { en: 'the sites were in sync; check DR_STATE', 'zh-cn': '两个站点此前保持同步，请核对 DR_STATE' },
   repair: { en: 'Repair', 'zh-cn': '副本修复' },
-  manual: { en: 'manual', 'zh-cn': '需人工处理' },
   noPd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
   needsQuorum: {
     en: 'PD cannot repair a Region without a quorum',
@@ -68,7 +72,9 @@ const messages = {
   refused: { en: 'refused', 'zh-cn': '被拒绝' },
   moved: { en: 'moves {bytes}', 'zh-cn': '迁移 {bytes}' },
   load: { en: 'Peak load', 'zh-cn': '峰值负载' },
-  loadOf: { en: '{scope} {resource}, was {share}', 'zh-cn': '{scope} {resource}，此前 {share}' },
+  used: { en: '{resource} {share}', 'zh-cn': '{resource} {share}' },
+  loadOf: { en: '{scope}, was {share}', 'zh-cn': '{scope}，此前 {share}' },
+  tiflash: { en: 'TiFlash', 'zh-cn': 'TiFlash' },
   fullest: {
     en: 'The fullest disk is that of {address}, at {share}.',
     'zh-cn': '{address} 的磁盘使用率最高，达 {share}。',
@@ -92,46 +98,23 @@ const figuresMost = 4;
 /** The figures of the writes tell what became of these. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
-const noStore: Template = {
-  en: 'no store is left for the missing copies',
-  'zh-cn': '没有可放置缺失副本的 store',
-};
-const noMatch: Template = {
-  en: 'no other store matches the placement rules',
-  'zh-cn': '没有其他满足放置规则的 store',
-};
-
-/** By `repair.blockedBy[].reason`. */
-const reasons: Readonly<Record<string, Template>> = {
-  'isolation-level': {
-    en: 'isolation-level allows no other place for the copies',
-    'zh-cn': 'isolation-level 不允许将副本放到其他位置',
-  },
-  'too-few-stores': noStore,
-  'low-space': { en: 'the disks that are left are too full', 'zh-cn': '剩余磁盘空间不足' },
-  'label-constraint': noMatch,
-  'rule-fit': noMatch,
-  halted: { en: 'scheduling is halted', 'zh-cn': '调度已暂停' },
-  'replica-limit-zero': { en: 'replica-schedule-limit is 0', 'zh-cn': 'replica-schedule-limit 为 0' },
-  'add-limit': { en: 'the store limit allows no new peer', 'zh-cn': 'store limit 不允许添加 peer' },
-  'no-pd': { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
-};
-
-const other: Template = { en: 'PD finds no store for the copies', 'zh-cn': 'PD 找不到可放置副本的 store' };
-
 /** Four figures of a simulated failure or scenario. All times count from its first event. */
 export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, scenario, failure, healsMs, horizonMs, verdict, writes } = result;
+  const { cluster, scenario, failure, healsMs, horizonMs, verdict, writes, outage } = result;
   const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
   const repair = repairValue(result, language);
   const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
   const time = printDuration(healsMs ?? 0, language);
+  const [lasting, ending] =
+    result.failedNames.length > 1 ? [messages.fail, messages.failFor] : [messages.fails, messages.failsFor];
   const title =
     writes !== undefined && failure === ''
       ? format(messages.writesFor, { time: printLongDuration(horizonMs, language) })
-      : format(healsMs === undefined ? messages.fails : messages.failsFor, { failure, time });
+      : format(healsMs === undefined ? lasting : ending, { failure: joinList(result.failedNames, language), time });
+  const tiflash = failure === '' ? undefined : tiflashValue(result, language);
+  const load = loadValue(result, language);
   const all =
     writes !== undefined
       ? figuresWithWrites(result, writes, language)
@@ -141,13 +124,16 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
           showsOperations
             ? figure(messages.operations, operationsValue(result, language))
             : figure(messages.repair, repair ?? { text: format(messages.notNeeded) }),
-          figure(messages.load, loadValue(result, language)),
+          ...(tiflash ? [figure(messages.tiflash, tiflash)] : []),
+          ...(!tiflash || load.status ? [figure(messages.load, load)] : []),
         ];
   // Of more than four, those with a status stay figures.
   const rest = [...all.filter(({ status }) => status), ...all.filter(({ status }) => !status)].slice(
     figuresMost,
   );
   const { colon } = punctuation[language];
+  const { conditions, headline } = result.outcome;
+  const isHeadline = conditions.some(({ what, reason }) => what === outage?.what && reason === headline) && result.outcome.status === 'failed';
   return summaryOf(result, options, {
     subject: [cluster, scenario ?? title],
     figures: all.filter((one) => !rest.includes(one)),
@@ -157,6 +143,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
       ...notesOf(result, language),
       ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
+    explanation: isHeadline ? outage?.sentence : undefined,
     next: verdict.next,
     isUrgent: true,
     sections: simulateSections(result, language),
@@ -203,7 +190,7 @@ function figuresWithWrites(
 }
 
 /** The application's view, which is the one that `objectives.rto` limits. */
-function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, language: Language): Value {
+function downtimeValue({ client, verdict, scenario, unplaced, outage }: SimulateResult, language: Language): Value {
   const format = formatIn(language);
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms, language) });
@@ -217,14 +204,12 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
     };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   // In a scenario, the recovery counts from the first of several events. Only the longest interruption is a downtime.
-  // A missed goal is about that too, and the headline names it.
-  const isOne = (scenario === undefined || recoveredMs.high === longestMs) && goal?.ok !== false;
-  const text =
-    longestMs === 0
-      ? format(messages.none)
-      : isOne
-        ? time(recoveredMs.mid).time
-        : format(messages.upTo, time(longestMs));
+  const isOne = (scenario === undefined || recoveredMs.high === longestMs) && outage === undefined;
+  const usual = time(recoveredMs.mid).time;
+  // The headline of a missed goal names the longest time, and the curve shows the usual one.
+  const isRange = goal?.ok === false && usual !== time(longestMs).time;
+  const own = !isOne ? messages.upTo : isRange ? messages.between : undefined;
+  const text = longestMs === 0 ? format(messages.none) : own ? format(own, { usual, ...time(longestMs) }) : usual;
   if (unplaced.length > 0) {
     const roles = joinList(unplaced, language);
     return {
@@ -233,19 +218,20 @@ function downtimeValue({ client, verdict, scenario, unplaced }: SimulateResult, 
       note: format(messages.ifUp, { time: text, roles }),
     };
   }
-  const peak = errors.reduce((most, { share }) => Math.max(most, share), 0);
-  const [waiting, disturbed] = client.isPdLeaderAssumed
+  const lasting = lastingErrors(client);
+  const peak = lasting?.share ?? errors.reduce((most, { share }) => Math.max(most, share), 0);
+  const [waiting, disturbed] = client.isPdLeaderAssumed && lasting === undefined
     ? [messages.allWaiting, messages.allDisturbed]
     : [messages.waiting, messages.disturbed];
   const notes = [
     ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
-    ...(isOne && time(longestMs).time !== text && longestMs > 0
+    ...(own === undefined && time(longestMs).time !== text && longestMs > 0
       ? [format(messages.atMost, time(longestMs))]
       : []),
     ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
   ];
   const note = notes.join(punctuation[language].semicolon) || undefined;
-  return { text, note, status: goal?.ok === false ? 'failed' : undefined };
+  return { text, note, status: goal?.ok === false || outage ? 'failed' : undefined };
 }
 
 function withoutQuorum({ unavailable }: SimulateResult): number {
@@ -272,7 +258,7 @@ function lossValue(result: SimulateResult, language: Language): Value {
       note: format(messages.forced, share(forced)),
     };
   return atRisk > 0
-    ? { text: format(messages.atRisk), status: 'warning', note: format(messages.noQuorum, share(atRisk)) }
+    ? { text: format(messages.none), note: format(messages.noQuorum) }
     : { text: format(messages.none) };
 }
 
@@ -281,13 +267,13 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;
   const time = (ms: number) => ({ time: printDuration(ms, language) });
-  const manual = (why: Template): Value => ({
-    text: format(messages.manual),
-    status: 'failed',
+  const blockedAs = (why: Template): Value => ({
+    text: format(messages.blocked),
+    status: 'warning',
     note: format(why),
   });
-  if (repair === null) return healsMs === undefined ? manual(messages.noPd) : undefined;
-  if (withoutQuorum(result) > 0) return manual(messages.needsQuorum);
+  if (repair === null) return healsMs === undefined ? blockedAs(messages.noPd) : undefined;
+  if (withoutQuorum(result) > 0) return blockedAs(messages.needsQuorum);
   const [blocked] = repair.blockedBy;
   if (blocked !== undefined)
     return {
@@ -348,11 +334,11 @@ function loadValue({ load }: SimulateResult, language: Language): Value {
   const busiest = busiestOf(load);
   if (busiest === undefined) return { text: format(messages.unknown), note: format(messages.noLoad) };
   const { scope, resource, before, peak } = busiest;
-  const args = { scope: scopeName(scope), resource: message(resourceNames[resource]) };
+  const name = format(resourceNames[resource]).trim();
   return {
-    text: percent(peak, language),
+    text: format(messages.used, { resource: name, share: percent(peak, language) }),
     status: peak > 1 ? 'failed' : peak > busyShare ? 'warning' : undefined,
-    note: format(messages.loadOf, { ...args, share: percent(before, language) }),
+    note: format(messages.loadOf, { scope: scopeName(scope), share: percent(before, language) }),
   };
 }
 
@@ -380,9 +366,4 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
     ...fullestDiskNote(result, language),
     ...(isAssumed ? [{ text: format(messages.assumedData) }] : []),
   ];
-}
-
-/** Why PD cannot make a missing copy, in a few words. */
-function blockReason(reason: string): Template {
-  return reasons[reason] ?? other;
 }

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, render, type Template } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { levelWord } from '../../model/results/names';
+import {partName, levelWord } from '../../model/results/names';
 import { overloadMessage } from '../../model/results/overload';
 import { percent, percentRange } from '../../model/results/percent';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
@@ -93,7 +93,7 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
   const isPlain =
     healing.outcome === 'not-needed' || (healing.outcome === 'full' && recoveryOf(failure) === 'back');
   return [
-    domains.join(' + '),
+    together(domains),
     String(count),
     { ...service, note: showsLoad ? load.join(punctuation[language].comma) : undefined },
     range.low === range.high ? share : formatIn(language)(messages.range, { share, range: bounds }),
@@ -101,6 +101,10 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
     tidbLeft(failure, language),
     { ...repairCell(failure, language), note: repairNote(failure, isPlain, language) },
   ];
+}
+
+function together(domains: readonly string[]): string {
+  return domains.map((path) => partName(path)).join(' + ');
 }
 
 /** A range where some servers may or may not be in what fails. */
@@ -121,7 +125,7 @@ function cutSection(cuts: readonly CutResult[], language: Language): Section {
         right('TiDB'),
       ],
       rows: cuts.map((cut) => [
-        cut.domains.join(' + '),
+        together(cut.domains),
         String(cut.count),
         percent(cut.unavailable, language),
         percent(cut.lost, language),

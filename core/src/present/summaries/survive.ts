@@ -5,7 +5,7 @@ import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
-import { levelName, shortName } from '../../model/results/names';
+import { levelName, partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
@@ -119,7 +119,7 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
     const repair =
       service.status === 'failed' && overloadOf(example) === undefined ? example : worstRepair(alike);
     const isNamed = service.status === 'failed' && (worst.bad < worst.count || example.count < worst.count);
-    const names = isNamed ? example.domains.map(shortName).join(' + ') : '';
+    const names = isNamed ? example.domains.map((path) => partName(path)).join(' + ') : '';
     return [[format(template, { level: name }), service, repairCell(repair ?? example, language), names]];
   };
   const singles = levels.flatMap((level) => row(messages.one, level, level.one));
@@ -154,7 +154,7 @@ function nextSteps(
     const fail = domain === undefined ? [] : ['--fail', [...(safety?.down ?? []), domain].join(',')];
     return [
       {
-        title: format(template, { domain: shortName(domain ?? '') }),
+        title: format(template, { domain: partName(domain ?? '') }),
         commands: [ownCommand(result, options, command, ...fail)],
       },
     ];

@@ -45,7 +45,7 @@ export class Ledger {
       // What was full before did not fill up.
       if (world.isFull(storeIndex)) this.fullAtMs[storeIndex] = Number.POSITIVE_INFINITY;
     }
-    this.wanted = world.regions.map((region) => world.copiesOf(region));
+    this.wanted = world.regions.map((region) => copiesAtStart(world, region));
   }
 
   /** Stores failed or came back: missing copies are counted anew. */
@@ -114,7 +114,7 @@ export class Ledger {
     return { startsMs, endsMs, regions: world.regionsOf(made), bytes: world.bytesOf(made) };
   }
 
-  /** Regions with a leader that have fewer copies than at the start. */
+  /** Regions with a leader that have fewer copies than they want. */
   lacking(): readonly Region[] {
     return this.world.regions.filter((region) => region.leader !== null && this.lacks(region) === 1);
   }
@@ -170,6 +170,12 @@ export class Ledger {
       usedBytes: Array.from(world.alive, (_, storeIndex) => world.takenBytes(storeIndex)),
     };
   }
+}
+
+/** A copy on a store that is down already is wanted too, unless PD has added its replacement. */
+function copiesAtStart(world: World, region: Region): number {
+  const [up, all] = [world.copiesOf(region), region.peers.length];
+  return up === all ? up : Math.max(up, Math.min(all, copiesBy(world.now, region)));
 }
 
 function copiesBy({ config, rules }: ClusterView, region: Region): number {

@@ -1,5 +1,6 @@
 /** The state of a play: the cluster, PD, what has failed, and the record of what happened. */
 
+import type { Region } from '../../engines/placement/model/region';
 import { type RandomStream, randomStream } from '../../base/random';
 import type { Loss } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
@@ -35,6 +36,8 @@ export interface Period extends Outage, Hindrance {
   readonly service: Service;
   /** Share of TiFlash's Regions that it cannot read. */
   readonly noColumns: number;
+  /** The simulated Regions without a quorum. */
+  readonly offline: readonly Region[];
 }
 
 /** Something that the cluster does by itself, for the timeline. */
@@ -124,6 +127,8 @@ export class Stage {
     this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');
+    // The leaders of a store that was down before have moved already, so no request waits for them.
+    if (this.downBefore.size > 0) elect(this.world, this.random);
     this.replication =
       cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync, writes?.absences);
   }
@@ -187,6 +192,7 @@ export class Stage {
       domains,
       service,
       noColumns: noColumnsShare(pd),
+      offline: outage.noQuorum === 0 ? [] : world.regions.filter(({ leader }) => leader === null),
       ...outage,
       lost: [...this.recoveries.values()].reduce(
         (sum, { emptied }) => Math.min(1, sum + emptied),

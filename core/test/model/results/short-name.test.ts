@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { shortName } from '#core/model/results/names';
+import { partName } from '#core/model/results/names';
 
 describe('short names of failure domains', () => {
   const rows: readonly (readonly [path: string, short: string])[] = [
@@ -11,5 +11,5 @@ describe('short names of failure domains', () => {
     ['zone=eu.1/kubernetes.io/hostname=kv-0', 'kv-0 (eu.1)'],
     ['zone=eu.1/host=kv-0', 'kv-0 (eu.1)'],
   ];
-  for (const [path, short] of rows) it(`${path}: ${short}`, () => assert.equal(shortName(path), short));
+  for (const [path, short] of rows) it(`${path}: ${short}`, () => assert.equal(partName(path), short));
 });

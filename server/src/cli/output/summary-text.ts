@@ -75,7 +75,7 @@ function oneScreen(summary: Summary, print: Print): Block[] {
 }
 
 function top(
-  { outcome, subject, diff = [], figures, table, comparison }: Summary,
+  { outcome, explanation, subject, diff = [], figures, table, comparison }: Summary,
   print: Print,
   isWhole: boolean,
 ): Block[] {
@@ -95,12 +95,13 @@ function top(
       (line, at) => `  ${padEnd(at === 0 ? label : '', labels)}  ${paint(line, at)}`,
     );
   });
+  const why = explanation === undefined ? [] : paragraph(explanation, { indent: 2, lines: isWhole ? rowsMost : 2 });
   const about = paragraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
     (line) => `  ${style.faint(line)}`,
   );
   const changes = diff.map(({ text, status }) => `  ${style.status(status)(sanitizeLine(text))}`);
   return [
-    [outcomeLine(outcome, style), ...about],
+    [outcomeLine(outcome, style), ...why.map((line) => `  ${line}`), ...about],
     changes,
     table ? fittedTable(table, print, rowsMost) : [],
     lines,

@@ -1,7 +1,7 @@
 /** The parts of a cluster that can fail, each once and named as people name them. */
 import { formatIn, groupBy, type Language, type Role, sanitizeLine, type Template } from '#core/base';
 import { type Cluster, clusterId, isMachineLevel } from '#core/input';
-import { type DomainChoice, levelName, listDomains, type Node, nodesOf, shortName } from '#core/model';
+import { type DomainChoice, levelName, listDomains, type Node, nodesOf, partName } from '#core/model';
 import type { FailurePart } from '../../protocol/failure-menu';
 import { roleName } from '../../report/role-names';
 
@@ -93,7 +93,7 @@ function name(same: readonly DomainChoice[], language: Language): Named | undefi
   }
   if (!isMachine) return placeName(first, language);
   const { machineName, address } = node;
-  const [, host = machineName, within] = /^(.*?)(?: \((.*)\))?$/s.exec(shortName(first.path)) ?? [];
+  const [, host = machineName, within] = /^(.*?)(?: \((.*)\))?$/s.exec(partName(first.path)) ?? [];
   const hasOwnName = host.toLowerCase() !== machineName.toLowerCase();
   return {
     domain: address === undefined && !hasOwnName ? (alone ?? first) : first,
@@ -106,6 +106,8 @@ function name(same: readonly DomainChoice[], language: Language): Named | undefi
 function placeName(domain: DomainChoice, language: Language): Named {
   const level = levelName(domain.level);
   const [one, all] = places.get(level.toLowerCase()) ?? [];
-  const label = `${one?.[language] ?? level} ${shortName(domain.path)}`;
+  const name = partName(domain.path);
+  const hasLevel = name.toLowerCase().startsWith(level.toLowerCase());
+  const label = hasLevel ? name : `${one?.[language] ?? level} ${name}`;
   return { domain, label, group: all?.[language] ?? level };
 }

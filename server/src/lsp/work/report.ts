@@ -3,7 +3,7 @@ import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
-import { describeCluster, resolveFailure, type SimulateResult } from '#core/model';
+import { describeCluster, partName, resolveFailure, type SimulateResult } from '#core/model';
 import { withJoining } from '#core/workspace';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { failedParts, takesDown } from '../../protocol/run-name';
@@ -71,7 +71,11 @@ function downParts({ plans }: Analysis, cluster: Cluster, shown: Shown): DownPar
   const description = describeCluster(cluster, plans.get(cluster));
   return failedParts(shown).map((path) => {
     const found = resolveFailure(description, path);
-    return { path, ids: found.ok ? found.result.flatMap(({ nodes }) => nodes.map(({ id }) => id)) : [] };
+    const nodes = found.ok ? found.result.flatMap((domain) => domain.nodes) : [];
+    // A machine goes by its name alone.
+    const withLevel = new Set(nodes.map(({ machine }) => machine)).size > 1;
+    const name = partName(path, { withLevel, among: description.nodes });
+    return { path, name, ids: nodes.map(({ id }) => id) };
   });
 }
 

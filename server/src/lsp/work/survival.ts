@@ -8,7 +8,7 @@ import {
   formatShortOutcome,
   type OutcomeStatus,
   type SurviveResult,
-  shortName,
+  partName,
   statusMarks,
 } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
@@ -70,7 +70,7 @@ export function* survival(
 function exampleMarkdown({ placement, example }: Derivation, language: Language): string[] {
   if (placement.length === 0) return [];
   const format = formatIn(language);
-  const failure = example?.domains.map(shortName).join(' + ');
+  const failure = example?.domains.map((path) => partName(path)).join(' + ');
   const title =
     failure === undefined ? format(messages.calculated) : format(messages.calculatedFor, { failure });
   const steps = [...placement, ...(example?.steps ?? [])];

@@ -4,7 +4,7 @@ import { type Language, message, type Template } from '../../../base/messages/me
 import { joinList } from '../../../base/messages/punctuation';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { type FailedDomain, fixedKinds } from '../../../model/description/failures/failure-domain';
-import { domainName } from '../../../model/results/names';
+import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';
 import { forgottenStores } from './silent-stores';
@@ -45,7 +45,7 @@ function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[], l
   const nodes = own.flatMap((domain) => domain.nodes);
   const held = new Set(idsOf(nodes));
   if (own.length === 0 || !ids.every((id) => held.has(id))) return undefined;
-  const names = own.map(({ path }) => domainName(path));
+  const names = own.map(({ path }) => partName(path, { withLevel: true }));
   return { nodes, domains: joinList(names, language) };
 }
 

@@ -1,0 +1,230 @@
+/** The worst outage that lasts: how much data is offline, for how long, and which parts cause it. */
+
+import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { joinSentences } from '../../base/messages/punctuation';
+import { isLearner, type Region } from '../../engines/placement/model/region';
+import type { Node } from '../../model/description/nodes';
+import { printDuration } from '../../model/results/amounts';
+import { type OutageResult, worstLasting } from '../../model/results/simulation/lasting';
+import { partName } from '../../model/results/names';
+import { percent } from '../../model/results/percent';
+import type { ClientResult } from '../../model/results/results';
+import { stopsService } from '../../model/results/state';
+import { hasMajority } from '../../simulator/pd/outage';
+import type { SharePoint } from '../../simulator/simulation/shares';
+import type { Period } from '../../simulator/simulation/stage';
+import { listed } from '../survive/messages';
+import type { Ending } from './ending';
+
+const headlines = {
+  quorums: {
+    lasting: { en: '{share} of the data is offline', 'zh-cn': '{share}的数据不可用' },
+    ending: { en: '{share} of the data is offline for {time}', 'zh-cn': '{share}的数据不可用，持续 {time}' },
+  },
+  pd: {
+    lasting: { en: 'All data is offline: PD has no majority', 'zh-cn': '全部数据不可用：PD 失去多数派' },
+    ending: {
+      en: 'All data is offline for {time}: PD has no majority',
+      'zh-cn': '全部数据不可用，持续 {time}：PD 失去多数派',
+    },
+  },
+  tidb: {
+    lasting: { en: 'All queries fail: no TiDB is left', 'zh-cn': '所有查询失败：没有可用的 TiDB' },
+    ending: {
+      en: 'All queries fail for {time}: no TiDB is left',
+      'zh-cn': '所有查询失败，持续 {time}：没有可用的 TiDB',
+    },
+  },
+} satisfies Record<OutageResult['what'], Record<string, Template>>;
+
+const messages = {
+  share: { en: '{share}', 'zh-cn': '{share} ' },
+  holds: {
+    en: '{parts} holds {down} of its {voters} copies.',
+    'zh-cn': '其 {voters} 个副本中有 {down} 个位于 {parts}。',
+  },
+  hold: {
+    en: '{parts} hold {down} of its {voters} copies.',
+    'zh-cn': '其 {voters} 个副本中有 {down} 个位于 {parts}。',
+  },
+  holdsMany: { en: 'Without {parts}, its Regions have no quorum.', 'zh-cn': '失去 {parts} 后，其 Region 没有多数派。' },
+  noQuorum: { en: 'Its Regions have no quorum.', 'zh-cn': '其 Region 没有多数派。' },
+  pd: {
+    en: 'Without {parts}, PD has {left} of its {count} members and gives out no timestamps.',
+    'zh-cn': '失去 {parts} 后，PD 的 {count} 个成员只剩 {left} 个，无法分配时间戳。',
+  },
+  tidb: {
+    en: 'Without {parts}, no TiDB server takes connections.',
+    'zh-cn': '失去 {parts} 后，没有 TiDB server 可供连接。',
+  },
+  alsoQuorums: {
+    en: '{share} of the Regions have no quorum either.',
+    'zh-cn': '另有 {share} 的 Region 失去多数派。',
+  },
+  itStarts: { en: 'Nothing is lost while it can start again.', 'zh-cn': '只要它还能重新启动，就不会丢失数据。' },
+  oneStarts: {
+    en: 'Nothing is lost while one of them can start again.',
+    'zh-cn': '只要其中之一还能重新启动，就不会丢失数据。',
+  },
+  allStart: { en: 'Nothing is lost while they can start again.', 'zh-cn': '只要它们还能重新启动，就不会丢失数据。' },
+  noCopy: {
+    en: '{share} of the data has no other copy. If the disks are gone, only a backup restores it.',
+    'zh-cn': '{share} 的数据没有其他副本。若磁盘已损坏，只能从备份恢复。',
+  },
+} satisfies Record<string, Template>;
+
+const fractions: readonly (readonly [share: number, name: Template])[] = [
+  [1 / 4, { en: 'A quarter', 'zh-cn': '四分之一' }],
+  [1 / 3, { en: 'A third', 'zh-cn': '三分之一' }],
+  [1 / 2, { en: 'Half', 'zh-cn': '一半' }],
+  [2 / 3, { en: 'Two thirds', 'zh-cn': '三分之二' }],
+  [1, { en: 'All', 'zh-cn': '全部' }],
+];
+
+const englishNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+
+/** Processes start and requests are tried again within this time after the cause is over. */
+const returnMostMs = 3 * 60_000;
+
+/** A stretch of time with one cause and one share, and the period with which it ends. */
+interface Stretch extends Omit<OutageResult, 'sentence'> {
+  readonly period: Period;
+}
+
+/** `unavailable`: the share without a quorum over time. Its end also has the shares that are too small for the sample. */
+export function outageOf(ending: Ending, unavailable: readonly SharePoint[]): OutageResult | undefined {
+  const worst = worstLasting(stretchesOf(ending, unavailable.at(-1)?.share ?? 0));
+  if (worst === undefined) return undefined;
+  const { period, ...outage } = worst;
+  return { ...outage, sentence: joinSentences(causeOf(ending, worst), ending.language) };
+}
+
+/** Its duration is the downtime that applications see, where the outage is all of that. */
+export function outageHeadline(
+  { what, share, fromMs, toMs }: Omit<OutageResult, 'sentence'>,
+  { longestMs }: ClientResult,
+  language: Language,
+): Message {
+  const ownMs = (toMs ?? fromMs) - fromMs;
+  const isAll = longestMs !== null && longestMs >= ownMs && longestMs <= ownMs + returnMostMs;
+  return message(headlines[what][toMs === null ? 'lasting' : 'ending'], {
+    share: shareName(share, language),
+    time: printDuration(isAll ? longestMs : ownMs, language),
+  });
+}
+
+/** By the id of a store: the share of its Regions that are without a quorum at the end. */
+export function offlineByStore({ stage: { world }, last }: Ending): Map<number, number> {
+  const weights = (regions: readonly Region[]) => {
+    const sums = new Map<number, number>();
+    for (const { id, peers } of regions)
+      for (const { storeId } of peers) sums.set(storeId, (sums.get(storeId) ?? 0) + world.weightOf(id));
+    return sums;
+  };
+  const all = weights(last.offline.length === 0 ? [] : world.regions);
+  return new Map([...weights(last.offline)].map(([id, weight]) => [id, weight / (all.get(id) || 1)]));
+}
+
+/** A fraction has its word only where both are printed as the same percentage. */
+function shareName(share: number, language: Language): Message {
+  const text = percent(share, language);
+  const [, name] = fractions.find(([fraction]) => percent(fraction, language) === text) ?? [];
+  return message(name ?? messages.share, { share: text });
+}
+
+function stretchesOf({ stage: { periods }, last }: Ending, lastShare: number): Stretch[] {
+  const stretches: Stretch[] = [];
+  for (const [at, period] of periods.entries()) {
+    const { service, noQuorum, tMs } = period;
+    const what = service.pd === 'lost' ? 'pd' : stopsService(service) ? 'tidb' : 'quorums';
+    const share = what !== 'quorums' ? 1 : period === last ? lastShare || noQuorum : noQuorum;
+    const before = stretches.at(-1);
+    const goesOn = before?.what === what && percent(before.share) === percent(share);
+    if (goesOn) stretches.pop();
+    stretches.push({ what, share, fromMs: goesOn ? before.fromMs : tMs, toMs: periods[at + 1]?.tMs ?? null, period });
+  }
+  return stretches;
+}
+
+interface Part {
+  readonly name: string;
+  readonly nodes: readonly Node[];
+}
+
+/** What has failed, and by its address what was down before or restarts. A part within another is left out. */
+function partsDown({ script }: Ending, { domains, members, serving }: Period): Part[] {
+  const others = members.filter((node) => !serving.includes(node));
+  const all = [
+    ...domains.map(({ path, nodes }) => ({ name: partName(path, { among: script.cluster.nodes }), nodes })),
+    ...others.map((node) => ({ name: node.name, nodes: [node] })),
+  ];
+  const covers = (outer: Part, inner: Part) => inner.nodes.every((node) => outer.nodes.includes(node));
+  const isWithin = (part: Part, at: number) =>
+    all.some((other, otherAt) => covers(other, part) && (otherAt < at || !covers(part, other)));
+  // The far side of a partition has no name.
+  return all.filter((part, at) => !isWithin(part, at) && part.name !== '');
+}
+
+function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
+  const { language } = ending;
+  const { members, serving, noQuorum, lost } = period;
+  const down = partsDown(ending, period);
+  const noCopy = lost > 0 ? [message(messages.noCopy, { share: percent(lost, language) })] : [];
+  if (what === 'quorums') return quorumCause(ending, period, down, noCopy);
+  const isOfRole = ({ role }: Node) => role === what;
+  const parts = down.filter(({ nodes }) => nodes.some(isOfRole));
+  const args = {
+    parts: namesIn(parts, language),
+    left: numberName(serving.filter(isOfRole).length, language),
+    count: numberName(members.filter(isOfRole).length, language),
+  };
+  return [
+    ...(parts.length === 0 ? [] : [message(messages[what], args)]),
+    ...(noQuorum > 0 ? [message(messages.alsoQuorums, { share: percent(noQuorum, language) })] : []),
+    ...noCopy,
+  ];
+}
+
+function quorumCause(
+  { script, language }: Ending,
+  { offline }: Period,
+  down: readonly Part[],
+  noCopy: readonly Message[],
+): Message[] {
+  const storesOf = ({ nodes }: Part) =>
+    new Set(script.cluster.stores.flatMap(({ node, store }) => (nodes.includes(node) ? store.id : [])));
+  const voters = offline.map(({ peers }) => peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId)));
+  const holders = new Set(voters.flat());
+  const parts = down
+    .map((part) => ({ ...part, stores: storesOf(part) }))
+    .filter(({ stores }) => [...stores].some((id) => holders.has(id)));
+  const gone = new Set(parts.flatMap(({ stores }) => [...stores]));
+  // Cut lines take quorums too, and then nothing has to start.
+  if (parts.length === 0 || offline.some((region) => hasMajority(region, (id) => !gone.has(id))))
+    return [message(messages.noQuorum), ...noCopy];
+  const counts = voters.map((ids) => ({ all: ids.length, down: ids.filter((id) => gone.has(id)).length }));
+  const [first = { all: 0, down: 0 }] = counts;
+  const isEven = first.all > 1 && counts.every(({ all, down }) => all === first.all && down === first.down);
+  const isOne = parts.length === 1;
+  const cause = message(!isEven ? messages.holdsMany : isOne ? messages.holds : messages.hold, {
+    parts: namesIn(parts, language),
+    down: numberName(first.down, language),
+    voters: numberName(first.all, language),
+  });
+  if (noCopy.length > 0) return [cause, ...noCopy];
+  const isAnyEnough = parts.every(({ stores }) =>
+    offline.every((region) => hasMajority(region, (id) => stores.has(id) || !gone.has(id))),
+  );
+  return [cause, message(isOne ? messages.itStarts : isAnyEnough ? messages.oneStarts : messages.allStart)];
+}
+
+function namesIn(parts: readonly Part[], language: Language): string {
+  return listed(
+    parts.map(({ name }) => name),
+    language,
+  );
+}
+
+function numberName(count: number, language: Language): string {
+  return (language === 'en' ? englishNumbers[count] : undefined) ?? String(count);
+}

@@ -1,0 +1,61 @@
+/** What a simulated failure leaves of TiFlash. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { formatIn, type Language, type Template } from '../../../base/messages/message';
+import { punctuation } from '../../../base/messages/punctuation';
+import { idsIn } from '../../../model/results/absences';
+import type { SimulatedStore, SimulateResult } from '../../../model/results/results';
+import type { Value } from '../../summary';
+
+const messages = {
+  fails: { en: 'queries fail', 'zh-cn': '查询失败' },
+  unknown: { en: 'unknown', 'zh-cn': '未知' },
+  unplaced: { en: 'the location of its nodes is unknown', 'zh-cn': '节点位置未知' },
+  whole: { en: 'not affected', 'zh-cn': '不受影响' },
+  half: { en: 'half left', 'zh-cn': '剩余一半' },
+  some: { en: '{left} of {count} left', 'zh-cn': '{count} 个剩 {left} 个' },
+  ofKind: { en: '{left} of {count} {nodes} left', 'zh-cn': '{count} 个 {nodes} 剩 {left} 个' },
+} satisfies Record<string, Template>;
+
+/** How several nodes of a kind are called. */
+export const tiflashNodes: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv'>, Template>> = {
+  tiflash: { en: 'TiFlash', 'zh-cn': 'TiFlash' },
+  'tiflash-write': { en: 'Write Nodes', 'zh-cn': 'Write Node' },
+  'tiflash-compute': { en: 'Compute Nodes', 'zh-cn': 'Compute Node' },
+};
+
+/** At the time when most of its nodes are down. Nothing for a cluster without TiFlash. */
+export function tiflashValue(
+  { stores, absences, perhapsFailed, outcome }: SimulateResult,
+  language: Language,
+): Value | undefined {
+  const format = formatIn(language);
+  const nodes = stores.flatMap(({ role, address, before }) => (role === 'tikv' ? [] : { role, address, before }));
+  if (nodes.length === 0) return undefined;
+  const own = absences.filter(({ id }) => nodes.some(({ address }) => address === id));
+  const leftAt = (tMs: number) => {
+    const failed = idsIn(own, 'failed', tMs);
+    return nodes.filter(({ address, before }) => !failed.has(address) && isRunning(before.state));
+  };
+  const left = own
+    .map(({ fromMs }) => leftAt(fromMs))
+    .reduce((fewest, some) => (some.length < fewest.length ? some : fewest), leftAt(0));
+  const kinds = [...groupBy(nodes, ({ role }) => role)].map(([role, all]) => ({
+    nodes: format(tiflashNodes[role]),
+    left: all.filter((node) => left.includes(node)).length,
+    count: all.length,
+  }));
+  const note = kinds.map((kind) => format(messages.ofKind, kind)).join(punctuation[language].semicolon);
+  if (outcome.conditions.some(({ what, status }) => what === 'tiflash' && status === 'warning'))
+    return { text: format(messages.fails), status: 'failed', note };
+  if (nodes.some(({ address }) => perhapsFailed.includes(address)))
+    return { text: format(messages.unknown), status: 'unknown', note: format(messages.unplaced) };
+  if (left.length === nodes.length) return { text: format(messages.whole) };
+  const isHalf = kinds.every((kind) => kind.left * 2 === kind.count);
+  const text = format(isHalf ? messages.half : messages.some, { left: left.length, count: nodes.length });
+  return { text, status: 'warning', note: isHalf || kinds.length > 1 ? note : undefined };
+}
+
+function isRunning(state: SimulatedStore['before']['state']): boolean {
+  return state === 'Up' || state === 'Offline';
+}
