@@ -31,7 +31,6 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
-export { lastingErrors } from './results/simulation/lasting';
 export { percent } from './results/percent';
 export type { ClusterReport, ReportData, SeenNode } from './results/report';
 export { resourceNames } from './results/resource';
@@ -50,6 +49,7 @@ export type {
 } from './results/results';
 export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
 export { atLeast, countBySeverity, severities } from './results/severity';
+export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, LimitCurve, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';

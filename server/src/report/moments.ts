@@ -1,4 +1,3 @@
-import { eventSentence } from '#core/present';
 import { type Language, punctuation } from '#core/base';
 import {
   idsIn,
@@ -8,6 +7,7 @@ import {
   type SimulateResult,
   type TopologyInstance,
 } from '#core/model';
+import { eventSentence } from '#core/present';
 import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
@@ -67,8 +67,7 @@ export function momentAt(
     return state === undefined ? [] : [[at, state] as const];
   });
   const lastMs = events.findLast((event) => event.tMs <= tMs)?.tMs;
-  const happened = events
-    .filter((event) => event.tMs === lastMs).map(eventSentence);
+  const happened = events.filter((event) => event.tMs === lastMs).map(eventSentence);
   const text = [...happened.slice(0, eventsMost), ...(happened.length > eventsMost ? ['…'] : [])].join(' · ');
   return {
     time: timeLabel(tMs, result, language),

@@ -3,7 +3,6 @@
  * Where data is written and nothing fails it is linear, so that a slope is a rate.
  */
 
-import { eventSentence } from '#core/present';
 import { formatIn, type Language, type Template } from '#core/base';
 import {
   width as columnsOf,
@@ -15,6 +14,7 @@ import {
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
+import { eventSentence } from '#core/present';
 import type { Point, Tick } from './chart';
 import { allCurves, changes, type Shares } from './curves';
 

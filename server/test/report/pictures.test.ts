@@ -103,6 +103,7 @@ describe('the timeline', () => {
     const events = Array.from({ length: 5000 }, (_, at) => ({
       tMs: at * 100,
       subject: 'a',
+      name: 'a',
       what: 'restarts',
     }));
     const stops = stopsOf([{ ...run(hardware).result, events }]);

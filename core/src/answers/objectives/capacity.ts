@@ -8,7 +8,7 @@ import { needsNodes } from '../../model/capacity/judge';
 import { isHardLimit } from '../../model/capacity/serving-load';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import {partName, levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import type { Judgement } from './judgement';

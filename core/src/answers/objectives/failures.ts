@@ -6,7 +6,7 @@ import type { Description } from '../../model/description/describe';
 import { serviceAfter } from '../../model/description/failures/service';
 import { whereabouts } from '../../model/description/failures/whereabouts';
 import { printDuration } from '../../model/results/amounts';
-import {partName, levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import { stopsService } from '../../model/results/state';
 import { backOff } from '../../simulator/simulation/retries';
 import { simulating } from '../simulate/simulate';
@@ -67,7 +67,9 @@ export function judgeSurvival({ answer, why, troubles: [worst] }: SafetyJudgemen
     cause: worst.kind === 'overload' ? 'capacity' : worst.kind,
     failure,
     message:
-      failure === undefined ? message(messages.already, { why }) : message(messages.fails, { failure: partName(failure), why }),
+      failure === undefined
+        ? message(messages.already, { why })
+        : message(messages.fails, { failure: partName(failure), why }),
   };
 }
 

@@ -1,10 +1,10 @@
 /** What was played, and the state that it ended in: all that an answer is made of. */
 
-import { partNames } from '../../model/results/names';
 import type { Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { withStores } from '../../model/description/with-stores';
+import { partNames } from '../../model/results/names';
 import type { StoreState } from '../../model/results/results';
 import { stopsService } from '../../model/results/state';
 import type { Layout } from '../../simulator/pd/layout/regions';

@@ -107,7 +107,10 @@ export function expectationResults(
 }
 
 /** What happened in place of the first expectation that is not met. `results`: one for each of the script. */
-export function missedHeadline({ script, language }: Ending, results: readonly ExpectationResult[]): Message | undefined {
+export function missedHeadline(
+  { script, language }: Ending,
+  results: readonly ExpectationResult[],
+): Message | undefined {
   const at = results.findIndex(({ ok }) => !ok);
   const [result, expectation] = [results[at], script.expectations[at]];
   if (result === undefined || expectation === undefined) return undefined;

@@ -5,10 +5,10 @@ import { joinSentences } from '../../base/messages/punctuation';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
 import { printDuration } from '../../model/results/amounts';
-import { type OutageResult, worstLasting } from '../../model/results/simulation/lasting';
 import { partName } from '../../model/results/names';
 import { percent } from '../../model/results/percent';
 import type { ClientResult } from '../../model/results/results';
+import { type OutageResult, worstLasting } from '../../model/results/simulation/lasting';
 import { stopsService } from '../../model/results/state';
 import { hasMajority } from '../../simulator/pd/outage';
 import type { SharePoint } from '../../simulator/simulation/shares';
@@ -47,7 +47,10 @@ const messages = {
     en: '{parts} hold {down} of its {voters} copies.',
     'zh-cn': '其 {voters} 个副本中有 {down} 个位于 {parts}。',
   },
-  holdsMany: { en: 'Without {parts}, its Regions have no quorum.', 'zh-cn': '失去 {parts} 后，其 Region 没有多数派。' },
+  holdsMany: {
+    en: 'Without {parts}, its Regions have no quorum.',
+    'zh-cn': '失去 {parts} 后，其 Region 没有多数派。',
+  },
   noQuorum: { en: 'Its Regions have no quorum.', 'zh-cn': '其 Region 没有多数派。' },
   pd: {
     en: 'Without {parts}, PD has {left} of its {count} members and gives out no timestamps.',
@@ -61,12 +64,18 @@ const messages = {
     en: '{share} of the Regions have no quorum either.',
     'zh-cn': '另有 {share} 的 Region 失去多数派。',
   },
-  itStarts: { en: 'Nothing is lost while it can start again.', 'zh-cn': '只要它还能重新启动，就不会丢失数据。' },
+  itStarts: {
+    en: 'Nothing is lost while it can start again.',
+    'zh-cn': '只要它还能重新启动，就不会丢失数据。',
+  },
   oneStarts: {
     en: 'Nothing is lost while one of them can start again.',
     'zh-cn': '只要其中之一还能重新启动，就不会丢失数据。',
   },
-  allStart: { en: 'Nothing is lost while they can start again.', 'zh-cn': '只要它们还能重新启动，就不会丢失数据。' },
+  allStart: {
+    en: 'Nothing is lost while they can start again.',
+    'zh-cn': '只要它们还能重新启动，就不会丢失数据。',
+  },
   noCopy: {
     en: '{share} of the data has no other copy. If the disks are gone, only a backup restores it.',
     'zh-cn': '{share} 的数据没有其他副本。若磁盘已损坏，只能从备份恢复。',
@@ -141,7 +150,13 @@ function stretchesOf({ stage: { periods }, last }: Ending, lastShare: number): S
     const before = stretches.at(-1);
     const goesOn = before?.what === what && percent(before.share) === percent(share);
     if (goesOn) stretches.pop();
-    stretches.push({ what, share, fromMs: goesOn ? before.fromMs : tMs, toMs: periods[at + 1]?.tMs ?? null, period });
+    stretches.push({
+      what,
+      share,
+      fromMs: goesOn ? before.fromMs : tMs,
+      toMs: periods[at + 1]?.tMs ?? null,
+      period,
+    });
   }
   return stretches;
 }

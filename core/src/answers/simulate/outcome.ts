@@ -1,6 +1,5 @@
 /** The conditions of `simulate`'s verdict. */
 
-import type { OutageResult } from '../../model/results/simulation/lasting';
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
@@ -8,12 +7,13 @@ import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import { monthMs, printDuration } from '../../model/results/amounts';
-import { partName, levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
+import type { OutageResult } from '../../model/results/simulation/lasting';
 import { stopsService } from '../../model/results/state';
 import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
@@ -36,7 +36,10 @@ import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
 
 const messages = {
-  failing: { en: '{share} of the requests fail until you act', 'zh-cn': '{share} 的请求持续失败，需人工处理' },
+  failing: {
+    en: '{share} of the requests fail until you act',
+    'zh-cn': '{share} 的请求持续失败，需人工处理',
+  },
   overloaded: {
     en: 'The nodes that are left cannot carry the load',
     'zh-cn': '剩余节点无法承载负载',
@@ -217,7 +220,12 @@ function serviceChecks(
   return [
     check('quorums', 'tikv', doubt ?? offline, quorumAssumptions(cluster)),
     check('pd', 'pd', harm('pd', Number(last.service.pd === 'lost')), pdAssumptions(cluster)),
-    check('tidb', 'tidb', harm('tidb', Number(stopsService({ ...last.service, pd: 'quorum' }))), tidbAssumptions(cluster)),
+    check(
+      'tidb',
+      'tidb',
+      harm('tidb', Number(stopsService({ ...last.service, pd: 'quorum' }))),
+      tidbAssumptions(cluster),
+    ),
     check(
       'requests',
       'tiflash',
@@ -304,12 +312,13 @@ function repairCheck(ending: Ending, { repair }: Simulated, good: readonly Messa
   };
 }
 
-/** `zone z3`, where one domain goes down and nothing else happens. */
-function lossOf({ script, failures: [failure, other] }: Ending): string[] {
-  const [domain, second] = failure?.domains ?? [];
-  const isOne = script.file === undefined && other === undefined && second === undefined;
+/** `zone z3` or `h1 and h2`, where parts go down together and nothing else happens. */
+function lossOf({ script, failures: [failure, other], language }: Ending): string[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
-  return isOne && isLoss && domain !== undefined ? [partName(domain.path, { withLevel: true, among: script.cluster.nodes })] : [];
+  if (!isLoss || script.file !== undefined || other !== undefined) return [];
+  const naming = { withLevel: failure.domains.length === 1, among: script.cluster.nodes };
+  const names = new Set(failure.domains.map(({ path }) => partName(path, naming)));
+  return [joinList([...names], language)];
 }
 
 /** The components with nodes of unknown location, whose failure with the rest would change the answer. */

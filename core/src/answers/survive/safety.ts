@@ -12,7 +12,7 @@ import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import {partName, levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import type { Safety } from '../../model/results/safety';

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { type Language, type Message, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureLevel } from '../../model/description/failures/levels';
-import { partName, levelName } from '../../model/results/names';
+import { levelName, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { recoveryOf, stopsService } from '../../model/results/state';

@@ -1,10 +1,10 @@
 /** The answer in a few sentences where something is supposed to fail. */
 
-import { partName } from '../../model/results/names';
 import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
+import { partName } from '../../model/results/names';
 import { percent } from '../../model/results/percent';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
 import { togetherMessage } from '../../simulator/pd/together';

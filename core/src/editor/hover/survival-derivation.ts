@@ -1,4 +1,3 @@
-import { partName } from '../../model/results/names';
 import { type Hit, hitOf } from '../../answers/survive/copies/hit';
 import type { PlacementNode } from '../../answers/survive/copies/placement-tree';
 import type { RulePart } from '../../answers/survive/copies/rule-parts';
@@ -9,6 +8,7 @@ import { ruleWords } from '../../answers/survive/rule-text';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
+import { partName } from '../../model/results/names';
 import { percent } from '../../model/results/percent';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 

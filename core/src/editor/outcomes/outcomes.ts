@@ -1,12 +1,12 @@
-import { tiflashNodes } from '../../present/summaries/simulate/tiflash';
-import { printNumber } from '../../base/units/print';
 import { type Language, message, render, type Template } from '../../base/messages/message';
+import { printNumber } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
 import { printBytes, printDuration } from '../../model/results/amounts';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import { tiflashNodes } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
 import { writeMark } from './write-marks';
 
@@ -119,7 +119,7 @@ export function outcomesOf(
     if (store === undefined)
       return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined && !isInS3(store);
-        const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
+    const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
     const args = { ...argumentsOf(store, language), mark: state === 'filling' ? '▲' : '↑' };
     const detail = isKnown ? format(messages.store, args) : '';
     if (past !== undefined && (past.state === 'failed' || state === 'failed')) {

@@ -46,5 +46,5 @@ export function writeMark(
   const text = parts.join(' · ');
   if (space.length > 0) return { state: 'full', text: `${full.length > 0 ? '✕' : '▲'} ${text}` };
   if (isHot) return { state: 'filling', text: `▲ ${text}` };
-  return after > before ? { state: 'grows', text: `▲ ${text}` } : { state: 'same', text: `▼ ${text}` };
+  return after > before ? { state: 'grows', text: `↑ ${text}` } : { state: 'same', text: `↓ ${text}` };
 }

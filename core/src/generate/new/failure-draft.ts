@@ -1,7 +1,7 @@
 /** A simulated failure as a scenario that expects no worse an outcome. */
 
 import { formatIn, type Language, type Template } from '../../base/messages/message';
-import { domainName } from '../../model/results/names';
+import { partName } from '../../model/results/names';
 import type { SimulateResult } from '../../model/results/results';
 import { shareAt } from '../../simulator/simulation/shares';
 import type { ScenarioDraft } from './scenario-drafts';
@@ -38,7 +38,7 @@ export function failureDraft(failure: SimulatedFailure, file: string, language: 
   const { parts, how = 'crash', writes, isHealAdded, result } = failure;
   const { healsMs, seed, verdict, outcome } = result;
   const format = formatIn(language);
-  const title = format(messages.title, { parts: parts.map(domainName).join(', ') });
+  const title = format(messages.title, { parts: parts.map((path) => partName(path, { withLevel: true })).join(', ') });
   const subject = scalar(parts.join(','));
   const lines = [
     comment(title),

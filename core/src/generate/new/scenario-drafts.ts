@@ -6,7 +6,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { listDomains } from '../../model/description/failures/failure-domain';
 import { nodesOf } from '../../model/description/nodes';
-import { partName, levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import {
   bulkLoad,
   bulkLoadLines,

@@ -4,7 +4,6 @@ import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
-import type { OutageResult } from './simulation/lasting';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
@@ -12,6 +11,7 @@ import type { Overload } from './overload';
 import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
+import type { OutageResult } from './simulation/lasting';
 import type { CatchUp, WrittenResult } from './writes-result';
 
 export interface CheckResult {

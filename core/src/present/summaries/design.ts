@@ -1,6 +1,5 @@
 /** The summary of `design`: what to buy, where it stands and what it costs. */
 
-import { partName } from '../../model/results/names';
 import { shellWord } from '../../answers/actions/shell';
 import { sum } from '../../base/collections/sum';
 import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
@@ -13,6 +12,7 @@ import {
   type DesignResult,
   shownDesigns,
 } from '../../model/results/design-result';
+import { partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
@@ -243,7 +243,9 @@ function simulatedRemark({ simulated }: Design, language: Language): string[] {
   if (simulated === null) return [];
   const { failure, usualMs, downtimeMs } = simulated;
   const [usual, time] = [printDuration(usualMs, language), printDuration(downtimeMs, language)];
-  return [formatIn(language)(messages.simulated, { failure: partName(failure, { withLevel: true }), usual, time })];
+  return [
+    formatIn(language)(messages.simulated, { failure: partName(failure, { withLevel: true }), usual, time }),
+  ];
 }
 
 function nextStep(

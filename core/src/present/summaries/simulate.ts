@@ -1,6 +1,5 @@
 /** The summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
 
-import { lastingErrors } from '../../model/results/simulation/lasting';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
@@ -8,6 +7,7 @@ import { busyShare } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../model/results/results';
+import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
@@ -112,7 +112,10 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const title =
     writes !== undefined && failure === ''
       ? format(messages.writesFor, { time: printLongDuration(horizonMs, language) })
-      : format(healsMs === undefined ? lasting : ending, { failure: joinList(result.failedNames, language), time });
+      : format(healsMs === undefined ? lasting : ending, {
+          failure: joinList(result.failedNames, language),
+          time,
+        });
   const tiflash = failure === '' ? undefined : tiflashValue(result, language);
   const load = loadValue(result, language);
   const all =
@@ -133,7 +136,9 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   );
   const { colon } = punctuation[language];
   const { conditions, headline } = result.outcome;
-  const isHeadline = conditions.some(({ what, reason }) => what === outage?.what && reason === headline) && result.outcome.status === 'failed';
+  const isHeadline =
+    conditions.some(({ what, reason }) => what === outage?.what && reason === headline) &&
+    result.outcome.status === 'failed';
   return summaryOf(result, options, {
     subject: [cluster, scenario ?? title],
     figures: all.filter((one) => !rest.includes(one)),
@@ -190,7 +195,10 @@ function figuresWithWrites(
 }
 
 /** The application's view, which is the one that `objectives.rto` limits. */
-function downtimeValue({ client, verdict, scenario, unplaced, outage }: SimulateResult, language: Language): Value {
+function downtimeValue(
+  { client, verdict, scenario, unplaced, outage }: SimulateResult,
+  language: Language,
+): Value {
   const format = formatIn(language);
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms, language) });
@@ -209,7 +217,8 @@ function downtimeValue({ client, verdict, scenario, unplaced, outage }: Simulate
   // The headline of a missed goal names the longest time, and the curve shows the usual one.
   const isRange = goal?.ok === false && usual !== time(longestMs).time;
   const own = !isOne ? messages.upTo : isRange ? messages.between : undefined;
-  const text = longestMs === 0 ? format(messages.none) : own ? format(own, { usual, ...time(longestMs) }) : usual;
+  const text =
+    longestMs === 0 ? format(messages.none) : own ? format(own, { usual, ...time(longestMs) }) : usual;
   if (unplaced.length > 0) {
     const roles = joinList(unplaced, language);
     return {
@@ -220,9 +229,10 @@ function downtimeValue({ client, verdict, scenario, unplaced, outage }: Simulate
   }
   const lasting = lastingErrors(client);
   const peak = lasting?.share ?? errors.reduce((most, { share }) => Math.max(most, share), 0);
-  const [waiting, disturbed] = client.isPdLeaderAssumed && lasting === undefined
-    ? [messages.allWaiting, messages.allDisturbed]
-    : [messages.waiting, messages.disturbed];
+  const [waiting, disturbed] =
+    client.isPdLeaderAssumed && lasting === undefined
+      ? [messages.allWaiting, messages.allDisturbed]
+      : [messages.waiting, messages.disturbed];
   const notes = [
     ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
     ...(own === undefined && time(longestMs).time !== text && longestMs > 0

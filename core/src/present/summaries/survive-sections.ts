@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, render, type Template } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import {partName, levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import { overloadMessage } from '../../model/results/overload';
 import { percent, percentRange } from '../../model/results/percent';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';

@@ -1,9 +1,9 @@
 /** The summary of `why`, for a cluster, a store or a Region. */
 
-import { partName } from '../../model/results/names';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes } from '../../model/results/amounts';
+import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table } from '../summary';
 import { left, marked, type SummaryOptions, summaryOf } from './parts';
@@ -31,7 +31,12 @@ const messages = {
 export function whySummary(result: WhyResult, options: SummaryOptions): Summary {
   const { language } = options;
   const { cluster, failed, question, verdict, next, overall, store, region } = result;
-  const without = formatIn(language)(messages.without, { failed: joinList(failed.map((path) => partName(path)), language) });
+  const without = formatIn(language)(messages.without, {
+    failed: joinList(
+      failed.map((path) => partName(path)),
+      language,
+    ),
+  });
   return summaryOf(result, options, {
     subject: [
       cluster,

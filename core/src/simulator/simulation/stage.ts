@@ -1,9 +1,9 @@
 /** The state of a play: the cluster, PD, what has failed, and the record of what happened. */
 
-import type { Region } from '../../engines/placement/model/region';
 import { type RandomStream, randomStream } from '../../base/random';
 import type { Loss } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
+import type { Region } from '../../engines/placement/model/region';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';

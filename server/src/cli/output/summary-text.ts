@@ -95,7 +95,8 @@ function top(
       (line, at) => `  ${padEnd(at === 0 ? label : '', labels)}  ${paint(line, at)}`,
     );
   });
-  const why = explanation === undefined ? [] : paragraph(explanation, { indent: 2, lines: isWhole ? rowsMost : 2 });
+  const why =
+    explanation === undefined ? [] : paragraph(explanation, { indent: 2, lines: isWhole ? rowsMost : 2 });
   const about = paragraph(subject.join(' · '), { indent: 2, lines: 1 }).map(
     (line) => `  ${style.faint(line)}`,
   );

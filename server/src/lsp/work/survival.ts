@@ -7,8 +7,8 @@ import {
   formatOutcome,
   formatShortOutcome,
   type OutcomeStatus,
-  type SurviveResult,
   partName,
+  type SurviveResult,
   statusMarks,
 } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';

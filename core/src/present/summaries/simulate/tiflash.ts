@@ -30,7 +30,9 @@ export function tiflashValue(
   language: Language,
 ): Value | undefined {
   const format = formatIn(language);
-  const nodes = stores.flatMap(({ role, address, before }) => (role === 'tikv' ? [] : { role, address, before }));
+  const nodes = stores.flatMap(({ role, address, before }) =>
+    role === 'tikv' ? [] : { role, address, before },
+  );
   if (nodes.length === 0) return undefined;
   const own = absences.filter(({ id }) => nodes.some(({ address }) => address === id));
   const leftAt = (tMs: number) => {
