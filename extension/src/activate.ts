@@ -19,6 +19,7 @@ import { simulateFailure } from './commands/simulateFailure';
 import { sizeCluster } from './commands/sizeCluster';
 import { importCommand, offerLog, restartCommand, sampleCommand } from './commands/waysOut';
 import type { Detected } from './detect';
+import { besideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
 import { simulate } from './simulate';
@@ -28,11 +29,16 @@ import { whenTopologyAppears } from './watch';
 /** What both hosts share: everything but how the server is reached. */
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
   const status = new TopologyStatus();
-  const session: Session = new Session(context, createClient, (params) => {
-    status.update(params);
-    reports.analysed(params.uri);
-    if ((params.clusters ?? 0) > 0) clusterView.offer();
-  });
+  const session: Session = new Session(
+    context,
+    createClient,
+    (params) => {
+      status.update(params);
+      reports.analysed(params.uri);
+      if ((params.clusters ?? 0) > 0) clusterView.offer();
+    },
+    (uri, lenses) => besideOutcome(outcomes, uri, lenses),
+  );
   const outcomes: Outcomes = new Outcomes({
     follows: (uri) => reports.follows(uri),
     again: (uri, shown) => void simulate(desk, uri, shown),
@@ -70,6 +76,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     clusterView,
     new ScenarioTests(session),
     registerRulePages(session),
+    registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
     atHand,
     onCluster(commands.showReport, (uri, tab) => reports.open(uri, undefined, readTab(tab))),
     onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),

@@ -1,6 +1,7 @@
 import {
   type CancellationToken,
   CancellationTokenSource,
+  type CodeLens,
   type Disposable,
   type ExtensionContext,
   env,
@@ -8,6 +9,7 @@ import {
   l10n,
   MarkdownString,
   ProgressLocation,
+  type Uri,
   window,
   workspace,
 } from 'vscode';
@@ -53,6 +55,7 @@ export class Session implements Disposable {
     private readonly context: ExtensionContext,
     private readonly createClient: CreateClient,
     private readonly onStatus: (status: StatusParams) => void,
+    private readonly chooseLenses: (uri: Uri, lenses: CodeLens[]) => CodeLens[],
   ) {}
 
   /** Starts the server, or waits for the start that is under way. A failed start may be tried again. */
@@ -157,6 +160,14 @@ export class Session implements Disposable {
     this.output.dispose();
   }
 
+  private async resolve(lens: CodeLens): Promise<void> {
+    const client = await this.start();
+    const params = client.code2ProtocolConverter.asCodeLens(lens);
+    await client
+      .sendRequest('codeLens/resolve', params)
+      .catch((error: unknown) => this.output.error(String(error)));
+  }
+
   private async connect(): Promise<BaseLanguageClient> {
     let made: BaseLanguageClient | undefined;
     const client = await this.createClient(this.context, this.options(syncOnlyOurs(() => made)));
@@ -186,6 +197,14 @@ export class Session implements Disposable {
         ...synchronization,
         provideCompletionItem: async (document, position, context, token, next) =>
           askForValues(await next(document, position, context, token)),
+        provideCodeLenses: async (document, token, next) => {
+          const lenses = await next(document, token);
+          const shown = this.chooseLenses(document.uri, lenses ?? []);
+          // The status bar has the verdict of a lens, also of one that is not shown.
+          for (const lens of lenses ?? [])
+            if (!lens.isResolved && !shown.includes(lens)) void this.resolve(lens);
+          return shown;
+        },
         provideHover: async (document, position, token, next) => {
           const hover = await next(document, position, token);
           for (const content of hover?.contents ?? []) {

@@ -16,6 +16,7 @@ import {
 } from 'vscode';
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
+import type { RunCaption } from '../../server/src/protocol/run-caption';
 import { runName } from '../../server/src/protocol/run-name';
 import { moveMarks } from './marks';
 
@@ -40,6 +41,8 @@ interface FileMarks {
 interface Drawn {
   readonly uri: Uri;
   readonly failure: Shown;
+  /** Absent until the answer is there. */
+  readonly caption: RunCaption | undefined;
   readonly files: ReadonlyMap<string, FileMarks>;
   /** The text has changed and nobody plays the failure again: what is drawn would be untrue. */
   outdated: boolean;
@@ -80,18 +83,25 @@ export class Outcomes implements Disposable {
     return this.drawn.get(uri.toString())?.failure;
   }
 
+  /** The verdict of the outcome that is on show for a topology. */
+  captionOf(uri: Uri): RunCaption | undefined {
+    const drawn = this.drawn.get(uri.toString());
+    return drawn?.outdated ? undefined : drawn?.caption;
+  }
+
   /** What is down in each outcome that is on show. */
   simulated(): SimulatedDown[] {
     return [...this.drawn.values()]
       .filter(({ outdated }) => !outdated)
-      .map(({ uri, failure, files }) => ({
+      .map(({ uri, failure, caption, files }) => ({
         uri: uri.toString(),
         cluster: failure.cluster,
+        caption,
         down: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ down = [] }) => down)),
       }));
   }
 
-  draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[]): void {
+  draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[], caption?: RunCaption): void {
     const files = new Map<string, FileMarks>();
     const fileOf = (line: OutcomeLine) => (line.uri === undefined ? uri : Uri.parse(line.uri)).toString();
     // An edit of the scenario outdates the marks too.
@@ -102,7 +112,7 @@ export class Outcomes implements Disposable {
       const text = document?.getText();
       files.set(file, { lines: stated, ...(text === undefined ? {} : { text, textNow: text }) });
     }
-    this.drawn.set(uri.toString(), { uri, failure, files, outdated: false });
+    this.drawn.set(uri.toString(), { uri, failure, caption, files, outdated: false });
     this.redraw();
     this.changes.fire(uri);
   }
@@ -127,16 +137,19 @@ export class Outcomes implements Disposable {
       const isAsTold = [...drawn.files.values()].every((file) => file.textNow === file.text);
       const was = drawn.outdated;
       drawn.outdated = !isAsTold && !this.player.follows(drawn.uri);
-      if (drawn.outdated !== was) isOther = true;
+      if (drawn.outdated !== was) {
+        isOther = true;
+        this.changes.fire(drawn.uri);
+      }
       if (drawn.outdated && !was) void this.warnOutdated(drawn);
     }
     // The editor itself keeps what is drawn at its lines.
     if (isOther) this.redraw();
   }
 
-  private async warnOutdated({ uri, failure }: Drawn): Promise<void> {
+  private async warnOutdated({ uri, failure, caption }: Drawn): Promise<void> {
     const again = l10n.t('Simulate Again');
-    const name = runName(failure);
+    const name = caption?.name ?? runName(failure);
     const sentence =
       failure.scenario === undefined
         ? l10n.t('The topology changed: the outcome of {0} is no longer shown.', name)
@@ -155,7 +168,10 @@ export class Outcomes implements Disposable {
         file.textNow ??= text;
         // Changed while it was closed: nobody knows where the lines have gone.
         if (file.textNow !== text) return [];
-        return moveMarks(file.lines, file.text, text).map((line) => ({ line, fail: runName(drawn.failure) }));
+        return moveMarks(file.lines, file.text, text).map((line) => ({
+          line,
+          fail: drawn.caption?.name ?? '',
+        }));
       });
       for (const state of Object.keys(colours) as OutcomeLine['state'][]) {
         const here = marks.filter(({ line }) => line.state === state);
@@ -189,7 +205,7 @@ function option(document: TextDocument, { line, text, hover }: OutcomeLine, fail
   const end = document.validatePosition(new Position(line, Number.MAX_SAFE_INTEGER));
   return {
     range: new Range(end.with({ character: Math.max(0, end.character - 1) }), end),
-    hoverMessage: new MarkdownString(`${fail}: ${hover}`),
+    hoverMessage: new MarkdownString().appendText(`${fail}: `).appendMarkdown(hover),
     renderOptions: { after: { contentText: text } },
   };
 }

@@ -25,7 +25,7 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
   const title =
     failure.fail === undefined
       ? l10n.t('Simulating {0}', runName(failure))
-      : l10n.t('Simulating the failure of {0}', runName({ fail: failure.fail }));
+      : l10n.t('Simulating the failure');
   const answer = await desk.session.requestWithProgress<SimulateAnswer | null>(
     title,
     simulateRequest,
@@ -38,7 +38,7 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
   }
   const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
   if (document.version === version) {
-    desk.outcomes.draw(topology, failure, answer.lines);
+    desk.outcomes.draw(topology, failure, answer.lines, answer.caption);
     await desk.reports.open(topology, { failure, answer });
   } else {
     // The text was edited meanwhile: the report plays the run again, with the text as it is now.

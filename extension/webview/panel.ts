@@ -81,6 +81,12 @@ export class ReportPanels implements WebviewPanelSerializer {
     await this.adopt(panel, uri, played ?? (failure && { failure }), tab);
   }
 
+  /** Ends the simulation of a topology, on its lines and in its report. */
+  async clear(uri: Uri): Promise<void> {
+    this.outcomes.clear(uri);
+    await this.panels.get(uri.toString())?.stop();
+  }
+
   /** The topology of the report that has the focus. */
   get activeCluster(): Uri | undefined {
     const [uri] = [...this.panels].find(([, report]) => report.isActive()) ?? [];
@@ -218,7 +224,7 @@ class ReportPanel {
     } else if (tab !== undefined) this.turnTo(tab);
   }
 
-  private async stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.failure = undefined;
     await this.refresh();
   }
@@ -345,7 +351,7 @@ class ReportPanel {
     const { token } = this.current;
     const answer = await this.session.request<SimulateAnswer | null>(simulateRequest, params, token);
     if (mine !== this.latest) return null;
-    this.outcomes.draw(this.uri, failure, answer?.lines ?? []);
+    this.outcomes.draw(this.uri, failure, answer?.lines ?? [], answer?.caption);
     if (answer?.problem !== undefined) {
       // After a click the reader waits for an answer. After an edit the text may only be unfinished.
       if (this.isOutdated) void window.showErrorMessage(answer.problem);

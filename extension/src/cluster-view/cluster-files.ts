@@ -10,6 +10,7 @@ import {
   type ClustersAnswer,
   type ClustersParams,
   clustersRequest,
+  type JudgedScenarios,
 } from '../../../server/src/protocol/clusters';
 import { settingsSection } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
@@ -20,6 +21,9 @@ import { looksLikeTopology, topologyFiles } from './workspace-clusters';
 /** Nothing is asked until the files have rested so long. */
 const restMs = 400;
 
+/** Scenarios take long, so they wait until the verdicts are there and the user has rested so much longer. */
+const scenarioRestMs = 1500;
+
 /** A file that looks like a topology. */
 export interface ClusterFile {
   readonly uri: Uri;
@@ -28,6 +32,8 @@ export interface ClusterFile {
   reads: ReadonlySet<string>;
   /** The answer has the verdicts of the texts as they are now. */
   isCurrent: boolean;
+  /** The verdicts on its scenarios. They outlast a simulation, but no change of a file. */
+  judged?: JudgedScenarios | undefined;
 }
 
 /** The clusters of the workspace. They follow the files only between `follow` and `rest`; otherwise nothing listens. */
@@ -84,7 +90,7 @@ export class ClusterFiles {
       workspace.onDidChangeConfiguration((change) => {
         if (change.affectsConfiguration(settingsSection)) this.renew();
       }),
-      this.outcomes.onDidChange((uri) => this.touch(uri, () => false, 0)),
+      this.outcomes.onDidChange((uri) => this.outdate((file) => file.reads.has(uri.toString()), 0)),
     );
     this.renew(0);
   }
@@ -97,13 +103,16 @@ export class ClusterFiles {
 
   private renew(waitMs = restMs): void {
     this.needsSearch = true;
+    for (const file of this.files.values()) file.judged = undefined;
     this.outdate(() => true, waitMs);
   }
 
-  private touch(uri: Uri, isHit = (_: ClusterFile) => false, waitMs = restMs): void {
+  private touch(uri: Uri, isHit = (_: ClusterFile) => false): void {
     const key = uri.toString();
     this.touched.set(key, uri);
-    this.outdate((file) => file.reads.has(key) || isHit(file), waitMs);
+    const isOutdated = (file: ClusterFile) => file.reads.has(key) || isHit(file);
+    this.outdate(isOutdated, restMs);
+    for (const file of this.files.values()) if (isOutdated(file)) file.judged = undefined;
   }
 
   private outdate(isHit: (file: ClusterFile) => boolean, waitMs: number): void {
@@ -124,14 +133,21 @@ export class ClusterFiles {
   /** Names come first, then one verdict after the other, so that the editor's own questions get their turn. */
   private async update(token: CancellationToken): Promise<void> {
     await this.search(token);
-    for (const file of this.all()) if (file.answer === undefined) await this.ask(file, false, token);
+    for (const file of this.all()) if (file.answer === undefined) await this.ask(file, {}, token);
     if (token.isCancellationRequested) return;
     this.isListed = true;
     this.changed();
     const open = new Set(workspace.textDocuments.map(({ uri }) => uri.toString()));
     const outdated = this.all().filter(({ isCurrent }) => !isCurrent);
     const openFirst = [...outdated.filter(({ uri }) => open.has(uri.toString())), ...outdated];
-    for (const file of new Set(openFirst)) await this.ask(file, true, token);
+    for (const file of new Set(openFirst)) await this.ask(file, { withTrees: true }, token);
+    if (!token.isCancellationRequested)
+      this.timer = setTimeout(() => void this.judgeScenarios(token), scenarioRestMs);
+  }
+
+  private async judgeScenarios(token: CancellationToken): Promise<void> {
+    for (const file of this.all())
+      if (file.answer?.hasUnjudged) await this.ask(file, { withTrees: true, judgesScenarios: true }, token);
   }
 
   private async search(token: CancellationToken): Promise<void> {
@@ -149,10 +165,19 @@ export class ClusterFiles {
     this.touched.clear();
   }
 
-  private async ask(file: ClusterFile, withTrees: boolean, token: CancellationToken): Promise<void> {
+  private async ask(
+    file: ClusterFile,
+    depth: Pick<ClustersParams, 'withTrees' | 'judgesScenarios'>,
+    token: CancellationToken,
+  ): Promise<void> {
     if (token.isCancellationRequested) return;
     const uri = file.uri.toString();
-    const params: ClustersParams = { uri, withTrees, simulated: this.outcomes.simulated() };
+    const params: ClustersParams = {
+      uri,
+      ...depth,
+      simulated: this.outcomes.simulated(),
+      judged: file.judged,
+    };
     const answer = await this.session
       .request<ClustersAnswer>(clustersRequest, params, token)
       .catch((error: unknown): ClustersAnswer => {
@@ -163,7 +188,8 @@ export class ClusterFiles {
     if (token.isCancellationRequested) return;
     file.answer = answer;
     file.reads = new Set([uri, ...Object.values(answer.files).map((one) => Uri.parse(one).toString())]);
-    file.isCurrent = withTrees;
+    file.judged = answer.judged;
+    file.isCurrent = depth.withTrees === true;
     this.changed();
   }
 }

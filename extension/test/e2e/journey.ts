@@ -127,7 +127,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z3', () => workbench.screenshot('failure-choice'));
-    await workbench.webview().getByRole('heading', { name: 'Failure of zone=z3' }).waitFor();
+    await workbench.webview().getByRole('heading', { name: 'Failure of z3' }).waitFor();
     await workbench.screenshot('failure');
   });
 

@@ -16,10 +16,10 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z3');
-    await marked(workbench, '10.1.3.1', /✕ gone · 2 of 3 PD left/);
-    await marked(workbench, '10.1.3.2', /✕ gone · 2 of 3 TiDB left/);
+    await marked(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
+    await marked(workbench, '10.1.3.2', /✕ down · 2 of 3 TiDB left/);
     await marked(workbench, '10.1.1.2', /connections 33\.3 % → 50 %/);
-    await workbench.webview().getByRole('heading', { name: 'Failure of zone=z3' }).waitFor();
+    await workbench.webview().getByRole('heading', { name: 'Failure of z3' }).waitFor();
     await workbench.screenshot('outcomes');
   });
 
@@ -38,7 +38,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('an edit leaves the outcomes at their lines', async () => {
     await workbench.goTo(1, 1);
     await workbench.type('# one line more\n');
-    await marked(workbench, '10.1.3.1', /✕ gone/);
+    await marked(workbench, '10.1.3.1', /✕ down/);
     await workbench.screenshot('outcomes-edited');
   });
 
@@ -47,7 +47,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await page.keyboard.press('Control+Z');
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.openFile('three-zones/topology.yaml');
-    await marked(workbench, '10.1.3.1', /✕ gone/);
+    await marked(workbench, '10.1.3.1', /✕ down/);
     assert.equal(await markOf(workbench, '10.1.2.1'), '');
   });
 
@@ -68,11 +68,11 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       member.and(report.locator('[aria-pressed=false]')),
       report.locator('[data-part-down^=pd]'),
     );
-    for (const host of ['10.1.1.1', '10.1.3.1']) await marked(workbench, host, /✕ gone · 1 of 3 PD left/);
+    for (const host of ['10.1.1.1', '10.1.3.1']) await marked(workbench, host, /✕ down · 1 of 3 PD left/);
     await workbench.screenshot('outcomes-clicked');
     await member.and(report.locator(':focus')).waitFor();
     await page.keyboard.press('Enter');
-    await marked(workbench, '10.1.3.1', /✕ gone · 2 of 3 PD left/);
+    await marked(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
   });
 
   await tally.step('what is down is saved beside the topology', async () => {
@@ -90,7 +90,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('orders-tikv-0');
-    await marked(workbench, 'replicas: 6', /✕ 1 of 6 Pods gone/);
+    await marked(workbench, 'replicas: 6', /✕ 1 of 6 Pods down/);
     await workbench.screenshot('outcomes-manifest');
     await workbench.closeAll();
   });

@@ -1,3 +1,5 @@
+import type { RunCaption } from './run-caption';
+
 /** Asks for the clusters of a file, which need not be open. A cluster of several files is listed with the first of them. */
 export const clustersRequest = 'regionwise/clusters';
 
@@ -6,7 +8,19 @@ export interface ClustersParams {
   /** Also asks for the verdict and the parts of each cluster, which takes longer. */
   readonly withTrees?: boolean;
   readonly simulated?: readonly SimulatedDown[];
+  /** As an earlier answer gave them, while no file has changed since. */
+  readonly judged?: JudgedScenarios | undefined;
+  /** With `withTrees`: also simulates the scenarios that `judged` lacks, which takes longest. */
+  readonly judgesScenarios?: boolean;
 }
+
+/** By the path of the scenario. It passes as it does in the Test Explorer and by the exit code of `simulate`. */
+export type JudgedScenarios = Readonly<
+  Record<
+    string,
+    { readonly passes: boolean; readonly verdict: string; readonly files: ClustersAnswer['files'] }
+  >
+>;
 
 /** What is down at the end of a simulation that the client shows. */
 export interface SimulatedDown {
@@ -15,12 +29,17 @@ export interface SimulatedDown {
   readonly cluster?: string | undefined;
   /** As `OutcomeLine` has them. */
   readonly down: readonly string[];
+  readonly caption?: RunCaption | undefined;
 }
 
 export interface ClustersAnswer {
   readonly clusters: readonly WorkspaceCluster[];
   /** The URIs of the files that the answer rests on, by their paths. */
   readonly files: Readonly<Record<string, string>>;
+  /** The verdicts on the scenarios that the trees show. */
+  readonly judged?: JudgedScenarios;
+  /** Some scenario in the trees has no verdict yet. */
+  readonly hasUnjudged?: boolean;
 }
 
 export interface WorkspaceCluster {

@@ -1,7 +1,6 @@
-/**
- * The custom requests between the extension and the language server. The extension imports nothing
- * of ours but this folder. Method names and shapes are a contract with other clients too.
- */
+/** The custom requests of the language server. The extension imports only this folder. Other clients rely on these shapes too. */
+
+import type { RunCaption } from './run-caption';
 
 /** A request that takes long may name a progress, as those of the protocol may: then it tells there how far it is. */
 export interface WorkDone {
@@ -212,6 +211,7 @@ export interface SimulateAnswer {
   /** Why nothing was played; then the rest is empty. */
   readonly problem?: string;
   readonly sentence: string;
+  readonly caption?: RunCaption;
   /** The headline and the figures in one line, for a notification. */
   readonly summary?: string;
   readonly ok: boolean;

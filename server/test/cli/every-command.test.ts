@@ -88,7 +88,7 @@ describe('every command', () => {
         output('simulate shop --fail host=h1 --html report.html'),
         /^✓ Survives the loss of host h1 .* Data lost none/,
       );
-      assert.match(read('report.html'), /Failure of \S*host=h1/);
+      assert.match(read('report.html'), /Failure of h1/);
     },
     why() {
       assert.match(output('why shop --fail zone=z3', 1), /isolation-level zone forbids a second/);

@@ -75,7 +75,7 @@ describe('what must not be read beside a topology', () => {
     ['check w', /No findings in 1 file/],
     ['size w', /w\/a\/topology\.yaml/],
     ['survive w', /Survives the loss of any one zone/],
-    ['simulate w --fail zone=z1 --until 1min', /zone=z1 fails/],
+    ['simulate w --fail zone=z1 --until 1min', /z1 fails/],
     ['why w', /Nothing blocks PD\./],
     ['demo w', /Survives the loss of any one zone/],
   ] as const) {

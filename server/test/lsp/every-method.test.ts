@@ -316,7 +316,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
 const commandTests: Record<keyof typeof commands, [args: () => unknown[], expected: RegExp]> = {
   showReport: [() => [uri], /class="topology".*10\.1\.3\.12/s],
   explainRule: [() => ['labels/value-slip'], /`labels\/value-slip` · warning/],
-  simulateFailure: [() => [uri, 'zone=z3'], /Failure of zone=z3/],
+  simulateFailure: [() => [uri, 'zone=z3'], /Failure of z3/],
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],
   sizeCluster: [() => [client.open(healthy)], /topology\.plan\.yaml.*data: 500 GB/],
   createPlan: [() => [client.open(healthy)], /topology\.plan\.yaml.*workload:/],

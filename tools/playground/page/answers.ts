@@ -109,7 +109,7 @@ export class Answers {
     const choices = await client.request<object, ScenariosAnswer | null>(scenariosRequest, {
       uri: asked.uri,
     });
-    if (this.asked === asked) this.menu.offer(choices?.scenarios ?? [], played);
+    if (this.asked === asked) this.menu.offer(choices?.scenarios ?? [], played, answer.caption?.name);
   }
 
   private async ask(asked: { readonly uri: string }): Promise<Answer> {

@@ -47,7 +47,8 @@ export class FailureMenu {
     this.asker = asker;
   }
 
-  offer(choices: readonly ScenarioChoice[], played: Run | undefined): void {
+  /** `name`: of what is simulated, as people say it. */
+  offer(choices: readonly ScenarioChoice[], played: Run | undefined, name?: string): void {
     this.runs = [];
     const option = (text: string, run: Run, choice: ScenarioChoice) => {
       const isPlayed = played !== undefined && isSame(run, played);
@@ -68,7 +69,9 @@ export class FailureMenu {
     this.select.replaceChildren(...[...this.select.children].slice(0, 1), ...entries);
     // Several parts at once are no entry of the menu, which must not say that nothing fails.
     if (played !== undefined && this.select.value === '')
-      this.select.append(Object.assign(new Option(runName(played), '', true, true), { disabled: true }));
+      this.select.append(
+        Object.assign(new Option(name ?? runName(played), '', true, true), { disabled: true }),
+      );
     this.value = this.select.value;
   }
 

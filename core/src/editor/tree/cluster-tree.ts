@@ -19,8 +19,9 @@ export interface PartRow {
   readonly kind: 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
   readonly detail: string;
-  /** `failed` if all of it is down, `warning` if some of it is. */
+  /** `failed` if all of it is down, `warning` if some of it is. Of scenarios: whether they pass. */
   readonly status?: OutcomeStatus;
+  readonly verdict?: string;
   /** As `--fail` takes it. Absent where the row cannot fail, or is down already. */
   readonly fail?: string;
   readonly at?: Position & { readonly path: string };
@@ -33,13 +34,26 @@ export interface TreeOptions {
   readonly lines: ReadonlyMap<string, LineIndex>;
   /** The ids of the instances that a simulation has taken down. */
   readonly down: readonly string[];
-  readonly scenarios: readonly { readonly path: string; readonly detail: string }[];
+  readonly scenarios: readonly TreeScenario[];
+}
+
+export interface TreeScenario {
+  readonly path: string;
+  /** What it is about. */
+  readonly detail: string;
+  /** Both are absent until it is simulated. */
+  readonly passes?: boolean;
+  readonly verdict?: string;
 }
 
 const messages = {
   unplaced: { en: 'Location unknown', 'zh-cn': '位置未知' },
   unscheduled: { en: 'Pods', 'zh-cn': 'Pod（节点待调度）' },
   scenarios: { en: 'Scenarios', 'zh-cn': '场景' },
+  passes: { en: '1 passes', 'zh-cn': '1 个通过' },
+  pass: { en: '{count} pass', 'zh-cn': '{count} 个全部通过' },
+  fails: { en: '1 of {count} fails', 'zh-cn': '{count} 个中 1 个未通过' },
+  fail: { en: '{failed} of {count} fail', 'zh-cn': '{count} 个中 {failed} 个未通过' },
   down: { en: 'down', 'zh-cn': '宕机' },
   oneDown: { en: '{name} is down', 'zh-cn': '{name} 宕机' },
   someDown: { en: '{down} of {count} nodes are down', 'zh-cn': '{count} 个节点中 {down} 个宕机' },
@@ -157,13 +171,21 @@ function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] 
 function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
   if (scenarios.length === 0) return [];
   const children = scenarios.map(
-    ({ path, detail }): PartRow => ({
+    ({ path, detail, passes, verdict }): PartRow => ({
       kind: 'scenario',
       label: sanitizeLine(path.replace(/^.*\/|\.scenario\.ya?ml$/gi, '')),
-      detail,
+      detail: passes === false ? sanitizeLine(verdict ?? detail) : detail,
+      ...(passes !== undefined && { status: passes ? 'ok' : 'failed' }),
+      ...(verdict !== undefined && { verdict: sanitizeLine(verdict) }),
       at: { path, line: 0, character: 0 },
       children: [],
     }),
   );
-  return [{ kind: 'group', label: messages.scenarios[language], detail: String(children.length), children }];
+  const row = { kind: 'group' as const, label: messages.scenarios[language], children };
+  const count = scenarios.length;
+  if (scenarios.some(({ passes }) => passes === undefined)) return [{ ...row, detail: String(count) }];
+  const failed = scenarios.filter(({ passes }) => !passes).length;
+  const [one, several] = failed === 0 ? [messages.passes, messages.pass] : [messages.fails, messages.fail];
+  const detail = formatIn(language)((failed || count) === 1 ? one : several, { count, failed });
+  return [{ ...row, detail, status: failed === 0 ? 'ok' : 'failed' }];
 }

@@ -38,7 +38,9 @@ export function failureDraft(failure: SimulatedFailure, file: string, language: 
   const { parts, how = 'crash', writes, isHealAdded, result } = failure;
   const { healsMs, seed, verdict, outcome } = result;
   const format = formatIn(language);
-  const title = format(messages.title, { parts: parts.map((path) => partName(path, { withLevel: true })).join(', ') });
+  const title = format(messages.title, {
+    parts: parts.map((path) => partName(path, { withLevel: true })).join(', '),
+  });
   const subject = scalar(parts.join(','));
   const lines = [
     comment(title),

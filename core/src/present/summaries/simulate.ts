@@ -36,7 +36,7 @@ const messages = {
     'zh-cn': '若波及 PD leader，所有请求等待或失败',
   },
   atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
-  between: { en: '{usual} to {time}', 'zh-cn': '{usual}至 {time}' },
+  usually: { en: 'usually {time}', 'zh-cn': '通常 {time}' },
   upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
   goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
   ifUp: { en: '{time} if the failure spares {roles}', 'zh-cn': '若 {roles} 不受影响：{time}' },
@@ -215,10 +215,8 @@ function downtimeValue(
   const isOne = (scenario === undefined || recoveredMs.high === longestMs) && outage === undefined;
   const usual = time(recoveredMs.mid).time;
   // The headline of a missed goal names the longest time, and the curve shows the usual one.
-  const isRange = goal?.ok === false && usual !== time(longestMs).time;
-  const own = !isOne ? messages.upTo : isRange ? messages.between : undefined;
-  const text =
-    longestMs === 0 ? format(messages.none) : own ? format(own, { usual, ...time(longestMs) }) : usual;
+  const isUsual = isOne && goal?.ok !== false;
+  const text = longestMs === 0 ? format(messages.none) : isUsual ? usual : format(messages.upTo, time(longestMs));
   if (unplaced.length > 0) {
     const roles = joinList(unplaced, language);
     return {
@@ -235,9 +233,7 @@ function downtimeValue(
       : [messages.waiting, messages.disturbed];
   const notes = [
     ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
-    ...(own === undefined && time(longestMs).time !== text && longestMs > 0
-      ? [format(messages.atMost, time(longestMs))]
-      : []),
+    ...(isOne && usual !== time(longestMs).time && longestMs > 0 ? [isUsual ? format(messages.atMost, time(longestMs)) : format(messages.usually, { time: usual })] : []),
     ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
   ];
   const note = notes.join(punctuation[language].semicolon) || undefined;

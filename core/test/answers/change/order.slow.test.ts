@@ -126,7 +126,7 @@ describe('the order of a change', () => {
     const answer = change(files, { language: 'en' });
     assert.match(
       answer.ok ? answer.result.risks.join('\n') : '',
-      /^From step 1 until step 2 ends, for about \d+ min: Not safe: if zone=z2 fails, PD has no majority/,
+      /^From step 1 until step 2 ends, for about \d+ min: Not safe: if z2 fails, PD has no majority/,
     );
   });
 });

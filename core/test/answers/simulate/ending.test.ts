@@ -42,7 +42,7 @@ describe('the fullest disk of a simulation', () => {
     assert.deepEqual([all?.scope, one?.scope, one?.before], ['tikv', '10.0.3.4:20160', 0]);
     assert.ok(Math.abs((all?.peak ?? 0) - 0.2) < 0.01);
     assert.ok(Math.abs((one?.peak ?? 0) - (joined?.after.usedBytes ?? 0) / 200e9) < 0.02);
-    assert.match(result.screen, /Peak load.*10\.0\.3\.4:20160 disk space, was 0/);
+    assert.match(result.screen, /Peak load.*disk space \d+ %.*10\.0\.3\.4:20160, was 0/);
   });
 
   it('has a note where another resource is busier', () => {

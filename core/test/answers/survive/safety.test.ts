@@ -21,29 +21,29 @@ describe('survive: is it safe now?', () => {
       '',
       ['store=10.0.1.3:20160'],
       'host',
-      'Not safe: if zone=z2/host=h23 fails, 25 % of the Regions are unavailable.',
+      'Not safe: if h23 (z2) fails, 25 % of the Regions are unavailable.',
       4,
     ],
     [
       '',
       ['zone=z1'],
       'store',
-      'Not safe: if store=10.0.2.3:20160 fails, 50 % of the Regions are unavailable.',
+      'Not safe: if 10.0.2.3:20160 fails, 50 % of the Regions are unavailable.',
       4,
     ],
-    ['', ['machine=10.0.1.1'], 'host', 'Not safe: if machine=10.0.2.1 fails, PD has no majority.', 2],
+    ['', ['machine=10.0.1.1'], 'host', 'Not safe: if 10.0.2.1 fails, PD has no majority.', 2],
     [
       '',
       ['machine=10.0.1.1'],
       'store',
-      'Safe: the cluster survives the loss of any one store. Already down: machine=10.0.1.1.',
+      'Safe: the cluster survives the loss of any one store. Already down: 10.0.1.1.',
       0,
     ],
     [
       busy,
       ['tidb=10.0.1.2:4000'],
       'host',
-      'Not safe: if machine=10.0.2.2 fails, TiDB needs 120 % of its CPU.',
+      'Not safe: if 10.0.2.2 fails, TiDB needs 120 % of its CPU.',
       2,
     ],
     ['', ['host=h13', 'host=h23'], 'host', 'Not safe: even if nothing else fails, 25 % of the Regions', 12],
@@ -61,7 +61,7 @@ describe('survive: is it safe now?', () => {
     const { safety } = resultOf(survive(files, { language, require: 'zone' }));
     assert.equal(
       safety?.sentence,
-      'Not safe: if zone=z1 fails, 100 % of the Regions are unavailable (data under near).',
+      'Not safe: if z1 fails, 100 % of the Regions are unavailable (data under near).',
     );
   });
 

@@ -19,8 +19,8 @@ describe('the derivation of an answer', () => {
   it('goes down the levels where labels nest', () => {
     const steps = deriveFailure(describedBy(zoned(3, 3)), ['zone=z1/host=z1h1', 'zone=z2/host=z2h1'], 'en');
     assert.deepEqual(steps, [
-      'The copy in zone=z1 is on zone=z1/host=z1h1 with chance 1/3.',
-      'The copy in zone=z2 is on zone=z2/host=z2h1 with chance 1/3.',
+      'The copy in z1 is on z1h1 (z1) with chance 1/3.',
+      'The copy in z2 is on z2h1 (z2) with chance 1/3.',
       'Failed copies of a Region: 0 with chance 4/9, 1 with chance 4/9, 2 with chance 1/9.',
       'Regions with 2 or more have no quorum: 11.1 %.',
       'Other placements with equally full stores give between 0 % and 33.3 %.',

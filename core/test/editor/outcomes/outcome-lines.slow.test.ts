@@ -57,21 +57,21 @@ describe('the outcome of a failure on the lines of a file', () => {
       topology,
       'machine=10.0.0.1',
       [
-        '6 - host: 10.0.0.1 | failed | ✕ gone · 2 of 3 PD left',
-        '10 - host: 10.0.0.1 | failed | ✕ gone · 1 of 2 TiDB left',
-        '11 - host: 10.0.0.2 | grows | ▲ connections 50 % → 100 %',
-        '13 - host: 10.0.0.1 | failed | ✕ gone',
-        '15 - host: 10.0.0.1 | failed | ✕ Down',
-        '18 - host: 10.0.0.2 | same | ▲ 1.3 times the leaders',
-        '21 - host: 10.0.0.3 | same | ▲ 1.3 times the leaders',
-        '24 - host: 10.0.0.4 | grows | ▲ 2 times the data',
+        '6 - host: 10.0.0.1 | failed | ✕ down · 2 of 3 PD left',
+        '10 - host: 10.0.0.1 | failed | ✕ down · 1 of 2 TiDB left',
+        '11 - host: 10.0.0.2 | grows | ↑ connections 50 % → 100 %',
+        '13 - host: 10.0.0.1 | failed | ✕ down',
+        '15 - host: 10.0.0.1 | failed | ✕ down',
+        '18 - host: 10.0.0.2 | same | ↑ 1.3 times the leaders',
+        '21 - host: 10.0.0.3 | same | ↑ 1.3 times the leaders',
+        '24 - host: 10.0.0.4 | grows | ↑ 2 times the data',
       ],
     ],
     [
       'one PD member of three',
       topology,
       'pd=pd-10.0.0.3-2379',
-      ['8 - host: 10.0.0.3 | failed | ✕ gone · 2 of 3 PD left'],
+      ['8 - host: 10.0.0.3 | failed | ✕ down · 2 of 3 PD left'],
     ],
     [
       'two PD members of three',
@@ -79,21 +79,21 @@ describe('the outcome of a failure on the lines of a file', () => {
       'pd=pd-10.0.0.2-2379,pd=pd-10.0.0.3-2379',
       [
         '6 - host: 10.0.0.1 | full | ▲ PD has no majority · 1 of 3 left',
-        '7 - host: 10.0.0.2 | failed | ✕ gone · 1 of 3 PD left',
-        '8 - host: 10.0.0.3 | failed | ✕ gone · 1 of 3 PD left',
+        '7 - host: 10.0.0.2 | failed | ✕ down · 1 of 3 PD left',
+        '8 - host: 10.0.0.3 | failed | ✕ down · 1 of 3 PD left',
       ],
     ],
     [
       'a Pod of a component',
       manifest,
       'store=shop-tikv-1',
-      ['8 tikv: { replicas: 4 } | filling | ✕ 1 of 4 Pods gone'],
+      ['8 tikv: { replicas: 4 } | filling | ✕ 1 of 4 Pods down'],
     ],
     [
       'all Pods of a component',
       manifest,
       'tidb=shop-tidb-0,tidb=shop-tidb-1',
-      ['9 tidb: { replicas: 2 } | failed | ✕ all 2 Pods gone'],
+      ['9 tidb: { replicas: 2 } | failed | ✕ all 2 Pods down'],
     ],
   ];
   for (const [what, text, fail, lines] of cases) {
@@ -102,8 +102,8 @@ describe('the outcome of a failure on the lines of a file', () => {
 
   it('what comes back says so', () => {
     assert.deepEqual(drawn(topology, 'tidb=10.0.0.2:4000', 600_000), [
-      '10 - host: 10.0.0.1 | grows | ▲ connections 50 % → 100 %',
-      '11 - host: 10.0.0.2 | failed | ✕ gone for 10 min, then back',
+      '10 - host: 10.0.0.1 | grows | ↑ connections 50 % → 100 %',
+      '11 - host: 10.0.0.2 | failed | ✕ down for 10 min, then back',
     ]);
   });
 });
@@ -120,9 +120,9 @@ describe('the outcome of a scenario', () => {
       first,
       /^✕ scaled in after .+ · Tombstone$/,
     ],
-    ['the part that heals', partly, tidb, /^✕ gone for 5 min, then back$/],
-    ['the part that does not', partly, first, /^✕ Down$/],
-    ['a slow disk', [slow], first, /^! slow disk · ▼ no leaders$/],
+    ['the part that heals', partly, tidb, /^✕ down for 5 min, then back$/],
+    ['the part that does not', partly, first, /^✕ down$/],
+    ['a slow disk', [slow], first, /^! slow disk · ↓ no leaders$/],
     ['a disk that was slow', [slow, `at: 2 min, heal: "store=${first}"`], first, /^! slow disk for 2 min/],
     ['a rolling restart', ['at: 0 s, do: restart'], first, /^↻ restarted after /],
     ['PD keeps its majority where members fail in turn', inTurn, '10.0.0.1:2379', /^$/],

@@ -1,11 +1,19 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { sanitizeLine, type Template } from '#core/base';
+import { type Language, sanitizeLine, type Template } from '#core/base';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
+import type { SimulateResult } from '#core/model';
 import { resolvePath } from '#core/workspace';
-import type { ClustersAnswer, ClustersParams, TreeRow, WorkspaceCluster } from '../../protocol/clusters';
+import type {
+  ClustersAnswer,
+  ClustersParams,
+  JudgedScenarios,
+  TreeRow,
+  WorkspaceCluster,
+} from '../../protocol/clusters';
 import type { OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import { isWanted } from '../work/failure';
+import { filesOf } from './report';
 import { filesBeside } from './scenario-choices';
 
 const broken: Template = { en: 'The file has a syntax error', 'zh-cn': '文件有语法错误' };
@@ -32,7 +40,7 @@ export async function clusters(
 async function clustersOf(
   session: Session,
   document: OpenDocument,
-  { withTrees = false, simulated = [] }: ClustersParams,
+  { withTrees = false, simulated = [], judged: known, judgesScenarios = false }: ClustersParams,
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
   const { documents, longWork } = session;
@@ -42,20 +50,33 @@ async function clustersOf(
   const files = Object.fromEntries(
     document.inputs.map((file) => [file.path, documents.uriAt(file.path) ?? uri]),
   );
+  const judged = { ...known };
+  let hasUnjudged = false;
 
   const treeOf = async (cluster: Cluster, index: number): Promise<TreeRow | undefined> => {
     if (reading.broken) return brokenRow(cluster, broken[language]);
-    const scenarios = (await filesBeside(session, document, [cluster])).map(({ label, detail, runs }) => {
-      const scenario = resolvePath(path, label);
-      files[scenario] = runs[0]?.run.scenario ?? uri;
-      return { path: scenario, detail };
-    });
-    const down = simulated
-      .filter((run) => isDescribedIn(cluster, documents.pathOf(run.uri)) && isWanted(cluster, run.cluster))
-      .flatMap((run) => run.down);
+    const scenarios = [];
+    for (const { label, detail, runs } of await filesBeside(session, document, [cluster])) {
+      const [own, ownUri] = [resolvePath(path, label), runs[0]?.run.scenario ?? uri];
+      files[own] = ownUri;
+      const verdict =
+        judged[own] ?? (judgesScenarios ? await judge(session, ownUri, language, token) : undefined);
+      if (verdict === undefined) hasUnjudged = true;
+      else judged[own] = verdict;
+      Object.assign(files, verdict?.files);
+      scenarios.push({ path: own, detail, ...verdict });
+    }
+    const shown = simulated.filter(
+      (run) => isDescribedIn(cluster, documents.pathOf(run.uri)) && isWanted(cluster, run.cluster),
+    );
+    const down = shown.flatMap((run) => run.down);
     if (token.isCancellationRequested) return undefined;
     const asked = { path, language, cluster: index, down, scenarios };
-    return longWork.do({ work: 'tree', asked, document, token });
+    const row = await longWork.do({ work: 'tree', asked, document, token });
+    const caption = shown[0]?.caption;
+    return row && caption
+      ? { ...row, status: caption.status, detail: caption.text, verdict: caption.lens }
+      : row;
   };
 
   const found: WorkspaceCluster[] = [];
@@ -71,7 +92,28 @@ async function clustersOf(
       ...(tree && { tree }),
     });
   }
-  return { clusters: found, files };
+  return { clusters: found, files, ...(withTrees && { judged, hasUnjudged }) };
+}
+
+/** A scenario that cannot be simulated fails. Nothing where the question was given up. */
+async function judge(
+  session: Session,
+  scenario: string,
+  language: Language,
+  token: CancellationToken,
+): Promise<JudgedScenarios[string] | undefined> {
+  if (token.isCancellationRequested) return undefined;
+  return session.documents.borrow(scenario, async (document) => {
+    if (token.isCancellationRequested) return undefined;
+    session.documents.read(document);
+    const files = filesOf(session, document);
+    const asked = { scenario, path: document.path, language };
+    const answer = await session.longWork.do({ work: 'failure', asked, document, purpose: 'tree', token });
+    if (answer === undefined) return undefined;
+    if ('problem' in answer) return { passes: false, verdict: answer.problem, files };
+    const { verdict, outcome }: SimulateResult = JSON.parse(answer.played);
+    return { passes: verdict.ok, verdict: outcome.headline, files };
+  });
 }
 
 /** Parts of a broken file may be out of sight, so it gets no verdict. */

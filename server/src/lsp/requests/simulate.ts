@@ -1,7 +1,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { asMap, find, type Language, message, punctuation, render } from '#core/base';
+import { asMap, find, joinList, type Language, message, punctuation, render } from '#core/base';
 import { scenarioMarks } from '#core/editor';
-import { formatOutcome, type SimulateResult } from '#core/model';
+import { formatOutcome, partNames, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
 import { runName } from '../../protocol/run-name';
@@ -13,6 +13,7 @@ import { languageOf, type Session } from '../session';
 import type { SimulatedAnswer } from '../work/failure';
 import type { ReportMade } from '../work/report';
 import { filesOf, makeReport, type Waiting } from './report';
+import { captionOf } from './run-caption';
 
 const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
 
@@ -32,11 +33,12 @@ export async function simulateFailure(
   if (scenario === undefined && session.documents.get(uri) === undefined) return null;
   // A file that is not open has a language too.
   if (session.documents.get(uri) === undefined) await session.settings.learn(uri);
+  const language = languageOf(session, uri);
   const note =
     fail === undefined
       ? message(progressTexts.run, { name: runName(params) })
-      : message(progressTexts.failure, { fail: runName({ fail }) });
-  const title = render(note, languageOf(session, uri));
+      : message(progressTexts.failure, { fail: joinList(partNames(runName({ fail })), language) });
+  const title = render(note, language);
   const answer = await withProgress(session, { title, params, token }, (...waiting) =>
     onDocument(session, uri, params, (document) => simulateAndReport(session, document, params, waiting)),
   );
@@ -94,6 +96,7 @@ async function simulateAndReport(
   const result: SimulateResult = JSON.parse(answer.played);
   const verdict = {
     summary: summaryLine(result, language),
+    caption: captionOf(run, result, language),
     ...(run.scenario === undefined && !withoutReport ? {} : verdictOf(session, result)),
   };
   if (withoutReport) return { ...nothing, ...verdict };

@@ -90,7 +90,7 @@ describe('language server: the lenses of a plan', () => {
     const hover = await client.ask<Hover>('textDocument/hover', uri, {
       position: client.position(uri, 'survive'),
     });
-    assert.match(JSON.stringify(hover.contents), /✕ If zone=z3 fails, .*archive/);
+    assert.match(JSON.stringify(hover.contents), /✕ If z3 fails, .*archive/);
   });
 
   it('lead to the report of the topology, and to the failure that was played', async () => {

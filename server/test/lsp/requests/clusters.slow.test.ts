@@ -50,8 +50,36 @@ describe('regionwise/clusters', () => {
     assert.equal(answer.files[scenario?.at?.path ?? ''], 'file:///shop/outage.scenario.yaml');
   });
 
-  it('marks what a simulation of this cluster took down, and of no other', async () => {
+  it('judges scenarios only when asked, and takes earlier verdicts as they are', async () => {
+    const detail = ({ clusters }: ClustersAnswer) => clusters[0]?.tree?.children.at(-1)?.detail;
+    const before = await ask({ uri, withTrees: true });
+    const after = await ask({ uri, withTrees: true, judgesScenarios: true });
+    const failed = Object.entries(after.judged ?? {}).map(([path, one]) => [path, { ...one, passes: false }]);
+    const kept = await ask({
+      uri,
+      withTrees: true,
+      judgesScenarios: true,
+      judged: Object.fromEntries(failed),
+    });
+    assert.deepEqual([before, after, kept].map(detail), ['1', '1 passes', '1 of 1 fails']);
+    assert.deepEqual([before.hasUnjudged, after.hasUnjudged], [true, false]);
+  });
+
+  it('gives a cluster the verdict of the simulation that is on show', async () => {
     client.openAt(uri, healthy);
+    const { caption } = await client.request<SimulateAnswer>('regionwise/simulate', {
+      uri,
+      fail: ['zone=z1', 'zone=z2'],
+      withoutReport: true,
+    });
+    const tree = await treeOf({ uri, simulated: [{ uri, down: [], caption }] });
+    assert.deepEqual(
+      [tree?.status, tree?.detail],
+      ['failed', 'z1 and z2 down: all data is offline: PD has no majority'],
+    );
+  });
+
+  it('marks what a simulation of this cluster took down, and of no other', async () => {
     const { lines } = await client.request<SimulateAnswer>('regionwise/simulate', { uri, fail: 'zone=z2' });
     const down = lines.flatMap((line) => line.down ?? []);
     const marked = async (simulatedIn: string) => {

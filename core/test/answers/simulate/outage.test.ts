@@ -1,0 +1,110 @@
+import { strict as assert } from 'node:assert';
+import type { Language } from '#core/base/messages/message';
+import { analyse } from '#core/check/analyse';
+import { simulateScenario } from '#core/commands/simulate';
+import { outcomesOf } from '#core/editor/outcomes/outcomes';
+import { formatOutcome } from '#core/model/results/outcome';
+import { lastingErrors } from '#core/model/results/simulation/lasting';
+import { simulateSummary } from '#core/present/summaries/simulate';
+
+const zones = [1, 2, 3];
+const list = (entry: (zone: number) => string) => zones.map(entry).join('');
+const store = (zone: number, host: string) =>
+  `  - { host: ${host}${zone}, config: { server.labels: { zone: z${zone}, host: ${host === 'a' ? `h${zone}` : 'twin'} } } }\n`;
+
+/** Two stores in each zone: `h1` to `h3`, and three that are all called `twin`. */
+const topology = `server_configs: { pd: { replication.location-labels: [zone, host], replication.isolation-level: zone } }
+pd_servers:\n${list((zone) => `  - { host: a${zone}, name: pd${zone} }\n`)}tidb_servers: [{ host: b1 }, { host: b2 }]
+tikv_servers:\n${list((zone) => store(zone, 'a') + store(zone, 'b'))}`;
+
+function simulated(events: string, expect = '', language: Language = 'en', text = topology) {
+  const files = [
+    { path: 'a.yaml', text },
+    {
+      path: 'a.plan.yaml',
+      text: 'observed: { storeUsed: 6 GB, regions: 120 }\nhardware: { tikv: { disk: 1 TB } }\n',
+    },
+    { path: 's.yaml', text: `topology: a.yaml\nevents: [${events}]\nexpect: [${expect}]\nuntil: 25 min\n` },
+  ];
+  const answer = simulateScenario(files, { scenario: 's.yaml', language });
+  assert.ok(answer.ok);
+  return { result: answer.result, ...simulateSummary(answer.result, { language }) };
+}
+
+const fail = (parts: string, at = '0 s') => `{ at: ${at}, fail: "${parts}" }`;
+
+describe('the answer to a failure describes its worst lasting state', () => {
+  const rows: readonly (readonly [events: string, headline: string, explanation?: string])[] = [
+    [
+      fail('zone=z2,zone=z3/host=twin'),
+      '✕ Half of the data is offline',
+      'z2 and twin (z3) hold two of its three copies. Nothing is lost while one of them can start again.',
+    ],
+    [
+      `${fail('zone=z3')}, ${fail('store=a1:20160', '2 min')}, { at: 22 min, heal: zone=z3 }`,
+      '✕ Half of the data is offline for 21 min',
+      'z3 and a1:20160 hold two of its three copies. Nothing is lost while one of them can start again.',
+    ],
+    [
+      fail('store=a1:20160,store=a2:20160,store=b2:20160'),
+      '✕ Half of the data is offline',
+      'a1:20160, a2:20160 and b2:20160 hold two of its three copies. Nothing is lost while they can start again.',
+    ],
+    [
+      fail('pd=pd1,pd=pd2'),
+      '✕ All data is offline: PD has no majority',
+      'Without pd1 and pd2, PD has one of its three members and gives out no timestamps.',
+    ],
+    [
+      fail('tidb=b1:4000,tidb=b2:4000'),
+      '✕ All queries fail: no TiDB is left',
+      'Without b1:4000 and b2:4000, no TiDB server takes connections.',
+    ],
+  ];
+  for (const [events, ...wanted] of rows)
+    it(wanted.join(' '), () => {
+      const { result, outcome, explanation, figures } = simulated(events);
+      assert.deepEqual([formatOutcome(outcome), explanation], wanted);
+      const share = result.outage?.share ?? 0;
+      assert.ok(Math.abs((lastingErrors(result.client)?.share ?? 0) - share) < 0.001);
+      assert.ok(figures[0]?.note?.startsWith(`${Math.round(share * 100)} % of the requests`));
+    });
+
+  it('marks the store whose Regions all lack a quorum', () => {
+    const { result } = simulated(fail('zone=z2,store=b3:20160'));
+    const [cluster] = analyse([{ path: 'a.yaml', text: topology }], {
+      language: 'en',
+      withoutRules: true,
+    }).clusters;
+    const marks = outcomesOf(result, cluster?.instances ?? [], 'en').filter(
+      ({ state }) => state === 'failed',
+    );
+    assert.deepEqual(Object.fromEntries(marks.map(({ id, text }) => [id, text])), {
+      'a2:2379': '✕ down · 2 of 3 PD left',
+      'b2:4000': '✕ down · 1 of 2 TiDB left',
+      'a2:20160': '✕ down',
+      'b2:20160': '✕ down',
+      'b3:20160': '✕ down · its Regions have no quorum',
+    });
+  });
+
+  for (const [expect, headline] of [
+    ['{ degraded: "< 10 %" }', '50 % of the Regions lack a copy (expected < 10 %)'],
+    ['{ repair.endsMs: "< 5 min" }', 'The repair is never done (expected < 5 min)'],
+  ] as const)
+    it(`says what happened in place of ${expect}`, () => {
+      assert.equal(simulated(fail('store=b3:20160'), expect).outcome.headline, headline);
+    });
+
+  it('shows no selector to people, and keeps it in the JSON', () => {
+    const { result, next: _, ...summary } = simulated(fail('zone=z3/host=h3'), '', 'zh-cn');
+    assert.doesNotMatch(JSON.stringify(summary), /(zone|host)=/);
+    assert.deepEqual([result.events[0]?.subject, result.events[0]?.name], ['zone=z3/host=h3', 'h3']);
+  });
+
+  it('has a figure for TiFlash where there is one', () => {
+    const text = `${topology}tiflash_servers: [{ host: f1 }, { host: f2 }]\n`;
+    const figure = (parts: string) => simulated(fail(parts), '', 'en', text).figures[3]?.text;
+    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['half left', 'queries fail']);
+  });
+});

@@ -1,0 +1,41 @@
+import {
+  CodeLens,
+  Disposable,
+  EventEmitter,
+  commands as editorCommands,
+  languages,
+  Range,
+  type Uri,
+  workspace,
+} from 'vscode';
+import { commands, settingsSection } from '../../server/src/protocol/requests';
+import type { Outcomes } from './outcomes';
+
+const clearCommand = 'regionwise.clearSimulation';
+
+/** While a simulation is on show, the first line of its topology has its verdict and *Clear*. */
+export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => void): Disposable {
+  const changes = new EventEmitter<void>();
+  return Disposable.from(
+    changes,
+    outcomes.onDidChange(() => changes.fire()),
+    editorCommands.registerCommand(clearCommand, clear),
+    languages.registerCodeLensProvider('yaml', {
+      onDidChangeCodeLenses: changes.event,
+      provideCodeLenses: ({ uri }) => {
+        const isEnabled = workspace.getConfiguration(settingsSection, uri).get('codeLens.enabled', true);
+        const caption = isEnabled ? outcomes.captionOf(uri) : undefined;
+        const lens = (title: string, command: string, ...more: string[]) =>
+          new CodeLens(new Range(0, 0, 0, 0), { title, command, arguments: [uri, ...more] });
+        return (
+          caption && [lens(caption.lens, commands.showReport, 'failures'), lens(caption.clear, clearCommand)]
+        );
+      },
+    }),
+  );
+}
+
+/** The server's lenses without those whose place the simulation takes. */
+export function besideOutcome(outcomes: Outcomes, uri: Uri, lenses: CodeLens[]): CodeLens[] {
+  return outcomes.captionOf(uri) === undefined ? lenses : lenses.filter(({ range }) => range.start.line > 0);
+}

@@ -1,0 +1,37 @@
+import { formatIn, joinList, type Language, sanitizeLine, type Template } from '#core/base';
+import { type SimulateResult, statusMarks } from '#core/model';
+import type { Run } from '../../protocol/requests';
+import type { RunCaption } from '../../protocol/run-caption';
+import { runName, takesDown } from '../../protocol/run-name';
+
+const messages = {
+  down: { en: '{name} down: {verdict}', 'zh-cn': '{name} 故障：{verdict}' },
+  other: { en: '{name}: {verdict}', 'zh-cn': '{name}：{verdict}' },
+  many: { en: '{count} parts', 'zh-cn': '{count} 处' },
+  clear: { en: 'Clear', 'zh-cn': '清除' },
+} satisfies Record<string, Template>;
+
+/** More parts than this are counted. */
+const namedMost = 3;
+
+/** The capital that only begins a sentence, unlike those of `PD`, `TiKV` and `Regions`. */
+const firstCapital = /^(?!Region)[A-Z](?=[a-z]*\b)/;
+
+/** A simulation in one line, for the lens and the side bar. */
+export function captionOf(
+  run: Run,
+  { outcome, failedNames }: SimulateResult,
+  language: Language,
+): RunCaption {
+  const format = formatIn(language);
+  const { status, headline, short = headline } = outcome;
+  const count = failedNames.length;
+  const parts = count > namedMost ? format(messages.many, { count }) : joinList(failedNames, language);
+  const name = sanitizeLine(run.fail === undefined ? runName(run) : parts);
+  const verdict = short.replace(firstCapital, (letter) => letter.toLowerCase());
+  const isNamed = count > 0 && run.fail !== undefined && failedNames.every((part) => short.includes(part));
+  const text = sanitizeLine(
+    isNamed ? short : format(takesDown(run) ? messages.down : messages.other, { name, verdict }),
+  );
+  return { name, status, text, lens: `${statusMarks[status]} ${text}`, clear: format(messages.clear) };
+}
