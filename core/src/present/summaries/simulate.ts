@@ -216,7 +216,8 @@ function downtimeValue(
   const usual = time(recoveredMs.mid).time;
   // The headline of a missed goal names the longest time, and the curve shows the usual one.
   const isUsual = isOne && goal?.ok !== false;
-  const text = longestMs === 0 ? format(messages.none) : isUsual ? usual : format(messages.upTo, time(longestMs));
+  const text =
+    longestMs === 0 ? format(messages.none) : isUsual ? usual : format(messages.upTo, time(longestMs));
   if (unplaced.length > 0) {
     const roles = joinList(unplaced, language);
     return {
@@ -233,7 +234,9 @@ function downtimeValue(
       : [messages.waiting, messages.disturbed];
   const notes = [
     ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
-    ...(isOne && usual !== time(longestMs).time && longestMs > 0 ? [isUsual ? format(messages.atMost, time(longestMs)) : format(messages.usually, { time: usual })] : []),
+    ...(isOne && usual !== time(longestMs).time && longestMs > 0
+      ? [isUsual ? format(messages.atMost, time(longestMs)) : format(messages.usually, { time: usual })]
+      : []),
     ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
   ];
   const note = notes.join(punctuation[language].semicolon) || undefined;

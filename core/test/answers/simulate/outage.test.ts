@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { Language } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
-import { simulateScenario } from '#core/commands/simulate';
+import { simulate, simulateScenario } from '#core/commands/simulate';
 import { outcomesOf } from '#core/editor/outcomes/outcomes';
 import { formatOutcome } from '#core/model/results/outcome';
 import { lastingErrors } from '#core/model/results/simulation/lasting';
@@ -107,4 +107,32 @@ describe('the answer to a failure describes its worst lasting state', () => {
     const figure = (parts: string) => simulated(fail(parts), '', 'en', text).figures[3]?.text;
     assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['half left', 'queries fail']);
   });
+});
+
+describe('the copies of a store that was down before', () => {
+  const rows = [
+    [3, 'blocked'],
+    [4, 'not started'],
+  ] as const;
+  for (const [count, repair] of rows)
+    it(`count in the repair when only TiDB fails: ${repair} with ${count} stores`, () => {
+      const ids = [1, 2, 3, 4].slice(0, count);
+      const stores = ids.map((id) => ({
+        store: { id, address: `s${id}:20160`, state_name: id === 1 ? 'Disconnected' : 'Up' },
+        status: { capacity: '100GiB', available: '98GiB' },
+      }));
+      const hosts = ids.map((id) => `{ host: s${id} }`).join(', ');
+      const files = [
+        {
+          path: 'a.yaml',
+          text: `pd_servers: [{ host: p }]\ntidb_servers: [{ host: d1 }, { host: d2 }]\ntikv_servers: [${hosts}]\n`,
+        },
+        { path: 'state/store.json', text: JSON.stringify({ count, stores }), state: true as const },
+      ];
+      const answer = simulate(files, { fail: 'machine=d1', untilMs: count === 3 ? undefined : 60_000 });
+      assert.ok(answer.ok);
+      const [downtime, , figure] = simulateSummary(answer.result, { language: 'en' }).figures;
+      assert.equal(figure?.text, repair);
+      assert.match(downtime?.note ?? '', /^50 % of the requests/, 'its leaders have moved already');
+    });
 });

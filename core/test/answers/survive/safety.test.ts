@@ -24,13 +24,7 @@ describe('survive: is it safe now?', () => {
       'Not safe: if h23 (z2) fails, 25 % of the Regions are unavailable.',
       4,
     ],
-    [
-      '',
-      ['zone=z1'],
-      'store',
-      'Not safe: if 10.0.2.3:20160 fails, 50 % of the Regions are unavailable.',
-      4,
-    ],
+    ['', ['zone=z1'], 'store', 'Not safe: if 10.0.2.3:20160 fails, 50 % of the Regions are unavailable.', 4],
     ['', ['machine=10.0.1.1'], 'host', 'Not safe: if 10.0.2.1 fails, PD has no majority.', 2],
     [
       '',
@@ -39,13 +33,7 @@ describe('survive: is it safe now?', () => {
       'Safe: the cluster survives the loss of any one store. Already down: 10.0.1.1.',
       0,
     ],
-    [
-      busy,
-      ['tidb=10.0.1.2:4000'],
-      'host',
-      'Not safe: if 10.0.2.2 fails, TiDB needs 120 % of its CPU.',
-      2,
-    ],
+    [busy, ['tidb=10.0.1.2:4000'], 'host', 'Not safe: if 10.0.2.2 fails, TiDB needs 120 % of its CPU.', 2],
     ['', ['host=h13', 'host=h23'], 'host', 'Not safe: even if nothing else fails, 25 % of the Regions', 12],
   ];
   for (const [plan, down, level, begins, unsafe] of rows) {

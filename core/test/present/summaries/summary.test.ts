@@ -91,13 +91,13 @@ describe('the summary of simulate', () => {
     [{}, 'host=h11', /^\d+ s$/, 'none', /^done after/],
     [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^blocked$/],
     [{ isApart: true }, 'zone=z3', /^unknown$/, 'none', /^done after/],
-    [{}, 'host=h11,host=h21', /^until you act$/, 'at risk', /^manual$/],
+    [{}, 'host=h11,host=h21', /^until you act$/, 'none', /^blocked$/],
     [
       { stores: 1, isApart: true },
       'host=h10,host=h20,host=h30',
       /^until you act$/,
       '100 % of the Regions',
-      /^manual$/,
+      /^blocked$/,
     ],
   ];
   for (const [setup, fail, downtime, lost, repair] of cases) {

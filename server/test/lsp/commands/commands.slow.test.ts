@@ -150,7 +150,7 @@ describe('language server: its commands', () => {
       },
     );
     await run('simulateFailure', uri);
-    assert.deepEqual(progress, ['Simulating the failure of zone=z3', 'end']);
+    assert.deepEqual(progress, ['Simulating the failure of z3', 'end']);
     assert.match(
       told.join(),
       /^\? .*, if enough PD and TiDB are elsewhere · Downtime: unknown · Data lost: none/,
@@ -171,7 +171,7 @@ describe('language server: its commands', () => {
     assert.deepEqual(answers, []);
     assert.ok(!asked[2]?.some((title) => title.startsWith('Zone z3')), 'a part is offered once');
     assert.ok(!asked.at(-1)?.some((title) => title.includes(' disk ·')), 'a PD has no disk to fail');
-    assert.match(told.join(), /^✕ Service does not return by itself/);
+    assert.match(told.join(), /^✕ All data is offline: PD has no majority/);
   });
 
   it('ask in Chinese', async () => {

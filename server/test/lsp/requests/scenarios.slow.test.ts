@@ -95,8 +95,7 @@ describe('language server: scenarios', () => {
     const answer = await play({ scenario, compared: { fail: 'host=h1', how: 'hang' } });
     assert.equal(answer.problem ?? answer.topology, topology);
     assert.equal(answer.lines.filter(({ uri }) => uri === uriOf('scenarios/scale-out.yaml')).length, 3);
-    for (const part of ['>h12<', '>host=h1 hangs</th>', '>line 4<'])
-      assert.ok(answer.html.includes(part), part);
+    for (const part of ['>h12<', '>h1 hangs</th>', '>line 4<']) assert.ok(answer.html.includes(part), part);
   });
 
   it('marks the lines of a scenario with its outcome and its expectations', async () => {

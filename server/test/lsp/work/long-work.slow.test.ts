@@ -53,7 +53,7 @@ describe('language server: long work', () => {
     assert.equal(failed.length, 33);
     for (const { line } of failed) assert.match(lines[line] ?? '', /^ {2}- host: 10\.\d/);
     const percentages = told.flatMap(({ percentage }) => percentage ?? []);
-    assert.equal(told[0]?.title, 'Simulating the failure of zone=z1');
+    assert.equal(told[0]?.title, 'Simulating the failure of z1');
     assert.equal(told[0]?.cancellable, true);
     assert.equal(told.at(-1)?.kind, 'end');
     assert.ok(percentages.length > 3, `${percentages}`);
