@@ -1,6 +1,6 @@
 import { groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
-import type { Finding } from '../base/findings/finding';
+import type { Finding, Severity } from '../base/findings/finding';
 import { encodingFinding, syntaxFindings } from '../base/findings/syntax';
 import type { Language } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
@@ -9,6 +9,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters } from '../input/cluster/described-in';
 import { catalogue } from '../rules/catalogue';
 import type { Trial } from '../rules/context';
+import type { Rule } from '../rules/rule';
 import { runRulesOn } from '../rules/run';
 import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
@@ -178,25 +179,40 @@ function compareText(a: string, b: string): number {
 
 /** The errors that `check` reports in the files of one cluster and in its plan. An outage is no error of the files. */
 export function clusterErrors(cluster: Cluster, workspace: Workspace): Finding[] {
+  const rules = catalogue.filter((rule) => rule.severity === 'error' && rule !== offlineNow);
+  return findingsIn(cluster, workspace, rules, ['error'], undefined);
+}
+
+/** The errors and the warnings there. Their fixes have not been tried. */
+export function clusterTroubles(
+  cluster: Cluster,
+  workspace: Workspace,
+  today: string | undefined,
+): Finding[] {
+  return findingsIn(cluster, workspace, catalogue, ['error', 'warning'], today);
+}
+
+function findingsIn(
+  cluster: Cluster,
+  workspace: Workspace,
+  rules: readonly Rule[],
+  severities: readonly Severity[],
+  today: string | undefined,
+): Finding[] {
   const plan = workspace.plans.get(cluster);
   const paths = [...filesOf(cluster), plan?.path];
   const files = workspace.files
     .filter(({ path }) => paths.includes(path))
     .map((file) => ({ ...file, companion: false }));
-  const isError = ({ severity }: Pick<Finding, 'severity'>) => severity === 'error';
-  const errors = [
+  const found = [
     ...workspace.findings,
     ...files.flatMap(({ parsed, read }) => [
       ...syntaxFindings(parsed, holdsClusters(read.kind)),
       ...read.findings,
     ]),
-    ...runRulesOn(
-      cluster,
-      { clusters: workspace.clusters, plan },
-      catalogue.filter((rule) => isError(rule) && rule !== offlineNow),
-    ),
-  ].filter(isError);
-  if (errors.length === 0) return [];
+    ...runRulesOn(cluster, { clusters: workspace.clusters, plan }, rules),
+  ].filter(({ severity }) => severities.includes(severity));
+  if (found.length === 0) return [];
   const lines = new Map(files.map((file) => [file.path, linesOf(file, undefined)]));
-  return [...sortOut({ ...workspace, files }, errors, lines, undefined).byFile.values()].flat();
+  return [...sortOut({ ...workspace, files }, found, lines, today).byFile.values()].flat();
 }

@@ -2,6 +2,7 @@
 
 import { applyEdits } from '../base/text/edit/edit';
 import type { Cluster } from '../input/cluster/cluster';
+import { planPath } from '../input/formats/plan/edit';
 import { describeCluster } from '../model/description/describe';
 import type { Trial } from '../rules/context';
 import { runRulesOn } from '../rules/run';
@@ -17,15 +18,11 @@ export function trialOf(
   versions: VersionOptions,
 ): Trial {
   return (edits) => {
-    const own = new Set([...filesAbout(cluster, workspace), ...workspace.settings.keys()]);
-    // What other clusters take of the machines, and the base of a scale-out file, are in further files.
-    const needsAll = cluster.tenants !== undefined || cluster.kind === 'tiup-scale-out';
-    const changed = files
-      .filter(({ path }) => needsAll || own.has(path))
-      .map((file) => {
-        const here = edits.filter(({ at }) => at.block.path === file.path);
-        return { ...file, text: applyEdits(file.text, here) };
-      });
+    const own = ownPaths(cluster, workspace);
+    const changed = trialFiles(cluster, workspace, files).map((file) => {
+      const here = edits.filter(({ at }) => at.block.path === file.path);
+      return { ...file, text: applyEdits(file.text, here) };
+    });
     const opened = openWorkspace(changed, versions);
     const after = opened.clusters.find(({ path, name }) => path === cluster.path && name === cluster.name);
     if (after === undefined) return undefined;
@@ -33,6 +30,22 @@ export function trialOf(
     const isSound = errorsOf(after, opened, own).every((code) => known.has(code));
     return isSound ? describeCluster(after, opened.plans.get(after)) : undefined;
   };
+}
+
+/** Those of the files that a trial must read anew. A plan that is still empty is among them. */
+export function trialFiles(
+  cluster: Cluster,
+  workspace: Workspace,
+  files: readonly InputFile[],
+): readonly InputFile[] {
+  // What other clusters take of the machines, and the base of a scale-out file, are in further files.
+  if (cluster.tenants !== undefined || cluster.kind === 'tiup-scale-out') return files;
+  const own = ownPaths(cluster, workspace);
+  return files.filter(({ path }) => own.has(path));
+}
+
+function ownPaths(cluster: Cluster, workspace: Workspace): ReadonlySet<string> {
+  return new Set([...filesAbout(cluster, workspace), planPath(cluster.path), ...workspace.settings.keys()]);
 }
 
 /** The codes of the errors in a cluster and in its files. */

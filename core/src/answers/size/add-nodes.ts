@@ -1,19 +1,18 @@
 /** The edits that add ordered nodes to a topology and its plan. */
 
 import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
 import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
-import { appendYaml, replaceScalar, setPath } from '../../base/text/edit/edit';
+import { appendYaml, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
-import type { Edit, MapNode, YamlNode } from '../../base/text/tree/node';
-import { asMap, asSequence, entries, find, resolve } from '../../base/text/tree/walk';
-import { numberPattern } from '../../base/units/exact';
+import type { Edit, MapNode } from '../../base/text/tree/node';
+import { asMap, entries, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
-import { coresOf } from '../../model/sizing/core-pools';
 import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
+import { rescaleObserved } from './observed';
 
 /**
  * Edits of several files: `edit.at.block.path` says of which. Undefined where the files cannot take the nodes, such as
@@ -32,7 +31,8 @@ export function addNodes(
       ? [...addServers(cluster, machines), ...addHosts(plan?.root, machines)]
       : addReplicas(cluster, machines);
   if (parts.some((edits) => edits.length === 0)) return undefined;
-  return [...parts.flat(), ...rescaleObserved(description, machines)];
+  const models = machines.flatMap(({ processes }) => processes.flatMap(({ like }) => like ?? []));
+  return [...parts.flat(), ...rescaleObserved(description, models, 1)];
 }
 
 /** One list of edits for each thing to change. An empty list means that it cannot be changed. */
@@ -124,51 +124,10 @@ function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): Parts {
       instancesOf(cluster, component).reduce((a, b) => (matches(b) > matches(a) ? b : a), first.like);
     return cluster.kubernetes?.podSets.find(({ instances }) => instances.includes(model?.id ?? ''));
   });
-  return [...sets].map(([set, own]) => {
-    if (set === undefined) return [];
-    const owner = cluster.kind === 'operator-v2' ? set.spec : set.pods;
-    return setPath(owner, ['replicas'], set.instances.length + own.length);
-  });
+  return [...sets].map(([set, own]) => (set === undefined ? [] : morePods(cluster, set, own.length)));
 }
 
-/** What the plan observed is a mean over the nodes. The same total on more nodes is a lower mean. */
-function rescaleObserved({ demand }: Description, machines: readonly NewMachine[]): Edit[] {
-  const { cluster, plan } = demand.subject;
-  const observed = asMap(find(plan?.root, 'observed')?.value);
-  const tiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
-  const keys = [
-    ['storeUsed', 'tikv'],
-    ['tikvCpu', 'tikv'],
-    ['tidbCpu', 'tidb'],
-    ['tiflashCpu', tiflash],
-    ['tiflashDiskBandwidth', tiflash],
-    ['tiflashNetwork', tiflash],
-  ] as const;
-  return keys.flatMap(([key, component]) => {
-    const usual = demand.sheet.value(`${roleOf(component)}_node_cores`)?.mid ?? 1;
-    const weight = (nodes: readonly Instance[]) =>
-      key.endsWith('Cpu') ? sum(coresOf(nodes).map((cores) => cores ?? usual)) : nodes.length;
-    const before = weight(instancesOf(cluster, component));
-    const added = sum(
-      machines
-        .filter((machine) => machine.component === component)
-        .map(({ processes }) => weight(processes.flatMap(({ like }) => like ?? []))),
-    );
-    return added === 0 ? [] : scaleNumbers(find(observed, key)?.value, before / (before + added));
-  });
-}
-
-/** Rounds down to four digits, so that rounding never takes an accepted cluster over a limit. */
-function scaleNumbers(source: YamlNode | undefined, factor: number): readonly Edit[] {
-  const node = resolve(source);
-  if (node?.kind !== 'scalar') {
-    const inner = asSequence(node)?.items ?? asMap(node)?.pairs.map(({ value }) => value) ?? [];
-    return inner.flatMap((one) => scaleNumbers(one, factor));
-  }
-  const text = node.text.replace(new RegExp(numberPattern.source), (digits) => {
-    const value = Number(digits.replace(/[_,]/g, '')) * factor;
-    const step = 10 ** (Math.floor(Math.log10(value)) - 3);
-    return value > 0 ? String(Number((Math.floor(value / step + 1e-9) * step).toPrecision(4))) : digits;
-  });
-  return node.style === 'plain' ? [{ at: source ?? node, newText: text }] : replaceScalar(node, text);
+/** Sets `replicas` of a set of Pods. `more` may be negative. */
+export function morePods({ kind }: Cluster, set: PodSet, more: number): readonly Edit[] {
+  return setPath(kind === 'operator-v2' ? set.spec : set.pods, ['replicas'], set.instances.length + more);
 }

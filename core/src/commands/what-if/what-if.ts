@@ -1,18 +1,26 @@
 /** *What if*: other values for a cluster, tried on copies of its files. */
 
-import type { Severity } from '../../base/findings/finding';
-import { render } from '../../base/messages/message';
+import { once } from '../../base/collections/remembered';
+import { type Message, message, render, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import type { Steps } from '../../base/steps';
+import { type Steps, toEnd } from '../../base/steps';
 import type { Edit } from '../../base/text/tree/node';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
-import type { Changed, Wanted } from '../../generate/what-if/knob';
-import { rewrite } from '../../generate/what-if/rewrite';
+import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
+import type { Wanted } from '../../generate/what-if/knob';
+import { editsOf, type Setting, settingsOf, withSetting } from '../../generate/what-if/rewrite';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { InputFile } from '../../workspace/files';
-import { openWorkspace, type Workspace } from '../../workspace/workspace';
+import { unanswerable } from '../../workspace/unanswerable';
+import { brokenDump } from '../../workspace/unread';
+import type { Workspace } from '../../workspace/workspace';
+import { newFindings, type WhatIfFinding } from './findings';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { tilesOf, type WhatIfTile } from './tiles';
+
+const partial: Template = {
+  en: 'This file describes only a part of a cluster. Try other values in its whole topology.',
+  'zh-cn': '该文件只描述了集群的一部分。请在完整的拓扑中尝试其他值。',
+};
 
 export interface WhatIfResult {
   /** False where every wanted value is the present one. `after` is then `before`. */
@@ -22,37 +30,34 @@ export interface WhatIfResult {
   /** Survival, the first limit and the cost. */
   readonly tiles: readonly WhatIfTile[];
   /** The errors and warnings that the files get by the change, errors first. */
-  readonly findings: readonly {
-    readonly severity: Severity;
-    readonly code: string;
-    readonly message: string;
-  }[];
+  readonly findings: readonly WhatIfFinding[];
   /** What else the edits change, and what is left to do by hand. */
   readonly notes: readonly string[];
 }
 
 /** One cluster as its files are now. Keep it while their texts stay the same: it works out "before" only once. */
 export class WhatIf {
-  private readonly files: readonly InputFile[];
-  private readonly changed: Changed;
+  private readonly given: Draft;
+  private readonly problem: Message | undefined;
+  /** Read anew, because the next keystroke moves the blocks of the given workspace. */
+  private readonly start = once(() => reopened(this.given, this.given.files, []) ?? this.given);
   private before: Prospects | undefined;
+  /** The drafts of the last question, one for each value. The next question mostly differs in one value. */
+  private trail: readonly { readonly setting: Setting; readonly draft: Draft }[] = [];
 
   constructor(
-    private readonly workspace: Workspace,
+    workspace: Workspace,
     cluster: Cluster,
     private readonly options: ProspectOptions,
   ) {
-    this.files = workspace.files.map(({ path, parsed, dump }) => ({
-      path,
-      text: parsed.text,
-      ...(dump && { state: true }),
-    }));
-    this.changed = { cluster, plan: workspace.plans.get(cluster), usedAddresses: [] };
+    this.given = draftOf(workspace, cluster);
+    const isPart = cluster.fragment || cluster.kind === 'tiup-scale-out';
+    this.problem = isPart ? message(partial) : (unanswerable(cluster, workspace) ?? brokenDump(workspace));
   }
 
   /** The values that can be changed. None where the cluster has no answers, such as a fragment. */
   controls(): WhatIfControl[] {
-    return controlsOf(this.changed, this.options.language);
+    return this.problem === undefined ? controlsOf(this.given, this.options.language) : [];
   }
 
   /**
@@ -60,23 +65,47 @@ export class WhatIf {
    * is to an empty text. The present values give none.
    */
   edits(wanted: Wanted): Result<readonly Edit[]> {
-    const made = rewrite(this.files, this.changed, wanted);
-    return made.ok ? { ok: true, result: made.result.edits } : made;
+    const draft = toEnd(this.drafting(wanted));
+    return draft.ok ? { ok: true, result: editsOf(this.given.files, draft.result) } : draft;
   }
 
   /** Before and after those edits. Refuses a value that cannot be written. */
   *comparing(wanted: Wanted): Steps<Result<WhatIfResult>> {
-    const { options, changed } = this;
-    const made = rewrite(this.files, changed, wanted);
+    const { options } = this;
+    const { language } = options;
+    const made = yield* this.drafting(wanted);
     if (!made.ok) return made;
-    this.before ??= yield* prospectsOf(changed.cluster, this.workspace, options);
+    const [start, draft] = [this.start(), made.result];
+    this.before ??= yield* prospectsOf(start.cluster, start.workspace, options);
     const { before } = this;
-    const isChanged = made.result.edits.length > 0;
-    const opened = openWorkspace(made.result.files);
-    const cluster = opened.clusters.find(({ path }) => path === changed.cluster.path);
-    const after = isChanged && cluster ? yield* prospectsOf(cluster, opened, options) : before;
-    const notes = made.result.notes.map((note) => render(note, options.language));
-    const tiles = tilesOf(before, after, options.language);
-    return { ok: true, result: { isChanged, before, after, tiles, findings: [], notes } };
+    const isChanged = draft !== start;
+    const after = isChanged ? yield* prospectsOf(draft.cluster, draft.workspace, options) : before;
+    const findings = isChanged ? newFindings(start, draft, options) : [];
+    const notes = [...new Set(draft.notes.map((note) => render(note, language)))];
+    return {
+      ok: true,
+      result: { isChanged, before, after, tiles: tilesOf(before, after, language), findings, notes },
+    };
+  }
+
+  private *drafting(wanted: Wanted): Steps<Result<Draft>> {
+    if (this.problem !== undefined) return { ok: false, problem: this.problem };
+    const last = this.trail;
+    const trail: (typeof last)[number][] = [];
+    let draft = this.start();
+    for (const [at, setting] of settingsOf(draft, wanted).entries()) {
+      const known = last[at];
+      const isKnown = known?.setting.join() === setting.join() && last[at - 1] === trail.at(-1);
+      if (isKnown) trail.push(known);
+      else {
+        const made = withSetting(draft, setting);
+        if (!made.ok) return made;
+        trail.push({ setting, draft: made.result });
+        yield;
+      }
+      draft = trail.at(-1)?.draft ?? draft;
+    }
+    this.trail = trail;
+    return { ok: true, result: draft };
   }
 }

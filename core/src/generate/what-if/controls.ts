@@ -1,8 +1,9 @@
 /** The values that *What if* offers for a cluster, in words. */
 
 import { type Language, message, render, type Template } from '../../base/messages/message';
-import type { Changed, Knob, WhatIfKey } from './knob';
-import { workloadKnobs } from './workload';
+import type { Draft } from './draft';
+import { type WhatIfKey, whatIfKeys } from './knob';
+import { knobOf } from './knobs';
 
 const unknown: Template = { en: 'unknown', 'zh-cn': '未知' };
 
@@ -28,14 +29,10 @@ export interface WhatIfControl {
   readonly refusal?: string;
 }
 
-/** The table of all values that the cluster has. */
-export function knobsOf(changed: Changed): Knob[] {
-  return [...workloadKnobs(changed)];
-}
-
 /** One control for each value that the cluster has. */
-export function controlsOf(changed: Changed, language: Language): WhatIfControl[] {
-  return knobsOf(changed).map(({ key, label, present, presentText, usual, print, refusal, ...knob }) => {
+export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
+  const knobs = whatIfKeys.flatMap((key) => knobOf(draft, key) ?? []);
+  return knobs.map(({ key, label, present, presentText, usual, print, refusal, ...knob }) => {
     const shown = render(
       presentText ?? (present === undefined ? message(unknown) : print(present)),
       language,

@@ -1,11 +1,9 @@
 /** A value of a cluster that *What if* can change. */
 
-import type { Message, Template } from '../../base/messages/message';
+import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Edit } from '../../base/text/tree/node';
-import type { Cluster } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
-import type { Plan } from '../../input/formats/plan/plan';
 
 export const workloadKeys = ['data', 'qps', 'growth'] as const;
 export const nodeKeys = ['tikv', 'tidb', 'tiflash', 'tiflash-write', 'tiflash-compute'] as const;
@@ -17,14 +15,6 @@ export type WhatIfKey = (typeof whatIfKeys)[number];
 
 /** Bytes for data, disk and memory, queries a second, a share a year (0.3), and counts. A value that is left out stays. */
 export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>>;
-
-/** The cluster that is changed. */
-export interface Changed {
-  readonly cluster: Cluster;
-  readonly plan: Plan | undefined;
-  /** Of the machines of other clusters. No new node gets one of them. */
-  readonly usedAddresses: readonly string[];
-}
 
 /** What one new value writes. */
 export interface Writing {
@@ -50,4 +40,19 @@ export interface Knob {
   /** Why no value can be written. */
   readonly refusal?: Message | undefined;
   readonly write: (value: number) => Result<Writing>;
+}
+
+/** A value that can be written. */
+export function written(writing: Writing): Result<Writing> {
+  return { ok: true, result: writing };
+}
+
+/** A value that cannot. */
+export function refused(template: Template, args?: Arguments): Result<never> {
+  return { ok: false, problem: message(template, args) };
+}
+
+/** A text that is the same in every language, such as a number. */
+export function verbatim(text: string): Message {
+  return message({ en: '{text}', 'zh-cn': '{text}' }, { text });
 }

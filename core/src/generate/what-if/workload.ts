@@ -1,33 +1,179 @@
-/** Data, QPS and growth. */
+/** Data, QPS and growth. They stand in the plan, and the measurements that depend on them are carried along. */
 
-import { message } from '../../base/messages/message';
-import { printBytes, printNumber } from '../../base/units/print';
-import type { Changed, Knob } from './knob';
+import { scaleObserved } from '../../answers/size/observed';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { type Interval, isExact } from '../../base/units/quantity';
+import type { Observed, Plan } from '../../input/formats/plan/plan';
+import { describeCluster } from '../../model/description/describe';
+import { sources } from '../../model/sizing/assumptions';
+import { familiesOf } from '../../model/sizing/families';
+import { dataAfter } from '../../model/sizing/months';
+import { hasTiFlashTables } from '../../model/sizing/subject';
+import type { Draft } from './draft';
+import { type Knob, verbatim, type Writing, written } from './knob';
+import { overruled, storesDump } from './refusals';
+import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
-export function workloadKnobs({ plan }: Changed): Knob[] {
-  const knob = (
-    key: 'data' | 'qps' | 'growth',
-    en: string,
-    zh: string,
-    steps: number[],
-    print: (value: number) => string,
-  ): Knob => ({
-    key,
-    label: { en, 'zh-cn': zh },
-    present: plan?.workload[key]?.value.mid,
-    steps: () => steps,
-    print: (value) => message({ en: print(value), 'zh-cn': print(value) }),
-    write: (value) => ({ ok: true, result: { entries: [{ path: ['workload', key], yaml: print(value) }] } }),
-  });
-  return [
-    knob(
-      'data',
-      'Data',
-      '数据量',
-      [1, 2, 4, 6, 10, 20, 40].map((size) => size * 1e12),
-      printBytes,
-    ),
-    knob('qps', 'QPS', 'QPS', [1e3, 5e3, 1e4, 4e4, 1e5], String),
-    knob('growth', 'Growth', '增长', [0, 0.1, 0.3, 0.5, 1], (share) => `${printNumber(share * 100)} %/year`),
-  ];
+const labels = {
+  data: { en: 'Data', 'zh-cn': '数据量' },
+  qps: { en: 'QPS', 'zh-cn': 'QPS' },
+  growth: { en: 'Growth', 'zh-cn': '增长' },
+} satisfies Record<string, Template>;
+
+const messages = {
+  about: { en: 'about {value}', 'zh-cn': '约 {value}' },
+  yearly: { en: '{share} a year', 'zh-cn': '每年 {share}' },
+  daily: { en: '{bytes} a day', 'zh-cn': '每天 {bytes}' },
+  range: {
+    en: 'One value replaces the range of workload.{key}.',
+    'zh-cn': 'workload.{key} 的范围将被替换为单个值。',
+  },
+  scaled: {
+    en: 'These measurements of the plan are scaled along: {keys}.',
+    'zh-cn': '规划文件中的以下实测值将按比例调整：{keys}。',
+  },
+  tables: {
+    en: 'The tables of the plan keep their sizes, so the data of TiFlash stays the same.',
+    'zh-cn': '规划文件中各表的大小不变，因此 TiFlash 的数据量不变。',
+  },
+  measuredAt: {
+    en: 'The plan gets observed.qps, so that the measured use of the CPUs stays that of {qps} QPS.',
+    'zh-cn': '规划文件将增加 observed.qps，表明实测的 CPU 使用率对应 {qps} QPS。',
+  },
+  unmeasured: {
+    en: 'The measured use of the CPUs is taken to be that of this QPS. Give the QPS of the measurement as observed.qps.',
+    'zh-cn': '实测的 CPU 使用率将被视为对应此 QPS。请在 observed.qps 中填写测量时的 QPS。',
+  },
+  idle: { en: 'Growth counts only once the data is known.', 'zh-cn': '数据量已知后，增长才会计入。' },
+} satisfies Record<string, Template>;
+
+const secondsOfDay = 86_400;
+
+/** Bytes. A size that is estimated from other facts is shown as such. */
+export function dataKnob({ cluster, plan }: Draft): Knob {
+  const { workload, measured } = describeCluster(cluster, plan).demand.subject;
+  const known = workload.given.get('data');
+  const family = familiesOf(cluster, plan).data;
+  const print = (bytes: number) => printBytes(bytes, family);
+  const present = known?.value.mid;
+  const isGiven = plan?.workload.data !== undefined && known?.source === sources.plan;
+  const isEstimate = known !== undefined && !isGiven && known.source !== sources.counted;
+  return {
+    key: 'data',
+    label: labels.data,
+    present,
+    presentText: isEstimate
+      ? message(messages.about, { value: print(known.value.mid) })
+      : rangeOf(known?.value, print),
+    usual: gigabytes(1000, family),
+    steps: () =>
+      around(present ? present / 1e9 : undefined, 100, 200_000).map((size) => gigabytes(size, family)),
+    print: (bytes) => verbatim(print(bytes)),
+    refusal: overruled(measured.usedBytes?.isCounted ? storesDump(cluster) : undefined),
+    write: (bytes) => {
+      const along = scaledAlong(plan, ['storeUsed', 'regions'], present ? bytes / present : 1);
+      return written({
+        entries: [{ path: ['workload', 'data'], yaml: sizeYaml(bytes, family) }],
+        edits: along.edits,
+        notes: [
+          ...rangeNote('data', isGiven ? known?.value : undefined),
+          ...along.notes,
+          ...(hasTiFlashTables(plan) ? [message(messages.tables)] : []),
+        ],
+      });
+    },
+  };
+}
+
+/** Queries a second at the peak. */
+export function qpsKnob({ plan }: Draft): Knob {
+  const { workload, observed } = plan ?? {};
+  const known = (workload?.qps ?? observed?.qps)?.value;
+  const present = known?.mid;
+  // Without observed.qps a measured use counts as that of the planned load, whatever that is.
+  const isLoose = (observed?.tidbCpu ?? observed?.tikvCpu) !== undefined && observed?.qps === undefined;
+  return {
+    key: 'qps',
+    label: labels.qps,
+    present,
+    presentText: rangeOf(known, printNumber),
+    usual: 10_000,
+    steps: () => around(present, 500, 1_000_000).filter(Number.isInteger),
+    print: (qps) => verbatim(printNumber(qps)),
+    write: (qps) => {
+      const along = scaledAlong(plan, ['ingest'], present ? qps / present : 1);
+      const loose = present
+        ? message(messages.measuredAt, { qps: printNumber(present) })
+        : message(messages.unmeasured);
+      return written({
+        entries: [
+          { path: ['workload', 'qps'], yaml: String(qps) },
+          ...(isLoose && present ? [{ path: ['observed', 'qps'], yaml: String(present) }] : []),
+        ],
+        edits: along.edits,
+        notes: [...rangeNote('qps', workload?.qps?.value), ...(isLoose ? [loose] : []), ...along.notes],
+      });
+    },
+  };
+}
+
+const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 125, 150, 200, 300];
+
+/** A share a year. Bytes a day stand at the share that they add in the first year. */
+export function growthKnob({ cluster, plan }: Draft): Knob {
+  const growth = plan?.workload.growth;
+  const data = describeCluster(cluster, plan).demand.subject.workload.given.get('data')?.value.mid;
+  const daily = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
+  const firstYear = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
+  const printDaily = (rate: number) => printBytes(rate * secondsOfDay, daily?.family);
+  const shares = rangeOf(growth?.value, printShare);
+  return {
+    key: 'growth',
+    label: labels.growth,
+    present: daily ? firstYear : growth?.value.mid,
+    presentText: daily
+      ? message(messages.daily, { bytes: rangeOf(daily, printDaily) ?? printDaily(daily.mid) })
+      : shares && message(messages.yearly, { share: shares }),
+    usual: 0.2,
+    steps: () => growthPercents.map((percent) => percent / 100),
+    print: (share) => message(messages.yearly, { share: printShare(share) }),
+    write: (share) =>
+      written({
+        entries: [{ path: ['workload', 'growth'], yaml: `${Number((share * 100).toPrecision(6))} %/year` }],
+        notes: [
+          ...rangeNote('growth', growth?.value),
+          ...(data === undefined ? [message(messages.idle)] : []),
+        ],
+      }),
+  };
+}
+
+/** The edits that multiply those of these measurements that the plan has, and a note that names them. */
+export function scaledAlong(
+  plan: Plan | undefined,
+  keys: readonly (keyof Observed)[],
+  factor: number,
+): Required<Pick<Writing, 'edits' | 'notes'>> {
+  const own = factor === 1 ? [] : keys.filter((key) => plan?.observed[key] !== undefined);
+  const names = own.map((key) => `observed.${key}`).join(', ');
+  return {
+    edits: own.flatMap((key) => scaleObserved(plan, key, factor)),
+    notes: own.length === 0 ? [] : [message(messages.scaled, { keys: names })],
+  };
+}
+
+/** From a tenth of the present value to ten times as much. */
+function around(present: number | undefined, least: number, most: number): number[] {
+  return present ? roundNumbers(present / 10, present * 10) : roundNumbers(least, most);
+}
+
+function rangeOf(known: Interval | undefined, print: (value: number) => string): Message | undefined {
+  return known === undefined || isExact(known)
+    ? undefined
+    : verbatim(`${print(known.low)}–${print(known.high)}`);
+}
+
+function rangeNote(key: string, known: Interval | undefined): Message[] {
+  return known === undefined || isExact(known) ? [] : [message(messages.range, { key })];
 }

@@ -162,10 +162,14 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
 function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): PlannedDisk[] {
   const written = storageDirs ?? asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
   const directories = role === 'tiflash' ? written.split(',') : [written];
-  return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host) ?? []))];
+  return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host.disks) ?? []))];
 }
 
-function mountOf(directory: string, { disks }: PlannedHost): PlannedDisk | undefined {
+/** The disk with the longest path above a directory, else the first. */
+export function mountOf<Disk extends Pick<PlannedDisk, 'path'>>(
+  directory: string,
+  disks: readonly Disk[],
+): Disk | undefined {
   const under = disks.filter(({ path }) => path !== undefined && isUnder(directory, path));
   const longest = under.sort((a, b) => (b.path ?? '').length - (a.path ?? '').length)[0];
   return longest ?? disks[0];

@@ -6,6 +6,10 @@ import { amountIn, type InstanceSettings } from '../../../input/config/instance-
 
 const capacityKey = 'storage.block-cache.capacity';
 const familyKeys = ['defaultcf', 'writecf', 'lockcf'].map((family) => `rocksdb.${family}.block-cache-size`);
+const raftKey = 'raftdb.defaultcf.block-cache-size';
+
+/** All settings that give the block cache a size. */
+export const cacheKeys = [capacityKey, ...familyKeys, raftKey];
 
 /**
  * Bytes, and the key that gives them. Undefined where TiKV takes its share of the memory. Where the three column families
@@ -19,7 +23,7 @@ export function statedCache({
   const bytesAt = (key: string) => amountIn(stated(key)) ?? 0;
   const capacity = bytesAt(capacityKey);
   if (familyKeys.every(bytesAt) && (capacity === 0 || atLeast(version, 'v7.3.0'))) {
-    const bytes = sum([...familyKeys, 'raftdb.defaultcf.block-cache-size'].map(bytesAt));
+    const bytes = sum([...familyKeys, raftKey].map(bytesAt));
     return { bytes, key: 'rocksdb.*.block-cache-size' };
   }
   return capacity === 0 ? undefined : { bytes: capacity, key: capacityKey };

@@ -1,0 +1,116 @@
+/** The disk and the memory of TiKV: those of its machine, or of its Pod. The limits in the topology keep their share. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
+import type { ByteFamily } from '../../base/units/unit';
+import { type Instance, isTiKV } from '../../input/cluster/cluster';
+import { describeCluster } from '../../model/description/describe';
+import type { Draft } from './draft';
+import { type Knob, verbatim, written } from './knob';
+import { limitOf, scaleLimits } from './limits';
+import { type Part, plannedSize, writePlanned } from './planned-sizes';
+import { overruled, ownedByTiUP } from './refusals';
+import { gigabytes, sizeYaml } from './sizes';
+
+const labels = {
+  disk: { en: 'Disk', 'zh-cn': '磁盘' },
+  memory: { en: 'Memory', 'zh-cn': '内存' },
+} satisfies Record<Part, Template>;
+
+const messages = {
+  partly: { en: 'partly unknown', 'zh-cn': '部分未知' },
+  disk: {
+    en: 'The disks of TiKV differ today. All get the new size.',
+    'zh-cn': '当前各 TiKV 的磁盘容量不同，将全部改为新的容量。',
+  },
+  memory: {
+    en: 'The memory of TiKV differs today. All get the new size.',
+    'zh-cn': '当前各 TiKV 的内存不同，将全部改为新的大小。',
+  },
+  shrinks: {
+    en: 'Kubernetes cannot shrink a volume. A running cluster needs new stores for this.',
+    'zh-cn': 'Kubernetes 无法缩小存储卷。运行中的集群须为此更换 store。',
+  },
+  price: {
+    en: 'The price of a TiKV machine in the plan stays the same. Change it there to see what other hardware costs.',
+    'zh-cn': '规划文件中 TiKV 机器的单价不变。如需了解其他硬件的费用，请在该处修改。',
+  },
+} satisfies Record<string, Template>;
+
+/** In GB. */
+const usualDisks = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 12_000, 16_000];
+const usualMemories = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
+
+/** Bytes of the data disk. Stores that share a disk divide it. */
+export function diskKnob(draft: Draft): Knob | undefined {
+  const dumped = [...(draft.cluster.running?.storeOf ?? [])].find(([store]) => isTiKV(store))?.[1];
+  const knob = sizeKnob(draft, 'disk', usualDisks, 2000);
+  return knob && { ...knob, refusal: overruled(dumped?.capacityBytes?.at) ?? knob.refusal };
+}
+
+/** Bytes of memory. */
+export function memoryKnob(draft: Draft): Knob | undefined {
+  return sizeKnob(draft, 'memory', usualMemories, 64);
+}
+
+function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: number): Knob | undefined {
+  const { cluster, plan } = draft;
+  const stores = describeCluster(cluster, plan).demand.subject.cluster.instances.filter(isTiKV);
+  if (stores.length === 0) return undefined;
+  const sizes = new Map(stores.map((store) => [store, sizeOf(draft, store, part)]));
+  const known = [...new Set([...sizes.values()].flatMap((size) => size?.bytes ?? []))].sort((a, b) => a - b);
+  const isPartly = known.length > 0 && [...sizes.values()].includes(undefined);
+  const family = familyOf(known[0], part);
+  const print = (bytes = 0) => printBytes(bytes, familyOf(bytes, part));
+  const range = known.length > 1 ? verbatim(`${print(known[0])}–${print(known.at(-1))}`) : undefined;
+  return {
+    key: part,
+    label: labels[part],
+    present: known.length === 1 && !isPartly ? known[0] : undefined,
+    presentText: isPartly ? message(messages.partly) : range,
+    usual: known.at(-1) ?? gigabytes(usual, family),
+    steps: () => steps.map((size) => gigabytes(size, family)),
+    print: (bytes) => verbatim(print(bytes)),
+    refusal: stores.some((store) => limitOf(cluster, store, part)) ? ownedByTiUP(cluster) : undefined,
+    write: (bytes) => {
+      const factors = new Map(
+        [...sizes].flatMap(([store, size]) => (size ? [[store, bytes / size.bytes] as const] : [])),
+      );
+      const limits = scaleLimits(cluster, part, factors);
+      // A Pod gets no more than the plan gives its Node.
+      const planned = stores.filter(
+        (store) => !sizes.get(store)?.isLimit || (plannedSize(store, part) ?? bytes) < bytes,
+      );
+      const machines = writePlanned(draft, part, planned, sizeYaml(bytes, familyOf(bytes, part)));
+      const shrinks =
+        part === 'disk' && cluster.kubernetes !== undefined && known.some((size) => size > bytes);
+      const notes: (Message | false)[] = [
+        range !== undefined && message(messages[part]),
+        ...limits.notes,
+        shrinks && message(messages.shrinks),
+        known.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && message(messages.price),
+      ];
+      return written({
+        edits: [...limits.edits, ...machines.edits],
+        entries: machines.entries,
+        notes: notes.filter((note) => note !== false),
+      });
+    },
+  };
+}
+
+/** A Pod's own size counts before that of its Node, and a machine's before the limit of a process on it. */
+function sizeOf({ cluster }: Draft, store: Instance, part: Part) {
+  const { diskBytes } = store.resources;
+  if (part === 'disk' && diskBytes?.origin === 'state') return { bytes: diskBytes.value, isLimit: false };
+  const [limit, whole] = [limitOf(cluster, store, part), plannedSize(store, part)];
+  if (limit !== undefined && (whole === undefined || store.host === undefined))
+    return { bytes: limit, isLimit: true };
+  return whole === undefined ? undefined : { bytes: whole, isLimit: false };
+}
+
+/** Disks are sold in GB, and memory in GiB. A size that is written says for itself. */
+function familyOf(bytes: number | undefined, part: Part): ByteFamily {
+  if (bytes === undefined) return part === 'disk' ? 'decimal' : 'binary';
+  return bytes % 1e6 === 0 && bytes % 2 ** 30 !== 0 ? 'decimal' : 'binary';
+}

@@ -1,0 +1,87 @@
+/** What a topology or a manifest says of the memory and the disk of a TiKV. */
+
+import { type Message, message, type Template } from '../../base/messages/message';
+import { replaceScalar } from '../../base/text/edit/edit';
+import type { Edit, ScalarNode } from '../../base/text/tree/node';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { parseKubernetesQuantity, parseSystemdSize } from '../../base/units/bytes';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { amountIn, instanceSettings } from '../../input/config/instance-settings';
+import { findPath } from '../../input/formats/keys';
+import { dataVolume } from '../../input/formats/operator/groups/pods';
+import { readPodResources } from '../../input/formats/operator/resources';
+import { cacheKeys } from '../../model/sizing/memory/stated-cache';
+import { type NewSize, processLimit, writeSizes } from '../../rules/resources/memory/write-sizes';
+import type { Part } from './planned-sizes';
+import { kubernetesSize } from './sizes';
+
+const carried: Template = {
+  en: 'These settings of TiKV are scaled along: {keys}.',
+  'zh-cn': 'TiKV 的以下配置将按比例调整：{keys}。',
+};
+
+/** A setting that stayed would leave new hardware unused, or ask for more than there is. */
+const settingKeys: Readonly<Record<Part, readonly string[]>> = {
+  disk: ['raftstore.capacity'],
+  memory: [...cacheKeys, 'memory-usage-limit'],
+};
+
+/** Bytes that the file allows a store: its Pod's size, `memory_limit` or `raftstore.capacity`. */
+export function limitOf(cluster: Cluster, store: Instance, part: Part): number | undefined {
+  if (cluster.kind === 'tidbcluster') {
+    const spec = cluster.kubernetes?.podSets.find(({ pods }) => pods === store.node)?.spec;
+    return readPodResources(asMap(store.node), 'tikv', spec)[part === 'disk' ? 'diskBytes' : 'memoryBytes']
+      ?.value;
+  }
+  if (cluster.kind === 'operator-v2') return parseKubernetesQuantity(podSizes(store, part)[0]?.text ?? '');
+  if (part === 'disk')
+    return amountIn(instanceSettings(cluster, 'tikv')(store).stated('raftstore.capacity')) || undefined;
+  const key = `resource_control.${processLimit}`;
+  const limit = findPath(asMap(store.node), key) ?? findPath(asMap(cluster.root), `global.${key}`);
+  return parseSystemdSize(asScalar(limit?.value)?.text ?? '');
+}
+
+/** Multiplies the limits of each store, and the settings that depend on them, by its factor. */
+export function scaleLimits(
+  cluster: Cluster,
+  part: Part,
+  factors: ReadonlyMap<Instance, number>,
+): { edits: Edit[]; notes: Message[] } {
+  const settingsOf = instanceSettings(cluster, 'tikv');
+  const changed = [...factors].filter(([, factor]) => factor !== 1);
+  const scaled = (keys: readonly string[], bytesOf: (store: Instance, key: string) => number | undefined) =>
+    changed.flatMap(([instance, factor]) =>
+      keys.flatMap((key): NewSize[] => {
+        const bytes = bytesOf(instance, key);
+        return bytes ? [{ instance, key, bytes: bytes * factor }] : [];
+      }),
+    );
+  const settings = scaled(settingKeys[part], (store, key) => amountIn(settingsOf(store).stated(key)));
+  const isProcess = part === 'memory' && cluster.kubernetes === undefined;
+  const limits = scaled(isProcess ? [processLimit] : [], (store) => limitOf(cluster, store, part));
+  const pods = changed.flatMap(([store, factor]) =>
+    cluster.kubernetes === undefined
+      ? []
+      : podSizes(store, part).flatMap((size) => scaleQuantity(size, factor)),
+  );
+  const keys = [...new Set([...limits, ...settings].map(({ key }) => key))].join(', ');
+  return {
+    edits: [...pods, ...writeSizes(cluster, settings), ...writeSizes(cluster, limits)],
+    notes: keys === '' ? [] : [message(carried, { keys })],
+  };
+}
+
+/** The requests and limits of a TidbCluster's component, or the one size of a group. */
+function podSizes({ node }: Instance, part: Part): ScalarNode[] {
+  const pods = asMap(node);
+  const key = part === 'disk' ? 'storage' : 'memory';
+  const maps = ['limits', 'requests', 'resources'].map((name) => asMap(find(pods, name)?.value));
+  return [...maps, pods && dataVolume(pods)].flatMap((map) => asScalar(find(map, key)?.value) ?? []);
+}
+
+function scaleQuantity(scalar: ScalarNode, factor: number): readonly Edit[] {
+  const bytes = parseKubernetesQuantity(scalar.text);
+  if (!bytes) return [];
+  const text = kubernetesSize(Math.round(bytes * factor));
+  return scalar.style === 'plain' ? [{ at: scalar, newText: text }] : replaceScalar(scalar, text);
+}

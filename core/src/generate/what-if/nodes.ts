@@ -1,0 +1,137 @@
+/** The number of nodes of a component. New ones go where `size` would order them. */
+
+import { addNodes } from '../../answers/size/add-nodes';
+import { newMachinesOf } from '../../answers/size/new-machines';
+import { newNodesOf } from '../../answers/size/new-nodes';
+import { type Counts, sitesOf } from '../../answers/size/sites';
+import { once } from '../../base/collections/remembered';
+import { type Message, message, type Template } from '../../base/messages/message';
+import { editsOverlap } from '../../base/text/edit/edit';
+import { flowText } from '../../base/text/edit/render';
+import { find } from '../../base/text/tree/walk';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { describeCluster } from '../../model/description/describe';
+import type { Component } from '../../model/results/size-result';
+import { componentNames, instancesOf } from '../../model/sizing/components';
+import type { Draft } from './draft';
+import { type Knob, type nodeKeys, refused, verbatim, type Writing, written } from './knob';
+import { leaving, type NodeStep, nodeSteps } from './node-steps';
+import { overruled, ownedByTiUP, storesDump } from './refusals';
+import { removeNodes } from './remove-nodes';
+
+const messages = {
+  noCount: {
+    en: 'Whole machines cannot make {count} {name}. Choose another number.',
+    'zh-cn': '无法以整台机器凑出 {count} 个 {name}。请选择其他数量。',
+  },
+  blocked: {
+    en: 'The nodes of {name} cannot be edited, because their section or the plan’s hosts are an alias or in an unusual style. Edit the files by hand.',
+    'zh-cn': '无法修改 {name} 节点：其配置段或规划文件的 hosts 是别名或写法特殊。请手动修改。',
+  },
+  scheduled: {
+    en: 'The plan’s computeNodes give the number for each hour of the day. Change them there.',
+    'zh-cn': '每个时段的节点数由规划文件的 computeNodes 决定。请在该处修改。',
+  },
+  examples: {
+    en: 'The new {name} get example addresses: {addresses}. Replace them with yours.',
+    'zh-cn': '新增的 {name} 使用示例地址：{addresses}。请替换为实际地址。',
+  },
+  leave: { en: 'These {name} are removed: {addresses}.', 'zh-cn': '将移除以下 {name}：{addresses}。' },
+  more: { en: '{names} and {count} more', 'zh-cn': '{names} 及另外 {count} 个' },
+  observed: {
+    en: 'The measured use of each {name} in the plan is scaled to the new number.',
+    'zh-cn': '规划文件中每个 {name} 的实测用量将按新的节点数折算。',
+  },
+} satisfies Record<string, Template>;
+
+/** Undefined for a component that the cluster does not have. */
+export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Knob | undefined {
+  const { cluster, plan } = draft;
+  const described = describeCluster(cluster, plan);
+  const present = instancesOf(described.demand.subject.cluster, component).length;
+  if (present === 0) return undefined;
+  const name = componentNames[component];
+  const isTiKV = component === 'tikv';
+  const sites = once(() => sitesOf(placedFleetOf(described), component));
+  const steps = once((): NodeStep[] =>
+    ([-1, 1] as const)
+      .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * present, 12 * sites().length), isTiKV))
+      .filter(({ more }) => present + more > 0),
+  );
+  // With no more zones than replicas each zone has a copy of everything, so the smallest zone is the limit.
+  const staysEven = () =>
+    isTiKV &&
+    new Set(sites().map(({ tier }) => tier)).size * Math.ceil(described.demand.subject.replicas) >=
+      sites().length;
+  const isScheduled = component === 'tiflash-compute' && (plan?.computeNodes.length ?? 0) > 0;
+  return {
+    key: component,
+    label: { en: name, 'zh-cn': name },
+    present,
+    steps: () => steps().flatMap(({ more, isEven }) => (isEven || !staysEven() ? present + more : [])),
+    print: (count) => verbatim(String(count)),
+    refusal:
+      ownedByTiUP(cluster) ??
+      overruled(component === 'tidb' || component === 'tiflash-compute' ? undefined : storesDump(cluster)) ??
+      (isScheduled ? message(messages.scheduled) : undefined),
+    write: (count) => {
+      const step = steps().find(({ more }) => present + more === count);
+      if (step === undefined) return refused(messages.noCount, { count, name });
+      const made = (count > present ? adding : removing)(draft, component, step.counts);
+      if (made === undefined) return refused(messages.blocked, { name });
+      const observed = find(plan?.root, 'observed');
+      const isScaled =
+        observed !== undefined &&
+        made.edits?.some(
+          (edit) => editsOverlap(edit, { at: observed, newText: '' }) && edit.at.block.path === plan?.path,
+        );
+      return written({
+        ...made,
+        notes: [...(made.notes ?? []), ...(isScaled ? [message(messages.observed, { name })] : [])],
+      });
+    },
+  };
+}
+
+function adding(
+  { cluster, plan, usedAddresses }: Draft,
+  component: Component,
+  counts: Counts,
+): Writing | undefined {
+  const described = describeCluster(cluster, plan);
+  const orders = [{ component, add: newNodesOf(described, counts, component) }];
+  const edits = addNodes(described, orders, usedAddresses);
+  if (edits === undefined || cluster.kubernetes !== undefined) return edits && { edits };
+  const machines = newMachinesOf(described, orders, usedAddresses);
+  // Only a plan can say where a TiDB server is, and `addNodes` creates none.
+  const placed = plan?.root === undefined && component === 'tidb' ? machines : [];
+  const entries = placed.flatMap(({ address, processes: [first] }) =>
+    first === undefined || Object.keys(first.labels).length === 0
+      ? []
+      : { path: ['hosts', address], yaml: flowText({ labels: first.labels }) },
+  );
+  const addresses = someOf(machines.map(({ address }) => address));
+  return {
+    edits,
+    entries,
+    notes: [message(messages.examples, { name: componentNames[component], addresses })],
+  };
+}
+
+function removing(draft: Draft, component: Component, counts: Counts): Writing | undefined {
+  const ids = [...counts].flatMap(([site, count]) => leaving(site, count).map(({ id }) => id));
+  const edits = removeNodes(draft, new Set(ids));
+  // Kubernetes chooses the Pods that go.
+  if (edits === undefined || draft.cluster.kubernetes !== undefined) return edits && { edits };
+  return {
+    edits,
+    notes: [message(messages.leave, { name: componentNames[component], addresses: someOf(ids) })],
+  };
+}
+
+const namedMost = 6;
+
+function someOf(all: readonly string[]): Message | string {
+  const names = all.slice(0, namedMost).join(', ');
+  return all.length > namedMost ? message(messages.more, { names, count: all.length - namedMost }) : names;
+}

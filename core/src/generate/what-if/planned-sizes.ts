@@ -1,0 +1,106 @@
+/** Writes the disk or the memory of TiKV's machines into the plan, and leaves that of all other machines alone. */
+
+import { groupBy } from '../../base/collections/maps';
+import { stringText } from '../../base/text/edit/render';
+import type { Edit, Place } from '../../base/text/tree/node';
+import { absolute } from '../../base/text/tree/place';
+import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { mountOf } from '../../input/cluster/apply-plan';
+import { type Instance, isTiKV } from '../../input/cluster/cluster';
+import type { PlanEntry } from '../../input/formats/plan/entries';
+import type { Disk, Hardware, Plan } from '../../input/formats/plan/plan';
+import type { Draft } from './draft';
+
+export type Part = 'disk' | 'memory';
+
+/** Bytes that the plan gives the machine of an instance. */
+export function plannedSize({ resources }: Instance, part: Part): number | undefined {
+  return part === 'disk' ? resources.machineDiskBytes : resources.machineMemoryBytes?.value;
+}
+
+/**
+ * A size that only the machines of TiKV read is changed where it stands. Otherwise they get an entry that outranks it:
+ * that of the component, or that of the machine where it runs something else too.
+ */
+export function writePlanned(
+  { cluster, plan }: Draft,
+  part: Part,
+  stores: readonly Instance[],
+  yaml: string,
+): { edits: Edit[]; entries: PlanEntry[] } {
+  const machines = groupBy(cluster.instances, machineOf);
+  const offsetOf = (instance: Instance) => {
+    const at = sourceOf(plan, instance, part)?.at;
+    return at && absolute(at).from;
+  };
+  const foreign = new Set(
+    [...machines.values()].flatMap((all) => (all.some(isTiKV) ? [] : all.map(offsetOf))),
+  );
+  const edits: Edit[] = [];
+  const entries = new Map<string, PlanEntry>();
+  for (const [machine, own] of groupBy(stores, machineOf)) {
+    // PD and TiDB beside a store have its memory, but perhaps a disk of their own.
+    const guests = (machines.get(machine) ?? []).filter(
+      (one) => !isTiKV(one) && (part === 'memory' || one.role === 'tiflash'),
+    );
+    const sources = own.flatMap((store) => sourceOf(plan, store, part) ?? []);
+    const offsets = own.map(offsetOf);
+    const isOwn = sources.length > 0 && !offsets.some((at) => foreign.has(at));
+    if (isOwn && guests.every((guest) => part === 'disk' || offsets.includes(offsetOf(guest)))) {
+      edits.push(...sources.map(({ at }) => ({ at, newText: yaml })));
+      continue;
+    }
+    const [source] = sources;
+    const isHost = guests.length > 0 || (source !== undefined && source.of === plan?.hosts.get(machine));
+    const home = isHost ? ['hosts', machine] : ['hardware', 'tikv'];
+    const disks = part === 'disk' ? (source?.of.disks ?? []) : [];
+    const isList =
+      disks.length > 1 || disks.some((disk) => (disk.path ?? disk.iops ?? disk.bandwidth) !== undefined);
+    const list = disks.map((disk) =>
+      diskYaml(disk, sources.some(({ at }) => at === disk.size?.at) ? yaml : undefined),
+    );
+    entries.set(
+      home.join(),
+      isList ? { path: [...home, 'disks'], yaml: `[${list.join(', ')}]` } : { path: [...home, part], yaml },
+    );
+  }
+  return { edits, entries: [...entries.values()] };
+}
+
+function machineOf({ host, id }: Instance): string {
+  return host?.value ?? id;
+}
+
+/** Where the plan gives an instance its size: for its machine, else for its component, else for all. */
+function sourceOf(
+  plan: Plan | undefined,
+  instance: Instance,
+  part: Part,
+): { of: Hardware; at: Place } | undefined {
+  const directory = asScalar(find(asMap(instance.node), 'data_dir')?.value)?.text ?? '';
+  for (const of of [
+    plan?.hosts.get(machineOf(instance)),
+    plan?.hardware.get(instance.role),
+    plan?.hardware.get('default'),
+  ]) {
+    const disks =
+      of?.disks.flatMap(({ path, size }) => (size ? { size, ...(path && { path: path.value }) } : [])) ?? [];
+    const at = part === 'disk' ? mountOf(directory, disks)?.size.at : of?.memory?.at;
+    if (of !== undefined && at !== undefined) return { of, at };
+  }
+  return undefined;
+}
+
+/** A disk as it is written, perhaps with another size. */
+function diskYaml({ path, size, iops, bandwidth }: Disk, newSize: string | undefined): string {
+  const spelled = (at: Place | undefined) => at?.block.text.slice(at.from, at.to);
+  const fields = {
+    path: path && stringText(path.value),
+    size: newSize ?? spelled(size?.at),
+    iops: iops && String(iops.value.mid),
+    bandwidth: spelled(bandwidth?.at),
+  };
+  return `{ ${Object.entries(fields)
+    .flatMap(([key, text]) => (text === undefined ? [] : `${key}: ${text}`))
+    .join(', ')} }`;
+}

@@ -1,0 +1,115 @@
+/** The copies of each Region: PD's `replication.max-replicas`. */
+
+import { message, type Template } from '../../base/messages/message';
+import { setPath } from '../../base/text/edit/edit';
+import { setTomlValue } from '../../base/text/edit/toml-edit';
+import type { Edit } from '../../base/text/tree/node';
+import { asMap, find, resolve } from '../../base/text/tree/walk';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { componentMaps, sharedConfig } from '../../input/config/component-maps';
+import { findAll, findPath } from '../../input/formats/keys';
+import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { isForTiflash, voterCount } from '../../model/description/classes';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { setShared } from '../../rules/set-shared';
+import type { Draft } from './draft';
+import { type Knob, verbatim, written } from './knob';
+import { overruled, ownedByTiUP } from './refusals';
+import { scaledAlong } from './workload';
+
+const label: Template = { en: 'Replicas', 'zh-cn': '副本数' };
+
+const messages = {
+  ruled: {
+    en: 'Placement rules give the number of replicas, and they outrank max-replicas. Change the rules.',
+    'zh-cn': '副本数由 Placement Rules 决定，其优先级高于 max-replicas。请修改规则。',
+  },
+  noPd: {
+    en: 'The manifests have no PD, and the number of replicas is a setting of PD.',
+    'zh-cn': '清单中没有 PD，而副本数是 PD 的配置项。',
+  },
+  others: {
+    en: 'Data with a placement policy or rules of its own keeps its replicas.',
+    'zh-cn': '有独立放置策略或规则的数据，其副本数不变。',
+  },
+  cpu: {
+    en: 'observed.tikvCpu was measured with {count} replicas. Each replica adds work to a write, so measure it again.',
+    'zh-cn': 'observed.tikvCpu 是在 {count} 副本下测得的。每个副本都会增加写入开销，请重新测量。',
+  },
+} satisfies Record<string, Template>;
+
+const key = 'replication.max-replicas';
+const path = key.split('.');
+
+/** The voters of the main class of data. */
+export function replicasKnob({ cluster, plan }: Draft): Knob {
+  const described = describeCluster(cluster, plan);
+  const { classes, standings, demand } = described;
+  const voters = voterCount(classes[0]?.rules ?? []);
+  const dumped = findPath(cluster.running?.state.config, key)?.value;
+  const hasPd = cluster.kubernetes?.podSets.some(({ role }) => role === 'pd') ?? true;
+  return {
+    key: 'replicas',
+    label,
+    present: standings.replicas === 'unknown' ? undefined : voters,
+    usual: 3,
+    steps: () => [1, 3, 5, 7],
+    print: (count) => verbatim(String(count)),
+    refusal:
+      ownedByTiUP(cluster) ??
+      overruled(dumped) ??
+      (isRuled(cluster, described) ? message(messages.ruled) : hasPd ? undefined : message(messages.noPd)),
+    write: (count) => {
+      // A store holds one copy of a Region at most.
+      const { copies, stores } = demand.subject;
+      const more = (classes[0]?.share ?? 1) * (Math.min(count, stores) - Math.min(voters, stores));
+      const along = scaledAlong(plan, ['storeUsed'], (copies + more) / copies);
+      return written({
+        edits: [...setReplicas(cluster, count), ...along.edits],
+        notes: [
+          ...along.notes,
+          ...(classes.some(({ rules }) => !followsSetting(rules)) ? [message(messages.others)] : []),
+          ...(plan?.observed.tikvCpu && count > voters ? [message(messages.cpu, { count: voters })] : []),
+        ],
+      });
+    },
+  };
+}
+
+/** PD makes the rule pd/default from the setting, unless a file or a dump replaces it. */
+function isRuled({ placement }: Cluster, { classes: [main], rules }: Description): boolean {
+  const stated = placement?.ruleFiles.flatMap((file) => file.rules.map(({ rule }) => rule)) ?? [];
+  return rules !== undefined && (stated.some(isDefault) || !followsSetting(main?.rules ?? []));
+}
+
+function followsSetting(rules: readonly Rule[]): boolean {
+  return rules.every((rule) => isDefault(rule) || isForTiflash(rule) || rule.role === 'learner');
+}
+
+function isDefault({ groupId, id }: Rule): boolean {
+  return groupId === 'pd' && id === 'default';
+}
+
+function setReplicas(cluster: Cluster, count: number): readonly Edit[] {
+  if (cluster.kubernetes !== undefined)
+    return cluster.kubernetes.podSets.flatMap((set) => (set.role === 'pd' ? setInManifest(set, count) : []));
+  const stated = componentMaps(cluster, 'pd').flatMap((map) =>
+    findAll(map, key).flatMap(({ value }) => value ?? []),
+  );
+  if (stated.length > 0) return stated.map((at) => ({ at, newText: String(count) }));
+  const root = asMap(cluster.root);
+  const isNested = asMap(find(sharedConfig(cluster, 'pd'), 'replication')?.value) !== undefined;
+  return root === undefined ? [] : setShared(root, 'pd', isNested ? path : [key], count);
+}
+
+/** In the maps of a manifest a dot does not stand for a section. */
+function setInManifest({ pods, config }: PodSet, count: number): readonly Edit[] {
+  const own = resolve(find(pods, 'config')?.value);
+  // The settings may stand in a ConfigMap.
+  const toml = own?.kind === 'scalar' && own.text.trim() !== '' ? own : config && tomlHostOf(config);
+  if (toml !== undefined) return setTomlValue(toml, path, count);
+  if (own?.kind === 'map') return setPath(own, path, count);
+  return setPath(pods, ['config'], `[replication]\nmax-replicas = ${count}\n`);
+}
