@@ -66,9 +66,15 @@ export function scaleLimits(
   );
   const keys = [...new Set([...limits, ...settings].map(({ key }) => key))].join(', ');
   return {
-    edits: [...pods, ...writeSizes(cluster, settings), ...writeSizes(cluster, limits)],
+    edits: [...pods, ...[settings, limits].flatMap((sizes) => writeSizes(cluster, sizes).map(asPlain))],
     notes: keys === '' ? [] : [message(carried, { keys })],
   };
+}
+
+/** A size that had no quotes gets none. */
+function asPlain({ at, newText }: Edit): Edit {
+  const isQuoted = /["']/.test(at.block.text.slice(at.from, at.to));
+  return { at, newText: isQuoted ? newText : newText.replace(/"(\d+[GM](?:iB)?)"/g, '$1') };
 }
 
 /** The requests and limits of a TidbCluster's component, or the one size of a group. */

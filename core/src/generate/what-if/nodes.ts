@@ -9,6 +9,7 @@ import { type Message, message, type Template } from '../../base/messages/messag
 import { editsOverlap } from '../../base/text/edit/edit';
 import { flowText } from '../../base/text/edit/render';
 import { find } from '../../base/text/tree/walk';
+import { printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
@@ -27,6 +28,10 @@ const messages = {
   blocked: {
     en: 'The nodes of {name} cannot be edited, because their section or the plan’s hosts are an alias or in an unusual style. Edit the files by hand.',
     'zh-cn': '无法修改 {name} 节点：其配置段或规划文件的 hosts 是别名或写法特殊。请手动修改。',
+  },
+  overloaded: {
+    en: 'The plan has measured {share} of the CPUs of {name}. {count} of these nodes could not carry that load.',
+    'zh-cn': '规划文件中 {name} 的实测 CPU 使用率为 {share}，{count} 个节点无法承担该负载。',
   },
   scheduled: {
     en: 'The plan’s computeNodes give the number for each hour of the day. Change them there.',
@@ -77,6 +82,9 @@ export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Kn
     write: (count) => {
       const step = steps().find(({ more }) => present + more === count);
       if (step === undefined) return refused(messages.noCount, { count, name });
+      const use = plan?.observed[isTiKV ? 'tikvCpu' : component === 'tidb' ? 'tidbCpu' : 'tiflashCpu']?.value.high ?? 0;
+      if (use * present > count && component !== 'tiflash-write')
+        return refused(messages.overloaded, { share: printShare(use), name, count });
       const made = (count > present ? adding : removing)(draft, component, step.counts);
       if (made === undefined) return refused(messages.blocked, { name });
       const observed = find(plan?.root, 'observed');
