@@ -82,7 +82,8 @@ export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Kn
     write: (count) => {
       const step = steps().find(({ more }) => present + more === count);
       if (step === undefined) return refused(messages.noCount, { count, name });
-      const use = plan?.observed[isTiKV ? 'tikvCpu' : component === 'tidb' ? 'tidbCpu' : 'tiflashCpu']?.value.high ?? 0;
+      const use =
+        plan?.observed[isTiKV ? 'tikvCpu' : component === 'tidb' ? 'tidbCpu' : 'tiflashCpu']?.value.high ?? 0;
       if (use * present > count && component !== 'tiflash-write')
         return refused(messages.overloaded, { share: printShare(use), name, count });
       const made = (count > present ? adding : removing)(draft, component, step.counts);
