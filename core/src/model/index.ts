@@ -42,7 +42,6 @@ export type {
   FixedResult,
   FixResult,
   LoneResult,
-  SimulatedEvent,
   SimulateResult,
   SurviveResult,
   Warned,
@@ -56,3 +55,4 @@ export { type TopologyInstance, type TopologyNode, topologyOf } from './results/
 export { trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
+export type { SimulatedEvent } from './results/simulation/event';

@@ -1,5 +1,6 @@
 /** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
 
+import { type SimulatedEvent } from './simulation/event';
 import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
@@ -271,16 +272,6 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
   readonly lowSpaceRatio?: number;
   readonly assumptions: readonly string[];
-}
-
-export interface SimulatedEvent {
-  readonly tMs: number;
-  readonly what: string;
-  readonly subject: string;
-  /** The subject as people say it. */
-  readonly name: string;
-  /** Of the event in the scenario file that led to it, from 0. */
-  readonly line?: number;
 }
 
 export interface ExpectationResult {

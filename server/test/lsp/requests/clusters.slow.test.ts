@@ -75,7 +75,7 @@ describe('regionwise/clusters', () => {
     const tree = await treeOf({ uri, simulated: [{ uri, down: [], caption }] });
     assert.deepEqual(
       [tree?.status, tree?.detail],
-      ['failed', 'z1 and z2 down: all data is offline: PD has no majority'],
+      ['failed', 'z1 and z2 down: all of the data is offline'],
     );
   });
 

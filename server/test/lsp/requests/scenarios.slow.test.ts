@@ -108,7 +108,7 @@ describe('language server: scenarios', () => {
       lines
         .filter((line) => line.uri === uri)
         .map(({ line, state, text }) => `${line} ${state} ${text.replace(/got .*/, 'got')}`),
-      ['1 full ✕ An expectation is not met', '4 full ✕ not met · got', '5 met ✓ met · got'],
+      ['1 full ✕ Regions are without a leader for 18 s', '4 full ✕ not met · got', '5 met ✓ met · got'],
     );
     client.close(uri);
   });
