@@ -1,3 +1,4 @@
+import { missedBesides } from '../rules/plan/judged';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { surviving } from '../answers/survive/survive';
@@ -93,11 +94,14 @@ function* clusterReport(
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
   const survive = described && checked(yield* surviving(described, asked));
   const judged = described && survive?.errors === undefined ? yield* judgingObjectives(described, 0) : [];
-  const objectives = judged.map((one) => ({
-    key: one.objective,
-    status: judgedOutcome(one, one.objective, language).status,
-    headline: render(one.message, language),
-  }));
+  const objectives = judged.map((one) => {
+    const missed = missedBesides(cluster, plans.get(cluster), one);
+    return {
+      key: one.objective,
+      status: missed ? 'warning' : judgedOutcome(one, one.objective, language).status,
+      headline: render((missed ?? one).message, language),
+    };
+  });
   return {
     id: clusterId(cluster),
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],

@@ -48,6 +48,7 @@ export type {
 } from './results/results';
 export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
 export { atLeast, countBySeverity, severities } from './results/severity';
+export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, LimitCurve, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
@@ -55,4 +56,3 @@ export { type TopologyInstance, type TopologyNode, topologyOf } from './results/
 export { trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
-export type { SimulatedEvent } from './results/simulation/event';

@@ -3,4 +3,4 @@
 export { catalogue } from './catalogue';
 export { describedBy, documented } from './documented';
 export { valueSlip } from './labels/value-slip';
-export { openObjectives } from './plan/judged';
+export { missedBesides } from './plan/judged';

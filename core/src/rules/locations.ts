@@ -8,6 +8,7 @@ import { remembered, rememberedEach } from '../base/collections/remembered';
 import { rememberedGroups } from '../base/collections/remembered-groups';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
+import { partName } from '../model/results/names';
 
 /** One location label. */
 export interface Level {
@@ -89,12 +90,13 @@ export function survivesOne(domains: number, replicas: number): boolean {
   return Math.ceil(replicas / domains) <= Math.floor((replicas - 1) / 2);
 }
 
-/** `zone=z1/rack=r1`, as commands and results write a domain. */
+/** `r1 (z1)`, as people say it. */
 export function domainName(locations: Locations, domain: Domain): string {
-  return domain.stores[0].labels
+  const path = domain.stores[0].labels
     .slice(0, domain.level + 1)
     .map((label, level) => `${locations.levels[level]?.name ?? ''}=${label?.value ?? ''}`)
     .join('/');
+  return partName(path);
 }
 
 /** The stores of each machine, by address; those without one (Pods) are left out. */

@@ -69,6 +69,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       report.locator('[data-part-down^=pd]'),
     );
     for (const host of ['10.1.1.1', '10.1.3.1']) await marked(workbench, host, /✕ down · 1 of 3 PD left/);
+    await workbench.lenses(/down\s·\sall\sdata\sis\soffline/);
     await workbench.screenshot('outcomes-clicked');
     await member.and(report.locator(':focus')).waitFor();
     await page.keyboard.press('Enter');
@@ -92,6 +93,13 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.pick('orders-tikv-0');
     await marked(workbench, 'replicas: 6', /✕ 1 of 6 Pods down/);
     await workbench.screenshot('outcomes-manifest');
+  });
+
+  await tally.step('the lens of a simulation clears it, and the cluster’s verdict returns', async () => {
+    const lens = (words: string | RegExp) => page.locator('.codelens-decoration a', { hasText: words });
+    await workbench.goTo(1, 1);
+    await workbench.clickUntil(lens('Clear'), lens('Simulate'));
+    assert.equal(await markOf(workbench, 'replicas: 6'), '');
     await workbench.closeAll();
   });
 }

@@ -2,7 +2,7 @@
 
 import { formatIn, groupBy, punctuation, type Template } from '#core/base';
 import { isMachineLevel } from '#core/input';
-import { type LoneResult, levelWord, type TopologyInstance, type TopologyNode } from '#core/model';
+import { type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
 import { Choices } from './choice';
 import type { View } from './links';
 import { html, type Markup } from './markup';
@@ -78,7 +78,7 @@ const fewPerCard = 8;
 const manyPerCard = 24;
 
 /** Whether the drawing takes most of a screen. */
-export function isCrowded({ children }: TopologyNode): boolean {
+function isCrowded({ children }: TopologyNode): boolean {
   return children.some((card) => instancesIn(card).length > manyPerCard);
 }
 
@@ -184,7 +184,7 @@ function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
     node.kind === 'label' || node.kind === 'machine'
       ? node.name
       : messages[node.kind === 'cluster' ? 'machines' : node.kind][pen.language];
-  const title = node.kind === 'label' ? `${levelWord(node.level)} ${text}` : text;
+  const title = node.kind === 'label' ? partName(`${node.level}=${text}`, { withLevel: true }) : text;
   const choice = pen.choices.of(title, node.domains, instancesIn(node));
   return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
 }

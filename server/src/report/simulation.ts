@@ -13,7 +13,7 @@ import { simulateSummary } from '#core/present';
 import { lineChart, type Tick } from './chart';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
 import { downList } from './down-list';
-import { drawing, instancesIn, isCrowded, type Look, nodeStates } from './drawing';
+import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { momentAt } from './moments';
@@ -150,7 +150,7 @@ function timeline(
   const course = html`<ul class="legend">${legend}</ul>${chart}
 <p class="moment"><button type="button" class="again scripted" data-pause="${format(messages.pause)}">${format(messages.play)}</button><b>${time}</b><span data-text>${now?.text}</span></p>`;
   const picture = drawing(topology, cluster.survive?.alone ?? [], look, { ...view, cluster: cluster.id });
-  // A large drawing that is clicked in must share the screen with the verdict.
-  const parts = view.down !== undefined && isCrowded(topology) ? [picture, course] : [course, picture];
+  // A drawing that is clicked in must share the screen with the verdict.
+  const parts = view.down === undefined ? [course, picture] : [picture, course];
   return html`<div class="timeline" data-moments="${JSON.stringify(moments)}">${parts}</div>`;
 }

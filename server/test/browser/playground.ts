@@ -199,7 +199,7 @@ export async function pasteOutput(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Paste your own' }).click();
   await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
   await paste(brokenDisplay);
-  await page.locator('#import', { hasText: /The pasted text/ }).waitFor();
+  await page.locator('#import', { hasText: /pasted text/ }).waitFor();
   await paste(display);
   await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor();
   await report(page).locator('body', { hasText: '10.8.2.3' }).waitFor();

@@ -284,7 +284,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
         ['topology.yaml', 'topology.plan.yaml'],
       );
       assert.match(answer.files[0]?.text ?? '', /^tikv_servers:.*10\.8\.2\.3/ms);
-      assert.match(JSON.stringify(await ask(brokenDisplay, quiet)), /^{"problem":".*The pasted text/);
+      assert.match(JSON.stringify(await ask(brokenDisplay, quiet)), /^{"problem":".*pasted text/);
     }
     assert.match(JSON.stringify(await ask('Dear all,')), /^{"problem":/);
     assert.deepEqual([await ask('Dear all,', true), await ask(healthy, true)], [null, null]);

@@ -1,12 +1,12 @@
 /** What happens when, in the order of time. The name and `what` of an event read as one sentence. */
 
-import { type SimulatedEvent } from '../../model/results/simulation/event';
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
 import { printDuration } from '../../model/results/amounts';
 import type { SimulatedStore, TimeRange } from '../../model/results/results';
+import type { SimulatedEvent } from '../../model/results/simulation/event';
 import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
 import { type Ending, namesOf } from './ending';
 import { electionsOf, gapMs } from './leaderless';

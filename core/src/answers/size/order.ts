@@ -13,7 +13,7 @@ import {
 import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
-import { levelWord } from '../../model/results/names';
+import { levelWord, partName } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
@@ -222,7 +222,7 @@ function machineText(
 /** More places than this are summed up by their widest label. */
 const placesMost = 5;
 
-/** Where the missing nodes go: `1 in zone=z1 and 2 in zone=z2`. Empty where no label tells. */
+/** Where the missing nodes go: `1 in z1 and 2 in z2`. Empty where no label tells. */
 export function newDomains({ add }: Order, language: Language): string {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(
@@ -233,7 +233,10 @@ export function newDomains({ add }: Order, language: Language): string {
   );
   if (byLabels.has('') || byLabels.size === 0 || byLabels.size > placesMost) return '';
   const places = [...byLabels].map(([labels, own]) =>
-    formatIn(language)(messages.place, { labels, count: sum(own.map(({ count }) => count)) }),
+    formatIn(language)(messages.place, {
+      labels: partName(labels),
+      count: sum(own.map(({ count }) => count)),
+    }),
   );
   return joinList(places, language);
 }

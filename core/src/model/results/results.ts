@@ -1,6 +1,5 @@
 /** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
 
-import { type SimulatedEvent } from './simulation/event';
 import type { Severity } from '../../base/findings/finding';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
@@ -12,6 +11,7 @@ import type { Overload } from './overload';
 import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
+import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { CatchUp, WrittenResult } from './writes-result';
 

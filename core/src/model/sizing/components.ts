@@ -2,6 +2,7 @@
 
 import { type SizedRole, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { partName } from '../results/names';
 import type { Component } from '../results/size-result';
 
 export const componentNames: Readonly<Record<Component, string>> = {
@@ -19,7 +20,7 @@ export const componentNames: Readonly<Record<Component, string>> = {
 /** A scope of a figure: components by their names, the others as they are. */
 export function scopeName(scope: string): string {
   const names: Readonly<Record<string, string>> = componentNames;
-  return names[scope] ?? scope;
+  return names[scope] ?? partName(scope);
 }
 
 export function componentOf({

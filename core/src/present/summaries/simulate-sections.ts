@@ -1,6 +1,5 @@
 /** The folded part of `simulate`: events, stores, load and expectations. */
 
-import { type SimulatedEvent } from '../../model/results/simulation/event';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
@@ -8,6 +7,7 @@ import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import type { SimulatedEvent } from '../../model/results/simulation/event';
 import { scopeName } from '../../model/sizing/components';
 import type { Cell, Section, Value } from '../summary';
 import { detailSection, left, marked, right } from './parts';

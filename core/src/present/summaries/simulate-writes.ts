@@ -1,5 +1,6 @@
 /** The figures of a simulation in which data is written. */
 
+import { printNumber } from '../../base/units/print';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
@@ -133,8 +134,8 @@ function regionsValue(result: SimulateResult, language: Language): Value | undef
   const [splits, merges] = [Math.round(result.splits ?? 0), Math.round(result.merges ?? 0)];
   if (splits + merges === 0) return undefined;
   return {
-    text: change(result, ({ regions }) => String(Math.round(regions))),
-    note: formatIn(language)(messages.changes, { splits, merges }),
+    text: change(result, ({ regions }) => printNumber(Math.round(regions))),
+    note: formatIn(language)(messages.changes, { splits: printNumber(splits), merges: printNumber(merges) }),
   };
 }
 

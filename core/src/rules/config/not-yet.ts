@@ -38,7 +38,7 @@ export const notYet: Rule = {
   },
   why: {
     en: 'The key came with a later release, or with a later patch of this line: to this version it is unknown. \
-TiKV (and TiDB before v6.2) refuses it when TiUP lets it check its file, except below `raftstore` and `raft-engine`; the others ignore it, but for TiFlash, \
+TiKV (and TiDB before v6.2) refuses it in TiUP’s config check, except below `raftstore` and `raft-engine`; the others ignore it, but for TiFlash, \
 which does not start with an unknown setting in its default profile. If the version is unknown, this is \
 information.',
     'zh-cn':

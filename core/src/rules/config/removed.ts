@@ -17,8 +17,8 @@ export const removed: Rule = {
     'zh-cn': '当前版本已移除的配置项',
   },
   why: {
-    en: 'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it when TiUP lets it check \
-its file (except below `raftstore` and `raft-engine`), TiFlash does not start with a vanished setting in its default profile, and the others ignore it. \
+    en: 'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it in TiUP’s config \
+check (except below `raftstore` and `raft-engine`), TiFlash does not start with a vanished setting in its default profile, and the others ignore it. \
 TiDB knows the names that it dropped and only warns of them. If the version is unknown, this is \
 information.',
     'zh-cn':

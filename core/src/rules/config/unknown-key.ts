@@ -86,8 +86,8 @@ function namesOf(component: ConfigComponent): string[] {
 
 const messages = {
   refused: {
-    en: '{program} has no key {key}, and refuses to start with it when TiUP lets it check its file.',
-    'zh-cn': '{program} 没有配置项 {key}；TiUP 检查配置时会拒绝启动。',
+    en: '{program} has no key {key}, so TiUP’s config check fails.',
+    'zh-cn': '{program} 没有配置项 {key}，TiUP 的配置检查会失败。',
   },
   profile: {
     en: 'TiFlash has no setting {key}: it does not start with an unknown one in its default profile.',

@@ -53,6 +53,17 @@ export function openObjectives(cluster: Cluster, plan: Plan | undefined): Placed
     : judged(describeCluster(cluster, plan));
 }
 
+/** An objective that holds today can have a finding on its line all the same, about the reserve or about growth. */
+export function missedBesides(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  { objective, status }: ObjectiveJudgement,
+): PlacedJudgement | undefined {
+  const line = plan?.objectives[objective]?.at;
+  if (status !== 'met') return undefined;
+  return openObjectives(cluster, plan).find((open) => open.status === 'missed' && open.at === line);
+}
+
 function mayLoseQuorum(cluster: Description): boolean {
   const wanted = cluster.demand.subject.plan?.objectives.survive;
   if (wanted === undefined || wanted.unit === 'nothing') return false;

@@ -1,5 +1,7 @@
 import { growthOf } from '../../answers/size/growth';
+import { localized } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { monthMs, printMonths } from '../../model/results/amounts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -37,12 +39,11 @@ data for hours or days.',
     yield {
       at: sectionKey(cluster, 'tikv'),
       template: {
-        en: 'In {month} months these disks are {share} full, and PD places nothing more (soonest in {low}).',
-        'zh-cn': '{month} 个月后这些磁盘的使用率将达到 {share}，PD 将停止放置副本（最早 {low} 个月）。',
+        en: 'The disks reach {share} in about {time}. PD then puts no more copies on them.',
+        'zh-cn': '磁盘使用率约在 {time}后达到 {share}，届时 PD 将停止向其放置副本。',
       },
       args: {
-        month: row.month,
-        low: row.low,
+        time: localized((language) => printMonths(Math.max(1, row.month) * monthMs, language)),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
       related: [related(growth, { en: 'The planned growth.', 'zh-cn': '计划的增长。' })],

@@ -47,8 +47,8 @@ Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空�
         ? { severity: 'information' as const }
         : {}),
       template: {
-        en: 'If {machine} is lost, the others have no room for all of its copies: about {regions} Regions ({share}) stay with \
-a copy less, for PD fills no disk beyond {ratio}. Add a machine or disks; for planned work raise `max-store-down-time`.',
+        en: 'If {machine} is lost, about {regions} Regions ({share}) cannot be repaired: the other disks would pass \
+{ratio}. Add a machine or disks. For planned work, raise `max-store-down-time`.',
         'zh-cn':
           '若失去 {machine}，其余机器放不下它的全部副本：PD 不会使磁盘使用率超过 {ratio}，约 {regions} 个 Region（{share}）会一直缺少\
 一个副本。请增加机器或磁盘；计划内的维护可调大 `max-store-down-time`。',

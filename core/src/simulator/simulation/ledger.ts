@@ -84,7 +84,8 @@ export class Ledger {
 
   /** Share of the Regions that have fewer copies than they want. */
   get missingShare(): number {
-    return this.missing === 0 ? 0 : Math.min(1, this.missingWeight / this.world.totalWeight);
+    const share = this.missing === 0 ? 0 : this.missingWeight / this.world.totalWeight;
+    return share > 1 - roundingError ? 1 : share;
   }
 
   /** An operator is done. What schedulers move is no repair, though it may bring a copy back. */

@@ -129,7 +129,12 @@ describe('the copies of a store that was down before', () => {
         },
         { path: 'state/store.json', text: JSON.stringify({ count, stores }), state: true as const },
       ];
-      const answer = simulate(files, { fail: 'machine=d1', untilMs: count === 3 ? 3_600_000 : 60_000, language: 'en', seed: 1 });
+      const answer = simulate(files, {
+        fail: 'machine=d1',
+        untilMs: count === 3 ? 3_600_000 : 60_000,
+        language: 'en',
+        seed: 1,
+      });
       assert.ok(answer.ok);
       const [downtime, , figure] = simulateSummary(answer.result, { language: 'en' }).figures;
       assert.equal(figure?.text, repair);

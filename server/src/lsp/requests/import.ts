@@ -7,7 +7,8 @@ import { importPage, importTitle } from '../../report/import-page';
 import { resolveUri } from '../documents/neighbours';
 import { languageOfAll, type Session } from '../session';
 
-const source = { en: 'The pasted text', 'zh-cn': '粘贴的文本' };
+/** It stands where the name of a file would, also within a sentence. */
+const source = { en: 'pasted text', 'zh-cn': '粘贴的文本' };
 
 /** `regionwise/import`: the files that `regionwise import` writes for a text, or changes in the cluster that is open. */
 export async function importText(

@@ -6,6 +6,7 @@ import { runName, takesDown } from '../../protocol/run-name';
 
 const messages = {
   down: { en: '{name} down: {verdict}', 'zh-cn': '{name} 故障：{verdict}' },
+  downWithReason: { en: '{name} down · {verdict}', 'zh-cn': '{name} 故障 · {verdict}' },
   other: { en: '{name}: {verdict}', 'zh-cn': '{name}：{verdict}' },
   many: { en: '{count} parts', 'zh-cn': '{count} 处' },
   clear: { en: 'Clear', 'zh-cn': '清除' },
@@ -29,9 +30,10 @@ export function captionOf(
   const parts = count > namedMost ? format(messages.many, { count }) : joinList(failedNames, language);
   const name = sanitizeLine(run.fail === undefined ? runName(run) : parts);
   const verdict = short.replace(firstCapital, (letter) => letter.toLowerCase());
+  const down = /[:：]/.test(verdict) ? messages.downWithReason : messages.down;
   const isNamed = count > 0 && run.fail !== undefined && failedNames.every((part) => short.includes(part));
   const text = sanitizeLine(
-    isNamed ? short : format(takesDown(run) ? messages.down : messages.other, { name, verdict }),
+    isNamed ? short : format(takesDown(run) ? down : messages.other, { name, verdict }),
   );
   return { name, status, text, lens: `${statusMarks[status]} ${text}`, clear: format(messages.clear) };
 }

@@ -13,7 +13,7 @@ import {
   verdictOf,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
-import { openObjectives } from '#core/rules';
+import { missedBesides } from '#core/rules';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
@@ -78,11 +78,8 @@ export function* plan(
     judgingObjectives(describeCluster(cluster, own), 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
-  // The objective holds today, but the finding on its line is about the reserve or about growth.
-  const missed = openObjectives(cluster, own).find(
-    ({ at, status }) => status === 'missed' && at === own.objectives[question]?.at,
-  );
-  if (missed !== undefined && judgement.status === 'met') {
+  const missed = missedBesides(cluster, own, { ...judgement, objective: question });
+  if (missed !== undefined) {
     const what = `objectives.${missed.objective}`;
     const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], [], language);
     const answer = answerOf(outcome, render(missed.message, language));

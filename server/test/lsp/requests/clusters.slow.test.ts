@@ -73,10 +73,7 @@ describe('regionwise/clusters', () => {
       withoutReport: true,
     });
     const tree = await treeOf({ uri, simulated: [{ uri, down: [], caption }] });
-    assert.deepEqual(
-      [tree?.status, tree?.detail],
-      ['failed', 'z1 and z2 down: all of the data is offline'],
-    );
+    assert.deepEqual([tree?.status, tree?.detail], ['failed', 'z1 and z2 down: all of the data is offline']);
   });
 
   it('marks what a simulation of this cluster took down, and of no other', async () => {
