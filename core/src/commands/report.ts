@@ -1,4 +1,3 @@
-import { missedBesides } from '../rules/plan/judged';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { surviving } from '../answers/survive/survive';
@@ -16,6 +15,7 @@ import { seenNodes } from '../model/description/seen-nodes';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { CheckedFile, Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
+import { missedBesides } from '../rules/plan/judged';
 import { filesAbout } from '../workspace/files-about';
 import { withJoining, withoutLaterStates } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';

@@ -1,8 +1,8 @@
 /** The figures of a simulation in which data is written. */
 
-import { printNumber } from '../../base/units/print';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { printNumber } from '../../base/units/print';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { hasKnownDisks } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';

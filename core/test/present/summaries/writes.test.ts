@@ -43,7 +43,7 @@ describe('the summary of a simulation with writes', () => {
     ],
     [
       () => ({ ...writtenResult([{}, { tMs: hourMs, regions: 1200 }]), splits: 230, merges: 30 }),
-      'Regions | 1000 → 1200 | splits: 230, merges: 30',
+      'Regions | 1,000 → 1,200 | splits: 230, merges: 30',
     ],
   ];
   for (const [result, figure] of cases)
