@@ -1,5 +1,5 @@
 /** Asks the questions of the language server in quick picks. */
-import { l10n, QuickInputButtons, type QuickPickItem, window } from 'vscode';
+import { QuickInputButtons, type QuickPickItem, ThemeIcon, window } from 'vscode';
 import type { TopologyQuestion } from '../../server/src/protocol/requests';
 import { askEach, goBack, type Next } from '../webview/acts/questions';
 
@@ -51,7 +51,7 @@ function askQuestion(
       return;
     }
     const item = { value: typed, label: typed, alwaysShow: true };
-    pick.items = [{ ...item, description: l10n.t('as typed') }, ...items];
+    pick.items = [{ ...item, iconPath: new ThemeIcon('edit') }, ...items];
     const detail = await problemOf(typed).catch(() => undefined);
     if (detail !== undefined && isOpen && pick.value === text)
       pick.items = [{ ...item, detail: `$(error) ${detail}`, isRefused: true }, ...items];

@@ -1,11 +1,11 @@
 import { anchorOf } from '../base/findings/anchor';
-import type { Edit, Finding } from '../base/findings/finding';
+import type { Edit, Finding, Fix } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
 import { render } from '../base/messages/message';
 import type { Range } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
-import type { CheckedFile, CheckResult, FindingResult } from '../model/results/results';
+import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/results';
 import { countBySeverity } from '../model/results/severity';
 import type { InputFile } from '../workspace/files';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
@@ -54,17 +54,20 @@ export function toFindingResult(finding: Finding, analysis: Analysis): FindingRe
       range: rangeOf(related.at, analysis),
       message: format(related.message),
     })),
-    fixes: finding.fixes
-      .filter(({ edits }) => edits.length > 0)
-      .map(({ title, safe, edits }) => ({
-        title: format(title),
-        safe,
-        edits: edits.map((edit) => editResult(edit, analysis)),
-      })),
+    fixes: finding.fixes.filter(({ edits }) => edits.length > 0).map((fix) => toFixResult(fix, analysis)),
     fingerprint: fingerprint(finding),
     ...(upstreamPath === undefined ? {} : { upstreamPath }),
     ...(topic === undefined ? {} : { topic }),
     ...(tags === undefined ? {} : { tags }),
+  };
+}
+
+/** A fix in the reader's language, with its edits as ranges. */
+export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): FixResult {
+  return {
+    title: render(title, analysis.language),
+    safe,
+    edits: edits.map((edit) => editResult(edit, analysis)),
   };
 }
 

@@ -4,6 +4,7 @@ export { type ChangeFiles, changing, openBoth } from './change';
 export { collect } from './collect';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { maxHorizonMonths } from './library/validate';
+export { orderFix } from './order-fix';
 export { report, reporting } from './report';
 export { simulatingOn, withObjectives } from './simulate';
 export { sizeDescribed } from './size';

@@ -7,6 +7,7 @@ import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
 import { runnableScenario } from '../check/scenarios';
+import { chipsOf } from '../generate/plan/chips';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
@@ -19,6 +20,7 @@ import { missedBesides } from '../rules/plan/judged';
 import { filesAbout } from '../workspace/files-about';
 import { withJoining, withoutLaterStates } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
+import { orderFix } from './order-fix';
 import { sizeDescribed } from './size';
 
 export interface ReportOptions {
@@ -102,6 +104,8 @@ function* clusterReport(
       headline: render((missed ?? one).message, language),
     };
   });
+  const order =
+    size?.ok && survive?.errors === undefined ? orderFix(cluster, analysis, size.result.needs) : undefined;
   return {
     id: clusterId(cluster),
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
@@ -113,6 +117,8 @@ function* clusterReport(
     ...(described && { seen: seenNodes(cluster, described) }),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),
     ...(size?.ok === true ? { size: checked(size.result) } : {}),
+    ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),
+    ...(order && { order }),
     survive,
     ...(objectives.length > 0 && { objectives }),
     file,

@@ -28,6 +28,7 @@ export {
   writeTitles,
 } from './new/write-drafts';
 export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
+export { type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
 export type { WhatIfControl, WhatIfStep } from './what-if/controls';
 export { type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';

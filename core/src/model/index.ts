@@ -32,7 +32,7 @@ export {
   statusMarks,
 } from './results/outcome';
 export { percent } from './results/percent';
-export type { ClusterReport, ReportData, SeenNode } from './results/report';
+export type { Chip, ClusterReport, ReportData, SeenNode } from './results/report';
 export { resourceNames } from './results/resource';
 export type {
   CheckedFile,

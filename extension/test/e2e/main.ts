@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
+import { acts } from './acts';
 import { changes } from './changes';
 import { clusterView } from './cluster-view';
 import { design } from './design';
@@ -30,6 +31,7 @@ async function main(): Promise<void> {
     await journey(workbench, editor, tally);
     await outcomes(workbench, editor, tally);
     await palette(workbench, editor, tally);
+    await acts(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);
     await design(workbench, editor, tally);

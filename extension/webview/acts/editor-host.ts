@@ -9,7 +9,8 @@ import { askAll } from '../../src/ask-question';
 import type { Session } from '../../src/client';
 import type { ActionHost, FileChange } from './actions';
 
-export function editorHost(session: Session): ActionHost {
+/** `drafts` keeps what was typed for each question, as in `askAll`. */
+export function editorHost(session: Session, drafts?: Map<string, string>): ActionHost {
   return {
     request: async (params) => {
       // The server answers for open documents only; a report may outlive its editor.
@@ -17,7 +18,7 @@ export function editorHost(session: Session): ActionHost {
       const answer = await session.request<ReportActionAnswer | null>(reportActionRequest, params);
       return answer ?? { message: l10n.t('The questions failed. The log says why.') };
     },
-    askAll,
+    askAll: (next) => askAll(next, drafts),
     apply,
     show: (message) => void window.showInformationMessage(message),
   };
@@ -67,12 +68,11 @@ async function apply(changes: readonly FileChange[], words: ActionEdit['words'])
   return 'done';
 }
 
-/** An edit in sight speaks for itself, and its editor can undo it. */
+/** The focus stays in the report, where Undo does not reach the files. */
 async function offerUndo(changed: readonly Changed[], words: ActionEdit['words']): Promise<void> {
   const unseen = changed.find(({ document }) => editorOf(document) === undefined);
-  if (unseen === undefined) return;
-  const chosen = await window.showInformationMessage(words.done, words.open, words.undo);
-  if (chosen === words.open)
+  const chosen = await window.showInformationMessage(words.done, ...(unseen ? [words.open] : []), words.undo);
+  if (unseen !== undefined && chosen === words.open)
     await window.showTextDocument(unseen.document.uri, { viewColumn: ViewColumn.One, preview: false });
   if (chosen === words.undo && !(await undo(changed))) void window.showWarningMessage(words.notUndone);
 }

@@ -18,7 +18,7 @@ export interface ReportActionParams {
   readonly answers?: Readonly<Record<string, string>>;
 }
 
-export type ReportAction = FixAction | AskAction;
+export type ReportAction = FixAction | OrderAction | AskAction;
 
 /** Applies a quick fix of a finding. */
 export interface FixAction {
@@ -29,10 +29,18 @@ export interface FixAction {
   readonly digest: string;
 }
 
+/** Adds the nodes that the sizing orders. */
+export interface OrderAction {
+  readonly kind: 'order';
+  /** Of the edits, as for a fix. */
+  readonly digest: string;
+}
+
 /** Asks for keys of the plan, and writes the answers into it. */
 export interface AskAction {
   readonly kind: 'ask';
-  readonly keys: readonly string[];
+  /** Without them, it asks for all that the sizing lacks. */
+  readonly keys?: readonly string[];
 }
 
 /** A question, an edit, or the reason why there is none. */

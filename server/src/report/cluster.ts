@@ -4,6 +4,7 @@ import type { Language, Template } from '#core/base';
 import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
 import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
+import { capacityView, failuresView, overviewView } from './acts/views';
 import { capacitySection } from './capacity/section';
 import { comparisonSection } from './comparison';
 import { drawing } from './drawing';
@@ -76,7 +77,7 @@ export function clusterSection(
     capacity:
       size === undefined
         ? headline(outcomes.capacity)
-        : capacitySection(size, cluster.input, viewOf('capacity')),
+        : capacitySection(size, cluster.input, capacityView(cluster, viewOf('capacity'))),
     findings: html`${headline(outcomes.findings)}${findingList(files, view)}`,
   };
   const { length } = files.flatMap(({ findings }) => findings);
@@ -129,7 +130,7 @@ function overview(cluster: ClusterReport, view: View): Markup {
     sections: [],
   };
   const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
-  return html`${summaryBlock(summary, view, picture)}${fold(`${id}-instances`, messages.instances[language], rows.length, instances)}`;
+  return html`${summaryBlock(summary, overviewView(cluster, view), picture)}${fold(`${id}-instances`, messages.instances[language], rows.length, instances)}`;
 }
 
 function objectiveList({ objectives }: ClusterReport, language: Language): Markup | undefined {
@@ -145,12 +146,12 @@ function failures(cluster: ClusterReport, view: View): Markup {
   const { survive, simulations = [], compared, input } = cluster;
   const [first] = simulations;
   const runs = simulations.map((run, at) =>
-    simulationSection(run, cluster, { ...view, id: `${id}-run-${at + 1}` }),
+    simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${at + 1}` }, run)),
   );
   const survival =
     survive === undefined
       ? headline(outcomesOf(cluster, language).failures)
-      : html`<div class="actions">${askButton('scenarios', language)}</div>${summaryBlock({ ...surviveSummary(survive, { language, input }), ...(first && { next: [] }) }, view, first ? undefined : clusterDrawing(cluster, view))}`;
+      : html`<div class="actions">${askButton('scenarios', language)}</div>${summaryBlock({ ...surviveSummary(survive, { language, input }), ...(first && { next: [] }) }, first ? view : failuresView(cluster, view), first ? undefined : clusterDrawing(cluster, view))}`;
   return html`${first && compared && comparisonSection([first, compared], view)}${runs}<div class="survival">${survival}</div>`;
 }
 

@@ -8,7 +8,7 @@ import {
   type Headline,
   severities,
 } from '#core/model';
-import { fixDigest } from './fix-digest';
+import { fixDigest } from './acts/fix-digest';
 import { actButton, placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 

@@ -1,6 +1,7 @@
 /** What leads out of the page: to a line of a file, or to the editor around it. */
 
 import type { Language, Position, Template } from '#core/base';
+import type { RankedChips } from '#core/generate';
 import type { ReportAction } from '../protocol/report-action';
 import { html, type Markup } from './markup';
 
@@ -27,6 +28,10 @@ export interface View extends Links {
   readonly down?: readonly DownPart[] | undefined;
   /** The id of the cluster that its buttons act on. */
   readonly cluster?: string;
+  /** The assumptions of the part's answer that the reader can settle. */
+  readonly chips?: RankedChips | undefined;
+  /** Stands beside the part's headline. */
+  readonly button?: Markup | undefined;
   /** Of the part, unique in the page. Its own ids begin with this. */
   readonly id: string;
 }

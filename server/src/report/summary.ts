@@ -10,6 +10,7 @@ import {
   type Table,
   toValue,
 } from '#core/present';
+import { askStepButton, chipRows } from './acts/chips';
 import { commandBlock, nameFields } from './command';
 import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
@@ -25,12 +26,14 @@ export function summaryBlock(summary: Summary, view: View, picture?: Markup, lea
   const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
   // The page names the cluster and its file itself.
   const about = summary.explanation ?? subject.slice(1, -1).join(' · ');
+  const chips = chipRows(view);
   const folds = sections.map((section, at) => {
     const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
-    return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` });
+    const more = section.id === 'assumptions' ? chips.folded : undefined;
+    return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` }, more);
   });
-  return html`${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
-${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}
+  return html`${view.button && html`<div class="actions">${view.button}</div>`}${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}${chips.first}
+${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}${chips.later}
 ${picture}${nextSteps(next, view)}${folds}`;
 }
 
@@ -74,9 +77,9 @@ export function fold(id: string, title: string, count: number | undefined, body:
   return html`<details id="${id}"><summary>${title}${count === undefined ? undefined : html` <small>(${count})</small>`}</summary><div role="group" aria-label="${title}" tabindex="0">${body}</div></details>`;
 }
 
-function sectionFold({ title, text, items, table }: Section, view: View): Markup {
+function sectionFold({ title, text, items, table }: Section, view: View, lead?: Markup): Markup {
   const count = /\d/.test(title) ? undefined : (table?.rows ?? items)?.length;
-  const body = html`${text && html`<p>${prose(text)}</p>`}${list(items ?? [], view)}${table && tableBlock(table, view)}`;
+  const body = html`${lead}${text && html`<p>${prose(text)}</p>`}${list(items ?? [], view)}${table && tableBlock(table, view)}`;
   return fold(view.id, title, count, body);
 }
 
@@ -85,10 +88,11 @@ function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | 
   return items.length === 0 ? undefined : html`<ul class="${kind}">${items.map(item)}</ul>`;
 }
 
-function nextSteps([first, ...later]: readonly NextStep[], { id, language }: View): Markup | undefined {
+function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
-  const step = ({ title, setup = [], commands, unless }: NextStep) =>
-    html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`}</p>${nameFields(setup, language)}${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
+  const { id, language } = view;
+  const step = ({ title, setup = [], commands, unless, keys = [] }: NextStep) =>
+    html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`} ${askStepButton(keys, view)}</p>${nameFields(setup, language)}${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
   const steps = html`<ol class="steps" start="2">${later.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
   return html`<div class="next"><h4>${messages.next[language]}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, messages.later[language], later.length, steps)}`;
 }

@@ -7,6 +7,7 @@ import type { Browser, Dialog, FrameLocator, Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import { buildPlayground } from '../../../tools/playground/build';
 import { brokenDisplay, display } from '../pasted';
+import { acts } from './acts';
 import { audit, everyRule } from './audit';
 import { designs } from './designs';
 import { samples } from './samples';
@@ -108,6 +109,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await verdict(page, /9 stores/);
   });
   await designs(page, tally, (expected) => verdict(page, expected));
+  await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');

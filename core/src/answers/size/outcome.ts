@@ -8,7 +8,7 @@ import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
-import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
+import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { limitChecks } from '../conditions/limits';
@@ -100,13 +100,7 @@ export function sizeOutcome(
       rests: [
         { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
         { sources: needs.some(isUnsizedChangefeed) ? ['workload.cdc'] : [] },
-        ...guesses.map(({ component, resource, missing }) => ({
-          sources: [
-            missing === 'hardware'
-              ? `hardware.${roleOf(component)}.${resource === 'cpu' ? 'cpu' : 'disk'}`
-              : 'workload.tables',
-          ],
-        })),
+        ...guesses.map(assumptionBehind),
       ],
     },
     {
@@ -124,6 +118,7 @@ export function sizeOutcome(
                 }),
               )
             : guess && trouble('unknown', message(messages[guess.missing ?? 'places'])),
+      rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
     memoryCheck(cluster, horizon),
     diskCheck(
@@ -140,6 +135,11 @@ export function sizeOutcome(
   const months = monthsAhead(cluster, horizon);
   const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
   return verdictOf(checks, [enough], language);
+}
+
+function assumptionBehind({ component, resource, missing }: Usage & Judgement): Assumption {
+  const key = `hardware.${roleOf(component)}.${resource === 'cpu' ? 'cpu' : 'disk'}`;
+  return { sources: [missing === 'hardware' ? key : 'workload.tables'] };
 }
 
 function isUnsizedChangefeed({ component, because }: Order): boolean {

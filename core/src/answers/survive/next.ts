@@ -27,14 +27,14 @@ export function locationSteps({ cluster, levels }: SurvivalModel, language: Lang
   if (cluster.isKubernetes)
     return cluster.unknownLabels.length === 0
       ? []
-      : [{ title: format(messages.sites), commands: ['kubectl get nodes --show-labels'] }];
+      : [{ title: format(messages.sites), commands: ['kubectl get nodes --show-labels'], keys: ['sites'] }];
   const steps = levels.flatMap(({ level, domains }) => {
     const nodes = kinds.flatMap((kind) => {
       const count = new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
       return count === 0 ? [] : format(messages.nodes, { count, name: names[kind] });
     });
     const args = { level: levelWord(level), nodes: joinList(nodes, language) };
-    return nodes.length === 0 ? [] : { title: format(messages.hosts, args), commands: [] };
+    return nodes.length === 0 ? [] : { title: format(messages.hosts, args), commands: [], keys: ['hosts'] };
   });
   return steps.slice(0, 1);
 }

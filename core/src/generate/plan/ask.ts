@@ -4,9 +4,13 @@ import { type Language, message, type Template } from '../../base/messages/messa
 import type { Result } from '../../base/result';
 import { withPlanEntries } from '../../input/formats/plan/entries';
 import { firstPlanError } from '../../input/formats/plan/first-error';
+import { describeCluster } from '../../model/description/describe';
 import { type Question, toQuestion } from '../new/question';
+import { diskSpeedQuestions } from './disk-speed';
+import { estimateQuestions } from './estimates';
 import { hardwareQuestions } from './hardware';
 import { type Answers, type PlannedCluster, type PlanQuestion, unknown } from './question';
+import { tableQuestions } from './tables';
 import { workloadQuestions } from './workload';
 import { zoneQuestions } from './zones';
 
@@ -29,11 +33,16 @@ export interface AskOptions {
 }
 
 /** The table of all questions. Answers may open or close later ones. */
-function planQuestions(planned: PlannedCluster, answers: Answers): PlanQuestion[] {
+export function allQuestions(planned: PlannedCluster, answers: Answers): PlanQuestion[] {
+  const described = describeCluster(planned.cluster, planned.plan);
   return [
     ...workloadQuestions(planned, answers),
     ...hardwareQuestions(planned.cluster),
-    ...zoneQuestions(planned, answers),
+    // The zones of an import may be known from its dumps alone.
+    ...zoneQuestions(described.demand.subject, answers),
+    ...estimateQuestions(described),
+    ...diskSpeedQuestions(planned),
+    ...tableQuestions(described, answers),
   ];
 }
 
@@ -52,8 +61,10 @@ export function askPlan(
   planned: PlannedCluster,
   { text, answers, keys, language }: AskOptions,
 ): { readonly question: Question } | { readonly text: string } {
-  const asked = planQuestions(planned, answers).filter(({ id, isOpen }) =>
-    keys === undefined ? isOpen : keys.some((key) => id === key || (isOpen && id.startsWith(`${key}.`))),
+  const asked = allQuestions(planned, answers).filter(({ id, isOpen, isOptional }) =>
+    keys === undefined
+      ? isOpen && !isOptional
+      : keys.some((key) => id === key || (isOpen && id.startsWith(`${key}.`))),
   );
   const ids = asked.map(({ id }) => id);
   let written = text;
@@ -61,7 +72,7 @@ export function askPlan(
     const answer = answers[row.id]?.trim();
     const next = answer === undefined ? undefined : withAnswer(written, row, answer);
     if (!next?.ok) return { question: toQuestion(row, ids, next?.problem, language) };
-    written = next.result;
+    if (!row.isDraft) written = next.result;
   }
   return { text: written };
 }
@@ -74,10 +85,15 @@ function withAnswer(text: string, row: PlanQuestion, answer: string): Result<str
   const entries = row.entries(answer);
   if (!entries.ok) return entries;
   // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
-  const problem = firstPlanError(withPlanEntries('', entries.result) ?? '');
+  const alone = entries.result.map(({ path, yaml }) => ({ path: path.map(firstItem), yaml }));
+  const problem = firstPlanError(withPlanEntries('', alone) ?? '');
   if (problem !== undefined) return { ok: false, problem };
   const result = withPlanEntries(text, entries.result);
   return result === undefined
     ? { ok: false, problem: message(messages.blocked, { key: row.id }) }
     : { ok: true, result };
+}
+
+function firstItem(key: string | number): string | number {
+  return typeof key === 'number' ? 0 : key;
 }

@@ -1,13 +1,14 @@
 /** The questions about the disks and the machines of each component. */
 
 import { groupBy } from '../../base/collections/maps';
+import { isCompanion } from '../../base/facts/hardware';
 import { message, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { quantityText } from '../../input/formats/plan/edit';
 import { choice } from '../new/question';
-import { filled, type PlanQuestion, unknownChoice, writes } from './question';
+import { filled, orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
 
 const messages = {
   disk: { en: 'How large is the data disk of a {name}?', 'zh-cn': '每个 {name} 的数据盘多大？' },
@@ -20,6 +21,12 @@ const messages = {
     'zh-cn': '{name} 的每块数据盘（{paths}）多大？',
   },
   diskHint: { en: 'Choose, or type another size: 3.84 TB', 'zh-cn': '选择，或输入其他容量：3.84 TB' },
+  diskChip: { en: '{name} disk ?', 'zh-cn': '{name} 磁盘 ?' },
+  machineChip: { en: '{name} machine ?', 'zh-cn': '{name} 机器规格 ?' },
+  podChip: { en: '{name} Pod ?', 'zh-cn': '{name} Pod 规格 ?' },
+  cores: { en: 'How many cores does a machine of {name} have?', 'zh-cn': '{name} 的机器有多少核？' },
+  podCores: { en: 'How many cores does a Pod of {name} have?', 'zh-cn': '{name} 的 Pod 有多少核？' },
+  coresChip: { en: '{name} cores ?', 'zh-cn': '{name} 核数 ?' },
   machine: { en: 'How large is a machine of {name}?', 'zh-cn': '{name} 的机器是什么规格？' },
   pod: { en: 'How large is a Pod of {name}?', 'zh-cn': '{name} 的 Pod 是什么规格？' },
   shape: { en: '{cores} cores, {memory}', 'zh-cn': '{cores} 核，{memory}' },
@@ -39,6 +46,9 @@ const components = [
   { role: 'tiflash', name: 'TiFlash', usualGiB: 128 },
   { role: 'tidb', name: 'TiDB', usualGiB: 48 },
   { role: 'pd', name: 'PD', usualGiB: 16 },
+  { role: 'tiproxy', name: 'TiProxy', usualGiB: 16 },
+  { role: 'ticdc', name: 'TiCDC', usualGiB: 64 },
+  { role: 'monitoring', name: 'Prometheus', usualGiB: 16 },
 ] as const;
 
 type Component = (typeof components)[number];
@@ -53,7 +63,7 @@ const shapes = [
   [32, 128],
 ] as const;
 
-/** For each component of the cluster its disk, if it has stores, and its machine. */
+/** For each component of the cluster its disk, if it keeps data, and its machine. */
 export function hardwareQuestions({ instances }: Cluster): PlanQuestion[] {
   const machines = [...groupBy(instances, machineOf).values()];
   const owners = groupBy(machines, (processes) =>
@@ -61,13 +71,23 @@ export function hardwareQuestions({ instances }: Cluster): PlanQuestion[] {
   );
   return components.flatMap((component) => {
     const { role } = component;
-    const stores = role === 'tikv' || role === 'tiflash' ? instances.filter((one) => one.role === role) : [];
     const owned = owners.get(component);
+    const keepsData = isStore(role) || (owned !== undefined && role !== 'tidb' && role !== 'tiproxy');
+    const stores = keepsData ? instances.filter((one) => one.role === role) : [];
     return [
       ...(stores.length === 0 ? [] : [diskQuestion(component, stores)]),
-      ...(owned === undefined ? [] : [machineQuestion(component, owned, machines.length)]),
+      ...(owned === undefined
+        ? []
+        : [
+            machineQuestion(component, owned, machines.length),
+            coresQuestion(component, owned, machines.length),
+          ]),
     ];
   });
+}
+
+function isStore(role: string): boolean {
+  return role === 'tikv' || role === 'tiflash';
 }
 
 function machineOf({ host, id }: Instance): string {
@@ -77,14 +97,21 @@ function machineOf({ host, id }: Instance): string {
 function diskQuestion({ role, name }: Component, stores: readonly Instance[]): PlanQuestion {
   const crowded = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
   const paths = [...new Set(crowded.flatMap(mountsOf))];
+  const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = crowded.length === 0 ? messages.disk : messages.sharedDisk;
   return {
     id: `hardware.${role}.disk`,
     title: filled(paths.length > 0 ? messages.disks : title, { name, paths: paths.join(', ') }),
-    choices: [...['500 GB', '1 TB', '2 TB', '4 TB'].map((size) => choice(size)), unknownChoice()],
-    suggested: '2 TB',
+    choices: [...sizes.map((size) => choice(size)), unknownChoice()],
+    suggested: isStore(role) ? '2 TB' : unknown,
     hint: messages.diskHint,
     isOpen: stores.some(({ resources }) => resources.diskBytes === undefined),
+    isOptional: !isStore(role),
+    chip: {
+      label: filled(messages.diskChip, { name }),
+      topics: ['capacity'],
+      settles: isStore(role) ? ['hardware', `hardware.${role}.disks`] : [],
+    },
     entries: (answer) => {
       const size = quantityText(answer);
       if (paths.length === 0) return writes({ path: ['hardware', role, 'disk'], yaml: size });
@@ -102,26 +129,14 @@ function mountsOf(stores: readonly Instance[]): string[] {
   return mounts.size > 1 ? [...mounts] : [];
 }
 
-/**
- * `machines` has the processes of each. A machine with other components gets its own entry, which holds for them too.
- * If the answer is for all `ofCluster` machines, it becomes the default.
- */
+/** `machines` has the processes of each. */
 function machineQuestion(
   { role, name, usualGiB }: Component,
   machines: readonly (readonly Instance[])[],
   ofCluster: number,
 ): PlanQuestion {
-  const open = machines.filter((processes) => !processes.some((one) => has(one, 'memory')));
-  const asked = open.length > 0 ? open : machines;
+  const { open, asked, targets, isPod } = lacking('memory', role, machines, ofCluster);
   const knowsCores = asked.every((processes) => processes.some((one) => has(one, 'cpu')));
-  const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
-  const targets =
-    open.length === ofCluster && open.some(isShared)
-      ? [['hardware', 'default']]
-      : [
-          ...(asked.every(isShared) ? [] : [['hardware', role]]),
-          ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
-        ];
   const choices = shapes.map(([cores, gib]) => {
     const memory = `${gib} GiB`;
     return knowsCores
@@ -130,11 +145,17 @@ function machineQuestion(
   });
   return {
     id: `hardware.${role}.memory`,
-    title: filled(asked[0]?.[0]?.host === undefined ? messages.pod : messages.machine, { name }),
+    title: filled(isPod ? messages.pod : messages.machine, { name }),
     choices: [...choices, unknownChoice()],
     suggested: choices[shapes.findIndex(([, gib]) => gib === usualGiB)]?.value ?? '',
     hint: messages.machineHint,
     isOpen: open.length > 0,
+    isOptional: isCompanion(role),
+    chip: {
+      label: filled(isPod ? messages.podChip : messages.machineChip, { name }),
+      topics: ['capacity'],
+      settles: [...keysOf('memory', open), ...(knowsCores ? [] : ['hardware', ...keysOf('cpu', open)])],
+    },
     entries: (answer) => {
       const values = readShape(answer);
       if (values === undefined) return { ok: false, problem: message(messages.noShape) };
@@ -143,6 +164,58 @@ function machineQuestion(
       );
     },
   };
+}
+
+/** For machines whose memory is known. The question about the memory asks for the cores of the others. */
+function coresQuestion(
+  { role, name }: Component,
+  machines: readonly (readonly Instance[])[],
+  ofCluster: number,
+): PlanQuestion {
+  const { open, targets, isPod } = lacking('cpu', role, machines, ofCluster);
+  return {
+    id: `hardware.${role}.cpu`,
+    title: filled(isPod ? messages.podCores : messages.cores, { name }),
+    choices: [...['4', '8', '16', '32'].map((cores) => choice(cores)), unknownChoice()],
+    suggested: unknown,
+    hint: orType('24'),
+    isOpen: open.length > 0 && open.every((processes) => processes.some((one) => has(one, 'memory'))),
+    isOptional: true,
+    chip: {
+      label: filled(messages.coresChip, { name }),
+      topics: ['capacity'],
+      settles: ['hardware', ...keysOf('cpu', open)],
+    },
+    entries: (answer) =>
+      writes(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: quantityText(answer) }))),
+  };
+}
+
+/**
+ * The machines that lack a value, those that are asked for, and where the plan takes it. A machine with other components
+ * gets its own entry, which holds for them too. If the answer is for all `ofCluster` machines, it becomes the default.
+ */
+function lacking(
+  what: 'cpu' | 'memory',
+  role: string,
+  machines: readonly (readonly Instance[])[],
+  ofCluster: number,
+) {
+  const open = machines.filter((processes) => !processes.some((one) => has(one, what)));
+  const asked = open.length > 0 ? open : machines;
+  const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
+  const targets =
+    open.length === ofCluster && open.some(isShared)
+      ? [['hardware', 'default']]
+      : [
+          ...(asked.every(isShared) ? [] : [['hardware', role]]),
+          ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
+        ];
+  return { open, asked, targets, isPod: asked[0]?.[0]?.host === undefined };
+}
+
+function keysOf(what: 'cpu' | 'memory', machines: readonly (readonly Instance[])[]): string[] {
+  return [...new Set(machines.flat().map(({ role }) => `hardware.${role}.${what}`))];
 }
 
 /** A limit in a TiUP file does not say how large the machine is. */

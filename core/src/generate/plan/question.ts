@@ -5,6 +5,7 @@ import type { Result } from '../../base/result';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
+import type { ChipTopic } from '../../model/results/report';
 import { type Choice, choice, type QuestionRow } from '../new/question';
 
 /** A cluster with its plan applied, and that plan. */
@@ -20,6 +21,18 @@ export type Answers = Readonly<Record<string, string>>;
 export interface PlanQuestion extends QuestionRow {
   /** No file has the answer. */
   readonly isOpen: boolean;
+  /** It is asked only by its key, not among all that are open. */
+  readonly isOptional?: boolean;
+  /** Its answer is checked but not written, because it would mislead without the answers after it. */
+  readonly isDraft?: boolean;
+  /** How a report offers it while it is open. `settles` has the sources of `rests` that it gives besides its own key. */
+  readonly chip?:
+    | {
+        readonly label: Template;
+        readonly topics: readonly ChipTopic[];
+        readonly settles?: readonly string[];
+      }
+    | undefined;
   /** What an answer writes. The plan's reader checks the entries afterwards. */
   readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
 }
@@ -41,4 +54,9 @@ export function writes(...entries: readonly PlanEntry[]): Result<readonly PlanEn
 export function filled(template: Template, args: Arguments): Template {
   const text = message(template, args);
   return { en: render(text, 'en'), 'zh-cn': render(text, 'zh-cn') };
+}
+
+/** The hint of a question whose answer may be typed. */
+export function orType(example: string): Template {
+  return filled({ en: 'Type a value, such as {example}', 'zh-cn': '可输入数值，如 {example}' }, { example });
 }

@@ -56,6 +56,11 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       title: { en: 'How much data does the cluster hold?', 'zh-cn': '集群有多少数据？' },
       choices: [...data.choices, unknownChoice()],
       isOpen: !knowsData,
+      chip: {
+        label: { en: 'data ?', 'zh-cn': '数据量 ?' },
+        topics: ['capacity', 'failures'],
+        settles: ['workload'],
+      },
       entries: (answer) => {
         const read = readData(answer);
         return read.ok ? writes({ path: ['workload', 'data'], yaml: quantityText(answer) }) : read;
@@ -64,6 +69,11 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
     {
       ...qpsQuestion,
       isOpen: (workload?.qps ?? observed?.qps) === undefined,
+      chip: {
+        label: { en: 'QPS ?', 'zh-cn': '峰值 QPS ?' },
+        topics: ['capacity', 'failures'],
+        settles: ['workload'],
+      },
       entries: (answer) => writes({ path: ['workload', 'qps'], yaml: quantityText(answer) }),
     },
     {
@@ -73,7 +83,11 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
         en: 'Choose, or type a share a year or an amount: 30 %, 5 GB/day',
         'zh-cn': '选择，或输入年增长率或增量：30 %、5 GB/day',
       },
-      isOpen: hasData && (workload?.growth ?? observed?.ingest) === undefined,
+      isOpen: hasData && workload?.growth === undefined,
+      isOptional: observed?.ingest !== undefined,
+      chip: knowsData
+        ? { label: { en: 'growth ?', 'zh-cn': '数据增长 ?' }, topics: ['capacity', 'writes'] }
+        : undefined,
       entries: (answer) => writes({ path: ['workload', 'growth'], yaml: growthText(answer) }),
     },
   ];

@@ -1,6 +1,9 @@
 /** The questions about where PD, TiDB and the other processes without labels are. */
 
-import { message, type Template } from '../../base/messages/message';
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
+import { localized, message, render, type Template } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -8,7 +11,7 @@ import { standings } from '../../input/cluster/location';
 import { unnamedZoneSpread, withSites } from '../../input/formats/operator/domains';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
-import { zonesBySubnet } from '../../rules/labels/subnet-zones';
+import { placedRoles, zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { choice } from '../new/question';
 import {
   type Answers,
@@ -25,6 +28,11 @@ const messages = {
     en: 'In which {level} are the machines of PD and TiDB?',
     'zh-cn': 'PD 和 TiDB 的机器位于哪个 {level}？',
   },
+  hostsChip: { en: '{level}s of {nodes} ?', 'zh-cn': '{nodes} 所在的 {level} ?' },
+  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
+  sitesChip: { en: 'zones of the Nodes ?', 'zh-cn': 'Node 所在的可用区 ?' },
+  zones: { en: '{count} zones', 'zh-cn': '{count} 个可用区' },
+  named: { en: 'the plan calls them {names}', 'zh-cn': '在规划文件中记为 {names}' },
   subnet: { en: 'With the stores of their subnet', 'zh-cn': '与同一子网内的 TiKV 相同' },
   each: { en: 'Ask for each machine', 'zh-cn': '逐台选择' },
   count: { en: '{count} to place', 'zh-cn': '共 {count} 台' },
@@ -54,8 +62,18 @@ export function zoneLevel(cluster: Cluster): string | undefined {
 /** For a manifest the names of its zones. For machines one question for all, and then one for each that it leaves open. */
 export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): PlanQuestion[] {
   if (cluster.kubernetes !== undefined) return sitesQuestions(cluster);
-  const level = zoneLevel(cluster);
-  if (level === undefined) return [];
+  const widest = zoneLevel(cluster);
+  if (widest === undefined) return [];
+  const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
+  // A finer level is asked for once the wider ones are known, and only where a verdict lacks it.
+  for (const level of levels.slice(levels.indexOf(widest))) {
+    const questions = hostQuestions(cluster, level, answers, level === widest);
+    if (questions.length > 0) return questions.map((one) => ({ ...one, isOptional: level !== widest }));
+  }
+  return [];
+}
+
+function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWidest: boolean): PlanQuestion[] {
   const zones = [...new Set([...standings(cluster).values()].flatMap((one) => one.value(level) ?? []))];
   const hosts = [...zonesBySubnet(cluster, level)];
   if (zones.length < 2 || hosts.length === 0) return [];
@@ -75,6 +93,10 @@ export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): Pl
     ],
     suggested: guessed === '' ? 'each' : 'subnet',
     isOpen: true,
+    chip: {
+      label: filled(messages.hostsChip, { level, nodes: nodesOn(cluster, new Map(hosts)) }),
+      topics: isWidest ? ['failures', 'capacity'] : [],
+    },
     entries: (answer) =>
       writes(...(answer === 'subnet' ? guesses.map(({ host, zone }) => entry(host, zone)) : [])),
   };
@@ -92,6 +114,30 @@ export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): Pl
   return [all, ...each];
 }
 
+/** `3 PD and 2 TiDB`. */
+function nodesOn({ instances }: Cluster, hosts: ReadonlyMap<string, unknown>) {
+  const there = groupBy(
+    instances.filter(({ host }) => hosts.has(host?.value ?? '')),
+    ({ role }) => role,
+  );
+  const counts = placedRoles.flatMap((role) => {
+    const count = there.get(role)?.length;
+    return count === undefined ? [] : message(messages.nodes, { count, name: roleName(role) });
+  });
+  return localized((language) =>
+    joinList(
+      counts.map((one) => render(one, language)),
+      language,
+    ),
+  );
+}
+
+/** No verdict depends on the names. */
+function zonesChoice(count: number) {
+  const names = ['zone-a', 'zone-b', 'zone-c'].slice(0, count).join(', ');
+  return choice(names, filled(messages.zones, { count }), filled(messages.named, { names }));
+}
+
 function sitesQuestions(cluster: Cluster): PlanQuestion[] {
   const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
   // Names alone place no Pod if PD has other levels than the zone and the host.
@@ -101,10 +147,11 @@ function sitesQuestions(cluster: Cluster): PlanQuestion[] {
     {
       id: 'sites',
       title: messages.sites,
-      choices: [unknownChoice()],
+      choices: [zonesChoice(3), zonesChoice(2), unknownChoice()],
       suggested: unknown,
       hint: messages.sitesHint,
       isOpen: true,
+      chip: { label: messages.sitesChip, topics: ['failures', 'capacity'] },
       entries: (answer) => {
         const names = [...new Set(answer.split(/[\s,，、]+/).filter((name) => name !== ''))];
         const bad = names.find((name) => !isName(name));

@@ -7,6 +7,8 @@ export interface NextStep {
   readonly setup?: readonly string[];
   /** When not to do it, or what not to do meanwhile. */
   readonly unless?: string;
+  /** The keys of the plan that it asks to fill in. */
+  readonly keys?: readonly string[];
   /** Only for a zone or a rack that never comes back. A short answer leaves it out. */
   readonly isFallback?: true;
 }

@@ -3,7 +3,7 @@
 import type { Language } from '../../base/messages/message';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Headline } from './outcome';
-import type { CheckedFile, SimulateResult, SurviveResult } from './results';
+import type { CheckedFile, FixResult, SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
 
@@ -53,6 +53,10 @@ export interface ClusterReport {
   readonly size?: SizeResult;
   /** The objectives of its plan under today's load, by their keys. Absent where the files have errors. */
   readonly objectives?: readonly (Headline & { readonly key: string })[];
+  /** What the plan could settle. Absent for a template and for a fragment. */
+  readonly chips?: readonly Chip[];
+  /** Adds the nodes that `size` orders. */
+  readonly order?: FixResult;
   /** The file that was checked: its own, or the scenario for which it was read. */
   readonly file: CheckedFile;
   /** Its plan, policies, dumps and the other files that describe it, where they have findings. */
@@ -65,4 +69,20 @@ export interface ClusterReport {
   readonly compared?: SimulateResult;
   /** Failures and scenarios that were played for this report. */
   readonly simulations?: readonly SimulateResult[];
+}
+
+/** The answers that a fact bears on. `writes` is a simulation with writes. */
+export type ChipTopic = 'failures' | 'capacity' | 'writes';
+
+/** An assumption that a key of the plan can settle. */
+export interface Chip {
+  /** The id of its question: `workload.reads`. */
+  readonly key: string;
+  /** What is assumed, in a few words: `80 % reads`, or `data ?` where nothing is. */
+  readonly label: string;
+  readonly question: string;
+  /** The `rests` of conditions and the measurements that its answer gives. */
+  readonly settles: readonly string[];
+  /** The answers that show it even if no condition rests on it. */
+  readonly topics: readonly ChipTopic[];
 }

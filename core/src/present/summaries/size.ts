@@ -227,13 +227,10 @@ function nextSteps(
     });
   const lacksLoad =
     outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
-  const titles =
-    orders.length > 0
-      ? [orders.join(punctuation[language].sentence)]
-      : lacksLoad && measureNext.length === 0
-        ? [answer]
-        : measureNext.slice(0, 1).map(({ sentence }) => sentence);
-  return titles.map((title) => ({ title, commands: [] }));
+  if (orders.length > 0) return [{ title: orders.join(punctuation[language].sentence), commands: [] }];
+  if (lacksLoad && measureNext.length === 0)
+    return [{ title: answer, commands: [], keys: ['workload.data', 'workload.qps'] }];
+  return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
 }
 
 /** Each figure beside its value by the other profile. */

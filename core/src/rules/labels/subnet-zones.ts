@@ -13,7 +13,8 @@ import type { RuleContext } from '../context';
 import { deferredFix } from '../messages';
 import type { Fix } from '../rule';
 
-const placedRoles: readonly Role[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
+/** The components whose location a plan can give. */
+export const placedRoles: readonly Role[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /** The hosts whose `level` is unknown, each with the value that all TiKV in its IPv4 /24 share, if there is one. */
 export function zonesBySubnet(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {

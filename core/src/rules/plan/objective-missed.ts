@@ -1,23 +1,19 @@
 /** An objective of the plan that the cluster misses. */
 
-import { addNodes } from '../../answers/size/add-nodes';
 import { ordersOf } from '../../answers/size/needs';
-import type { Order } from '../../answers/size/order';
-import { sum } from '../../base/collections/sum';
 import type { Template } from '../../base/messages/message';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { componentNames, roleOf } from '../../model/sizing/components';
 import type { RuleContext } from '../context';
-import { choiceFix, related } from '../messages';
+import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { threeZones } from './example';
 import { openObjectives } from './judged';
+import { moreNodesFix } from './more-nodes';
 import { p99TooLow } from './p99-too-low';
 import { rpoNotKept } from './rpo-not-kept';
 
 const messages = {
   missed: { en: '{why}.', 'zh-cn': '{why}。' },
-  add: { en: 'Add {nodes} to the topology', 'zh-cn': '在拓扑中增加 {nodes}' },
   section: { en: 'These nodes are too few.', 'zh-cn': '此处的节点数量不足。' },
 } satisfies Record<string, Template>;
 
@@ -51,26 +47,8 @@ export const objectiveMissed: Rule = {
   },
 };
 
-/** An order of more comes from a typing mistake, or calls for a new design. */
-const nodesMost = 100;
-
 function moreNodes(cluster: Description, { clusters }: RuleContext): Pick<Violation, 'fixes' | 'related'> {
-  // A count that a formula of the plan sets has not been judged.
-  const orders = ordersOf(cluster).filter(({ short, because }) => short !== null && because !== null);
-  const more = ({ count, present }: Order) => count.mid - present;
-  if (orders.length === 0 || sum(orders.map(more)) > nodesMost) return {};
-  const edits = addNodes(
-    cluster,
-    orders,
-    clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])),
-  );
-  const nodes = orders.map((order) => `${more(order)} ${componentNames[order.component]}`).join(', ');
-  if (edits === undefined) return {};
-  const sections = cluster.demand.subject.cluster.sections.filter(({ role }) =>
-    orders.some(({ component }) => roleOf(component) === role),
-  );
-  return {
-    fixes: [{ ...choiceFix(messages.add, { nodes }, edits), alsoAt: sections.map(({ key }) => key) }],
-    related: sections.map(({ key }) => related(key, messages.section)),
-  };
+  const fix = moreNodesFix(cluster, ordersOf(cluster), clusters);
+  if (fix === undefined) return {};
+  return { fixes: [fix], related: (fix.alsoAt ?? []).map((key) => related(key, messages.section)) };
 }

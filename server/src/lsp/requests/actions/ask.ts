@@ -3,6 +3,11 @@ import { planFileOf } from '../new-plan';
 import { nextPlanStep } from '../plan-questions';
 import { editAnswer, outdated, type Target } from './target';
 
+const words = {
+  done: { en: 'Your answers are in {files}.', 'zh-cn': '已将回答写入 {files}。' },
+  open: { en: 'Open the Plan', 'zh-cn': '打开规划文件' },
+};
+
 /** The next question for keys of the plan, or the edit that writes the answers. */
 export function askAction(
   target: Target,
@@ -11,7 +16,7 @@ export function askAction(
 ): ReportActionAnswer {
   const { session, document, reading, cluster, language } = target;
   if (cluster === undefined) return { message: outdated[language] };
-  const file = planFileOf(session, document, { ...reading, clusters: [cluster] });
+  const file = planFileOf(session, document, { ...reading, clusters: [cluster, ...reading.clusters] });
   const next = nextPlanStep(file, { answers, keys, language });
-  return 'edit' in next ? editAnswer(target, [{ path: file?.path ?? '', ...next.edit }]) : next;
+  return 'edit' in next ? editAnswer(target, [{ path: file?.path ?? '', ...next.edit }], words) : next;
 }

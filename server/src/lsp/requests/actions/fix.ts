@@ -1,6 +1,6 @@
 import { toFindingResult, withFindingsOf } from '#core/check';
 import type { FixAction, ReportActionAnswer } from '../../../protocol/report-action';
-import { fixDigest } from '../../../report/fix-digest';
+import { fixDigest } from '../../../report/acts/fix-digest';
 import { editAnswer, outdated, type Target } from './target';
 
 /** The edit of a quick fix, if the current texts still have that very fix. */

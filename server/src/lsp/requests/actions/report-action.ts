@@ -4,6 +4,7 @@ import type { ReportActionAnswer, ReportActionParams } from '../../../protocol/r
 import { languageOf, type Session } from '../../session';
 import { askAction } from './ask';
 import { fixAction } from './fix';
+import { orderAction } from './order';
 import { outdated, type Target } from './target';
 
 const unknownAction: Template = {
@@ -27,6 +28,8 @@ export async function reportAction(
   switch (action.kind) {
     case 'fix':
       return fixAction(target, action);
+    case 'order':
+      return orderAction(target, action);
     case 'ask':
       return askAction(target, action, answers);
     default:

@@ -38,8 +38,12 @@ const messages = {
   open: { en: 'Open', 'zh-cn': '打开' },
 } satisfies Readonly<Record<string, Template>>;
 
-/** The answer for edits of the current texts. An edit of a plan that does not exist yet creates it. */
-export function editAnswer({ session, language }: Target, edits: FixResult['edits']): ReportActionAnswer {
+/** The answer for edits of the current texts. An edit of a plan that does not exist yet creates it. The last argument replaces the usual words. */
+export function editAnswer(
+  { session, language }: Target,
+  edits: FixResult['edits'],
+  { done, open = messages.open }: { readonly done?: Template; readonly open?: Template } = {},
+): ReportActionAnswer {
   const format = formatIn(language);
   const changes = [];
   const byPath = groupBy(edits, ({ path }) => path);
@@ -61,11 +65,11 @@ export function editAnswer({ session, language }: Target, edits: FixResult['edit
   return {
     edit: { documentChanges: changes },
     words: {
-      done: format(isNew ? messages.created : messages.changed, { files }),
+      done: format(done ?? (isNew ? messages.created : messages.changed), { files }),
       refused: format(messages.refused, { files }),
       notUndone: format(messages.notUndone, { files }),
       undo: format(messages.undo),
-      open: format(messages.open),
+      open: format(open),
     },
   };
 }

@@ -5,3 +5,8 @@ import type { FindingResult, FixResult } from '#core/model';
 export function fixDigest({ fingerprint, range }: FindingResult, { edits }: FixResult): string {
   return fnv1a(JSON.stringify([fingerprint, range, edits]));
 }
+
+/** Names a fix that belongs to no finding. */
+export function editsDigest({ edits }: FixResult): string {
+  return fnv1a(JSON.stringify(edits));
+}

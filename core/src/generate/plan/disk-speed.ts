@@ -1,0 +1,120 @@
+/** The question about the speed of TiKV's disks. */
+
+import { ordinarySsd, slowestSsd } from '../../base/facts/hardware';
+import { message, type Template } from '../../base/messages/message';
+import { copyInFlow } from '../../base/text/edit/copy-yaml';
+import { asMap, find } from '../../base/text/tree/walk';
+import { type Instance, isTiKV } from '../../input/cluster/cluster';
+import type { PlanEntry } from '../../input/formats/plan/entries';
+import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import { choice } from '../new/question';
+import { orType, type PlannedCluster, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+
+const messages = {
+  title: { en: 'How fast is a data disk of TiKV?', 'zh-cn': 'TiKV 的数据盘性能如何？' },
+  label: { en: 'disk speed ?', 'zh-cn': '磁盘性能 ?' },
+  slowest: { en: 'a cloud volume without added speed', 'zh-cn': '未额外购买性能的云盘' },
+  ordinary: { en: 'an ordinary SSD', 'zh-cn': '普通 SSD' },
+  fast: { en: 'a local NVMe disk', 'zh-cn': '本地 NVMe 盘' },
+  noSpeed: {
+    en: 'Type the IOPS and the bandwidth, such as 20000 IOPS, 500 MB/s.',
+    'zh-cn': '请输入 IOPS 和带宽，如 20000 IOPS, 500 MB/s。',
+  },
+} satisfies Readonly<Record<string, Template>>;
+
+const mib = 1024 ** 2;
+const kinds = [
+  [slowestSsd, messages.slowest],
+  [ordinarySsd, messages.ordinary],
+  [{ iops: 100_000, bandwidth: 1000 * mib }, messages.fast],
+] as const;
+
+type Speed = Readonly<Record<'iops' | 'bandwidth', string>>;
+
+/** A plan gives a speed only beside a size, so the question waits for the sizes. */
+export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
+  const stores = cluster.instances.filter(isTiKV);
+  const open = stores.filter(({ resources }) => !(resources.diskIops && resources.diskBytesPerSecond));
+  const places = new Map(open.map((store) => placeOfDisks(store, plan)).map((one) => [one.path.join(), one]));
+  const isShared = new Set(stores.map(({ host, id }) => host?.value ?? id)).size < stores.length;
+  const lacksSize = [...places.values()].some(({ hardware }) => hardware === undefined);
+  if (open.length === 0 || open.some(({ resources }) => !resources.diskBytes) || (lacksSize && isShared))
+    return [];
+  // A store has the smaller of its own volume and the plan's disk.
+  const largest = Math.max(...open.map(({ resources }) => resources.diskBytes?.value ?? 0));
+  return [
+    {
+      id: 'hardware.tikv.disks',
+      title: messages.title,
+      choices: [
+        ...kinds.map(([{ iops, bandwidth }, detail]) =>
+          choice(`${iops} IOPS, ${bandwidth / mib} MiB/s`, undefined, detail),
+        ),
+        unknownChoice(),
+      ],
+      suggested: unknown,
+      hint: orType('20000 IOPS, 500 MB/s'),
+      isOpen: true,
+      isOptional: true,
+      chip: {
+        label: messages.label,
+        topics: ['writes'],
+        settles: ['hardware.tikv.disks.iops', 'hardware.tikv.disks.bandwidth'],
+      },
+      entries: (answer) => {
+        const speed = readSpeed(answer);
+        if (speed === undefined) return { ok: false, problem: message(messages.noSpeed) };
+        return writes(...[...places.values()].flatMap((place) => speedEntries(place, speed, largest, plan)));
+      },
+    },
+  ];
+}
+
+/** Where the plan has the disks of a store, or where they belong if it has none. */
+interface DiskPlace {
+  readonly path: readonly [string, string];
+  readonly hardware?: Hardware | undefined;
+}
+
+function placeOfDisks({ host, id }: Instance, plan: Plan | undefined): DiskPlace {
+  const machine = host?.value ?? id;
+  const places: DiskPlace[] = [
+    { path: ['hosts', machine], hardware: plan?.hosts.get(machine) },
+    { path: ['hardware', 'tikv'], hardware: plan?.hardware.get('tikv') },
+    { path: ['hardware', 'default'], hardware: plan?.hardware.get('default') },
+  ];
+  return (
+    places.find(({ hardware }) => hardware?.disks.some(({ size }) => size)) ?? { path: ['hardware', 'tikv'] }
+  );
+}
+
+/** Listed disks get the speeds that they lack. A single `disk` becomes a list of one. */
+function speedEntries(
+  { path, hardware }: DiskPlace,
+  speed: Speed,
+  bytes: number,
+  plan: Plan | undefined,
+): PlanEntry[] {
+  const single = find(asMap(find(asMap(find(plan?.root, path[0])?.value), path[1])?.value), 'disk')?.value;
+  if (hardware !== undefined && single === undefined)
+    return hardware.disks.flatMap((disk, at) =>
+      (['iops', 'bandwidth'] as const).flatMap((key) =>
+        disk[key] === undefined ? { path: [...path, 'disks', at, key], yaml: speed[key] } : [],
+      ),
+    );
+  const size = single === undefined ? exactSize(bytes) : copyInFlow(single);
+  const yaml = `[{ size: ${size}, iops: ${speed.iops}, bandwidth: ${speed.bandwidth} }]`;
+  return [{ path: [...path, 'disks'], yaml, ...(single && { insteadOf: 'disk' }) }];
+}
+
+function exactSize(bytes: number): string {
+  return bytes % 1024 ** 3 === 0 ? `${bytes / 1024 ** 3} GiB` : `${Math.ceil(bytes / 1e9)} GB`;
+}
+
+/** `20000 IOPS, 500 MB/s`, in either order. */
+function readSpeed(answer: string): Speed | undefined {
+  const [, iops] = /(?<![\d.-])([1-9]\d*(?:,\d{3})*(?:\.\d+)?k?)\s*iops/i.exec(answer) ?? [];
+  const [, amount, unit = ''] = /(?<![\d.-])(\d+(?:\.\d+)?)\s*([MG]i?)B\/s/.exec(answer) ?? [];
+  if (iops === undefined || !Number(amount)) return undefined;
+  return { iops: iops.replaceAll(',', '').toLowerCase(), bandwidth: `${amount} ${unit}B/s` };
+}

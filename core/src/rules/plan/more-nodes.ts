@@ -1,0 +1,40 @@
+/** The fix that adds the nodes which `size` orders. */
+
+import { addNodes } from '../../answers/size/add-nodes';
+import type { Order } from '../../answers/size/order';
+import { sum } from '../../base/collections/sum';
+import type { Fix } from '../../base/findings/finding';
+import { message, type Template } from '../../base/messages/message';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Description } from '../../model/description/describe';
+import { componentNames, roleOf } from '../../model/sizing/components';
+
+const title: Template = { en: 'Add {nodes} to the topology', 'zh-cn': '在拓扑中增加 {nodes}' };
+
+/** An order of more comes from a typing mistake, or calls for a new design. */
+const nodesMost = 100;
+
+type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 'present'>;
+
+/**
+ * Undefined if no node is missing, or the files cannot take them. The new nodes get example addresses that none of
+ * `clusters` has. The fix is offered on the sections of the nodes too.
+ */
+export function moreNodesFix(
+  cluster: Description,
+  needs: readonly Needed[],
+  clusters: readonly Cluster[],
+): Fix | undefined {
+  // A count that a formula of the plan sets has not been judged.
+  const orders = needs.filter(({ short, because }) => short !== null && because !== null);
+  const more = ({ count, present }: Needed) => count.mid - present;
+  if (orders.length === 0 || sum(orders.map(more)) > nodesMost) return undefined;
+  const used = clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
+  const edits = addNodes(cluster, orders, used);
+  if (edits === undefined) return undefined;
+  const nodes = orders.map((order) => `${more(order)} ${componentNames[order.component]}`).join(', ');
+  const sections = cluster.demand.subject.cluster.sections.filter(({ role }) =>
+    orders.some(({ component }) => roleOf(component) === role),
+  );
+  return { title: message(title, { nodes }), safe: false, edits, alsoAt: sections.map(({ key }) => key) };
+}

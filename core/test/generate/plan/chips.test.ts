@@ -1,0 +1,98 @@
+import { strict as assert } from 'node:assert';
+import { answered, chipsIn, pasted } from './pasted';
+
+const planned = (plan: string, topology: keyof typeof pasted = 'tiup') => [
+  ...pasted[topology](),
+  { path: 'topology.plan.yaml', text: plan },
+];
+
+describe('a chip', () => {
+  const speed = 'hardware.tikv.disks';
+  const fast = 'iops: 20000, bandwidth: 500 MB/s';
+  const tiflash = 'workload.tables[].tiflash';
+  // The plan, the chip with its answers, and the plan afterwards or the problem.
+  const rows: [string, string, Record<string, string>, string | RegExp, (keyof typeof pasted)?][] = [
+    [
+      '# ours\nworkload:\n  qps: 9k # peak\n  data: 1 TB\n',
+      '80 % reads',
+      { 'workload.reads': '70 %' },
+      '# ours\nworkload:\n  qps: 9k # peak\n  data: 1 TB\n  reads: 70 %\n',
+    ],
+    ['workload: { qps: 9k }\n', '80 % reads', { 'workload.reads': '170 %' }, /100 %/],
+    [
+      'workload: { data: 1 TB }\n',
+      'compression 40 %',
+      { 'formulas.compression_ratio': '57 %' },
+      'workload: { data: 1 TB }\nformulas:\n  compression_ratio: 0.57\n',
+    ],
+    ['workload: { data: 1 TB }\n', 'compression 40 %', { 'formulas.compression_ratio': '3' }, /up to 100 %/],
+    [
+      'hardware:\n  tikv:\n    disk: 2 TB # NVMe\n    cpu: 8\n',
+      'disk speed ?',
+      { [speed]: '500 MB/s, 20,000 IOPS' },
+      `hardware:\n  tikv:\n    disks: [{ size: 2 TB, ${fast} }] # NVMe\n    cpu: 8\n`,
+    ],
+    [
+      'hardware:\n  default: { disks: [{ size: 1 TB, iops: 9000 }] }\nhosts:\n  10.1.1.1: { disk: 2 TB }\n',
+      'disk speed ?',
+      { [speed]: '20000 IOPS, 500 MB/s' },
+      `hardware:\n  default: { disks: [{ size: 1 TB, iops: 9000, bandwidth: 500 MB/s }] }\nhosts:\n  10.1.1.1: { disks: [{ size: 2 TB, ${fast} }] }\n`,
+    ],
+    [
+      '',
+      'disk speed ?',
+      { [speed]: '20000 IOPS, 500 MB/s' },
+      `hardware:\n  tikv:\n    disks: [{ size: 1024 GiB, ${fast} }]\n`,
+      'TidbCluster',
+    ],
+    ['hardware: { tikv: { disk: 1 TB } }\n', 'disk speed ?', { [speed]: '-5 IOPS, 1 MB/s' }, /Type the IOPS/],
+    [
+      'workload:\n  data: 1 TB\n  tables:\n    - name: a # big\n    - { name: b }\n',
+      'TiFlash tables ?',
+      { [tiflash]: '2', [`${tiflash}.1.tiflash`]: '0' },
+      'workload:\n  data: 1 TB\n  tables:\n    - name: a # big\n      tiflash: 2\n    - { name: b, tiflash: 0 }\n',
+      'all components',
+    ],
+    [
+      'workload: { data: 1 TB, tables: [{ name: a, rows: 1e9 }] }\n',
+      'sizes of tables ?',
+      { 'workload.tables[].row': '220 B' },
+      'workload: { data: 1 TB, tables: [{ name: a, rows: 1e9, row: 220 B }] }\n',
+    ],
+    [
+      'objectives: { p99: 50 ms }\n',
+      '1 ms between zones',
+      { 'network.zone': '2 ms' },
+      'objectives: { p99: 50 ms }\nnetwork:\n  zone: 2 ms\n',
+    ],
+    [
+      'objectives: { p99: 50 ms }\n',
+      'zone of the application ?',
+      { 'workload.zone': 'z2' },
+      'objectives: { p99: 50 ms }\nworkload:\n  zone: z2\n',
+    ],
+    [
+      'prices: { tikv: 1 USD/h, tidb: 1 USD/h, pd: 1 USD/h, tiflash: 1 USD/h }\n',
+      'price of other machines ?',
+      { 'prices.node': '2 USD/h' },
+      'prices: { tikv: 1 USD/h, tidb: 1 USD/h, pd: 1 USD/h, tiflash: 1 USD/h, node: 2 USD/h }\n',
+      'all components',
+    ],
+  ];
+  for (const [plan, label, given, after, topology] of rows)
+    it(`“${label}” takes ${Object.values(given).join(' and ')}`, () => {
+      const files = planned(plan, topology);
+      const chip = chipsIn(files).find((one) => one.label === label);
+      assert.ok(chip);
+      const result = answered(files, chip.key, given);
+      if (after instanceof RegExp) return assert.match(result.problem ?? '', after);
+      assert.equal(result.text, after);
+      assert.ok(chipsIn(result.files).every((one) => one.label !== label));
+    });
+
+  it('writes no table whose size is unknown, since it would stand for all the data', () => {
+    const plan = 'workload: { data: 1 TB }\n';
+    const given = { [`${tiflash}.row`]: 'unknown' };
+    assert.equal(answered(planned(plan, 'all components'), tiflash, given).text, plan);
+  });
+});

@@ -1,0 +1,51 @@
+import { strict as assert } from 'node:assert';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+const store = (zone: number) =>
+  `  - { host: 10.9.${zone}.1, config: { server.labels: { zone: z${zone}, host: h${zone} } } }`;
+const topology = `global:
+  ssh_prot: 22
+server_configs:
+  pd: { replication.location-labels: [zone, host] }
+pd_servers: [{ host: 10.9.1.8 }, { host: 10.9.2.8 }, { host: 10.9.3.8 }]
+tidb_servers: [{ host: 10.9.1.1 }, { host: 10.9.2.1 }]
+tikv_servers:
+${[1, 2, 3].map(store).join('\n')}
+`;
+
+/** The buttons and the chips of the report change the files. */
+export async function acts(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const folder = join(editor.workspace, 'pasted');
+  const plan = join(folder, 'pasted.plan.yaml');
+  const button = (name: string) => workbench.webview().getByRole('button', { name }).first();
+  const shown = (text: string) => workbench.webview().locator('.panel.open', { hasText: text });
+
+  await tally.step('a fix in the report edits the topology', async () => {
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'pasted.yaml'), topology);
+    await workbench.closeAll();
+    await workbench.openFile('pasted/pasted.yaml');
+    await workbench.runCommand('Regionwise: Show Report');
+    await workbench.clickUntil(button('ssh_port'), shown('Survives a zone, if'));
+    await page.locator('.view-line', { hasText: /ssh_port:\s22/ }).waitFor();
+  });
+
+  await tally.step('a chip creates the plan, and Undo removes it', async () => {
+    const question = page.locator('.quick-input-title', { hasText: 'In which zone' });
+    await workbench.repeatUntil(() => button('zones of 3 PD').press('Enter'), question);
+    await workbench.pick('With the stores');
+    await shown('Survives the loss of any one zone').waitFor();
+    assert.match(readFileSync(plan, 'utf8'), /10\.9\.3\.8:\s+labels:\s+zone: z3/);
+    await workbench.screenshot('chips');
+    const notice = page.locator('.notification-list-item', { hasText: 'pasted.plan.yaml' });
+    await workbench.clickUntil(notice.getByRole('button', { name: 'Undo' }), button('zones of 3 PD'));
+    assert.equal(existsSync(plan), false);
+    await workbench.save();
+    await workbench.closeAll();
+  });
+}

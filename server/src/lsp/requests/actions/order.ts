@@ -1,0 +1,18 @@
+import type { Template } from '#core/base';
+import { orderFix } from '#core/commands';
+import type { OrderAction, ReportActionAnswer } from '../../../protocol/report-action';
+import { editsDigest } from '../../../report/acts/fix-digest';
+import { editAnswer, outdated, type Target } from './target';
+
+const added: Template = {
+  en: 'The new nodes have example addresses. Replace them in {files}.',
+  'zh-cn': '新增节点使用的是示例地址，请在 {files} 中替换。',
+};
+
+/** *Add to topology*, if the current texts still lead to the order that the page shows. */
+export function orderAction(target: Target, { digest }: OrderAction): ReportActionAnswer {
+  const { cluster, reading, language } = target;
+  const fix = cluster && orderFix(cluster, reading.analysis);
+  if (fix === undefined || editsDigest(fix) !== digest) return { message: outdated[language] };
+  return editAnswer(target, fix.edits, cluster?.kubernetes === undefined ? { done: added } : {});
+}

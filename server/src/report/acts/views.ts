@@ -1,0 +1,38 @@
+/** Gives each tab of a cluster the chips and the button of its answer. */
+
+import type { Template } from '#core/base';
+import { rankChips } from '#core/generate';
+import type { ClusterReport, SimulateResult } from '#core/model';
+import { actButton, type View } from '../links';
+import { editsDigest } from './fix-digest';
+
+const addNodes: Template = { en: 'Add to topology', 'zh-cn': '加入拓扑' };
+
+/** The overview shows the verdict of `survive`, and that of `size` in a card. */
+export function overviewView({ chips = [], survive, size }: ClusterReport, view: View): View {
+  const own = rankChips(chips, survive?.outcome.conditions ?? [], []);
+  const { needed } = rankChips(chips, size?.outcome.conditions ?? [], []);
+  const turning = [...new Set([...needed, ...own.turning])].filter((chip) => !own.needed.includes(chip));
+  return { ...view, chips: { ...own, turning } };
+}
+
+/** For `run`, or without one for the verdict of `survive`. */
+export function failuresView({ chips = [], survive }: ClusterReport, view: View, run?: SimulateResult): View {
+  const conditions = (run ?? survive)?.outcome.conditions ?? [];
+  return {
+    ...view,
+    chips: rankChips(chips, conditions, run?.writes ? ['failures', 'writes'] : ['failures']),
+  };
+}
+
+export function capacityView({ chips = [], size, order }: ClusterReport, view: View): View {
+  if (size === undefined) return view;
+  const measured = size.measureNext.map(({ key }) => key);
+  // A headline names only the first of several steps, and the button adds the nodes of all.
+  const label = order && size.additions.length > 1 ? order.title : addNodes[view.language];
+  return {
+    ...view,
+    chips: rankChips(chips, size.outcome.conditions, ['capacity'], measured),
+    button: order && actButton({ kind: 'order', digest: editsDigest(order) }, label, view),
+  };
+}

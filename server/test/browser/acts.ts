@@ -1,0 +1,66 @@
+/** The chips and the buttons of the report, in the playground. */
+import { strict as assert } from 'node:assert';
+import type { FrameLocator, Page } from 'playwright-core';
+import type { Tally } from '../../../tools/ci/tally';
+import { topologyText } from '../report/fixture';
+import { audit, everyRule } from './audit';
+
+/** The first PD is on a machine without a store, and a key is mistyped. */
+const topology = `global:\n  ssh_prot: 22\n${topologyText(3, 1).replace('10.0.1.1', '10.0.1.7')}`;
+
+export async function acts(page: Page, tally: Tally, report: () => FrameLocator): Promise<void> {
+  const button = (name: string) => report().getByRole('button', { name }).first();
+  const shown = (text: RegExp) => report().locator('.panel.open', { hasText: text }).waitFor();
+  const editor = (text: string) => page.locator('.editor:visible', { hasText: text }).waitFor();
+  const undo = () => page.locator('#notice').getByRole('button', { name: 'Undo' }).click();
+  const dialog = page.getByRole('dialog');
+  const answer = async (chip: string, typed: string) => {
+    await button(chip).press('Enter');
+    await dialog.getByRole('textbox').fill(typed);
+    await page.keyboard.press('Enter');
+  };
+
+  await tally.step('a fix is a button, and a double click applies it once', async () => {
+    await page.getByRole('button', { name: 'Paste your own' }).click();
+    await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
+    await page.keyboard.insertText(topology);
+    await button('ssh_port').dblclick();
+    await shown(/Survives a zone, if/);
+    await editor('ssh_port: 22');
+    assert.match((await page.locator('#notice').textContent()) ?? '', /^Changed topology\.yaml/);
+  });
+  await tally.step('a chip asks one question and creates the plan, which can be undone', async () => {
+    const zones = async () => {
+      await button('zones of 1 PD').press('Enter');
+      await dialog.getByRole('button', { name: 'With the stores' }).press('Enter');
+      await shown(/Survives the loss of any one zone/);
+    };
+    await zones();
+    await editor('10.0.1.7');
+    await undo();
+    await page.getByRole('tab', { name: 'topology.plan.yaml' }).waitFor({ state: 'detached' });
+    await zones();
+    await report().locator('.assumed:focus').waitFor();
+  });
+  await tally.step(
+    'a refused answer stays, and the order of the answers is added with a button',
+    async () => {
+      await report().getByRole('tab', { name: 'Capacity' }).click();
+      await answer('data ?', '2 TX');
+      await dialog.getByRole('alert').filter({ hasText: /\S/ }).waitFor();
+      assert.equal(await dialog.getByRole('textbox').inputValue(), '2 TX');
+      await dialog.getByRole('textbox').fill('2 TB');
+      await page.keyboard.press('Enter');
+      await shown(/Each store needs a disk/);
+      await answer('TiKV disk ?', '1 TB');
+      await button('Add to topology').waitFor();
+      const frame = await (await page.locator('#frames iframe:not(.coming)').elementHandle())?.contentFrame();
+      assert.ok(frame);
+      assert.deepEqual(await audit(frame, everyRule), []);
+      await button('Add to topology').click();
+      await shown(/The nodes are enough/);
+      await undo();
+      await shown(/Add \d+ TiKV now/);
+    },
+  );
+}
