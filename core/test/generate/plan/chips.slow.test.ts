@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
+import type { InputFile } from '#core/workspace/files';
 import { answered, chipsIn, pasted, read } from './pasted';
 
 /** Where one subnet says nothing, the reader knows the zones. */
@@ -29,7 +30,7 @@ describe('the chips for a firm answer', () => {
   };
   for (const name of Object.keys(pasted) as (keyof typeof pasted)[])
     it(`lead from ${name} to verdicts of survive and size`, () => {
-      let files = pasted[name]();
+      let files: readonly InputFile[] = pasted[name]();
       let page = read(files);
       const seen: string[] = [];
       while (page.ranked.needed.length > 0 && seen.length < 4) {
@@ -43,7 +44,7 @@ describe('the chips for a firm answer', () => {
     });
 
   it('leave no assumption that names a key of the plan, once all are answered', () => {
-    let files = pasted['all components']();
+    let files: readonly InputFile[] = pasted['all components']();
     for (let [chip] = chipsIn(files); chip !== undefined; [chip] = chipsIn(files)) {
       const { key } = chip;
       ({ files } = answered(files, key, given));

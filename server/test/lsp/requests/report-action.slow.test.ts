@@ -45,17 +45,17 @@ describe('language server: the buttons of a report', () => {
     assert.match((await act(uri, action)).message ?? '', /have changed/);
   });
 
-  it('adds the nodes of the headline, also from the report of the plan', async () => {
+  it('adds the nodes of the headline, after which they are enough', async () => {
     const uri = client.openAt('file:///order/topology.yaml', topologyText(3, 1));
-    const plan = client.openAt(
+    client.openAt(
       'file:///order/topology.plan.yaml',
       'workload: { data: 2 TB }\nhardware: { tikv: { disk: 1 TB } }\n',
     );
-    const action = await button(plan, 'Add to topology');
-    client.apply((await act(plan, action)).edit);
+    const action = await button(uri, 'Add to topology');
+    client.apply((await act(uri, action)).edit);
     const { html } = await client.request<ReportAnswer>('regionwise/report', { uri });
     assert.match(html, /The nodes are enough/);
-    assert.match((await act(plan, action)).message ?? '', /have changed/);
+    assert.match((await act(uri, action)).message ?? '', /have changed/);
   });
 
   it('asks for a next step, and creates the plan', async () => {
