@@ -2,7 +2,7 @@ import { type ExtensionContext, commands as editorCommands, l10n, type Uri, work
 import { commands, readTab } from '../../server/src/protocol/requests';
 import { ChangePanels } from '../webview/change-panels';
 import { ImportPanel } from '../webview/import-panel';
-import { ReportPanels } from '../webview/panel';
+import { ReportPanel } from '../webview/panel';
 import { type CreateClient, Session } from './client';
 import { ClusterView } from './cluster-view/cluster-view';
 import { ClusterAtHand } from './commands/clusterAtHand';
@@ -43,7 +43,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     follows: (uri) => reports.follows(uri),
     again: (uri, shown) => void simulate(desk, uri, shown),
   });
-  const reports = new ReportPanels(context.extensionUri, session, outcomes);
+  const reports = new ReportPanel(context.extensionUri, session, outcomes);
   const changes = new ChangePanels(context.workspaceState);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const desk = { session, outcomes, reports };
@@ -78,7 +78,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     registerRulePages(session),
     registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
     atHand,
-    onCluster(commands.showReport, (uri, tab) => reports.open(uri, undefined, readTab(tab))),
+    onCluster(commands.showReport, (uri, tab) => reports.open(uri, { tab: readTab(tab) })),
     onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),
     onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
     onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),

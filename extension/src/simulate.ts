@@ -6,7 +6,7 @@ import {
   simulateRequest,
 } from '../../server/src/protocol/requests';
 import { runName } from '../../server/src/protocol/run-name';
-import type { ReportPanels } from '../webview/panel';
+import type { ReportPanel } from '../webview/panel';
 import type { Session } from './client';
 import type { Outcomes } from './outcomes';
 
@@ -14,7 +14,7 @@ import type { Outcomes } from './outcomes';
 export interface SimulationDesk {
   readonly session: Session;
   readonly outcomes: Outcomes;
-  readonly reports: ReportPanels;
+  readonly reports: ReportPanel;
 }
 
 /** Plays a run with a notification of its progress, draws the outcome on the lines of its topology and opens the report. */
@@ -37,11 +37,9 @@ export async function simulate(desk: SimulationDesk, uri: Uri, failure: Shown): 
     return;
   }
   const topology = answer.topology === undefined ? uri : Uri.parse(answer.topology);
-  if (document.version === version) {
-    desk.outcomes.draw(topology, failure, answer.lines, answer.caption);
-    await desk.reports.open(topology, { failure, answer });
-  } else {
-    // The text was edited meanwhile: the report plays the run again, with the text as it is now.
-    await desk.reports.open(topology, { failure });
-  }
+  // Where the text was edited meanwhile, the report simulates the run again.
+  await desk.reports.open(topology, {
+    shown: failure,
+    answer: document.version === version ? answer : undefined,
+  });
 }

@@ -1,12 +1,13 @@
 /**
  * Runs inside the page of the report. The page knows nothing of the editor; this makes its `data-line` elements
- * links into the source, lets its drawings and its `data-simulate` and `data-ask` buttons simulate failures, and keeps what is needed to show the page again where it was.
+ * links into the source, lets its drawings and buttons simulate failures, swaps in newer answers, and keeps what is needed
+ * to show the page again where it was.
  */
+import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
-import { connectClicks, markOutdated } from './drawing/clicks';
-import { focusedPart, focusPart } from './drawing/focus';
 import { connectInputs } from './live/inputs';
 import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
+import { connectUpdates, showStatus } from './swap/updates';
 
 interface EditorApi {
   postMessage(message: PageMessage): void;
@@ -16,40 +17,24 @@ interface EditorApi {
 declare function acquireVsCodeApi(): EditorApi;
 
 const api = acquireVsCodeApi();
-const { uri = '', tab } = document.currentScript?.dataset ?? {};
+const { uri = '' } = document.currentScript?.dataset ?? {};
 const page = document.currentScript?.nonce ?? '';
-const played = readShown(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
 
-for (const button of document.querySelectorAll<HTMLElement>('[data-simulate], [data-ask], [data-design]'))
-  button.hidden = false;
-for (const cluster of document.querySelectorAll<HTMLElement>('.cluster'))
-  connectClicks(cluster, (message) => {
-    keep();
-    api.postMessage(message);
-  });
-window.addEventListener('message', ({ data }) => {
-  if (data === 'outdated') markOutdated();
-});
+prepare('[data-simulate], [data-ask], [data-design]', (button) => button.removeAttribute('hidden'));
+connectUpdates(uri, (message) => api.postMessage(message));
 
-const state = readState(api.getState());
-const before = state?.uri === uri ? state : undefined;
-for (const id of before?.folds ?? []) document.getElementById(id)?.setAttribute('open', '');
-// The editor loads a page again when it comes back into sight; then the reader may have left its first tab.
-const isAsked = tab !== undefined && before?.page !== page;
-const isJustPlayed = played !== undefined && JSON.stringify(before?.played) !== JSON.stringify(played);
-// A new answer opens at its top, unless the reader is clicking in the drawing of the last one.
-const isClicking = before?.focus !== undefined && before.played !== undefined && before.panel === openPanel();
-if (isAsked) {
-  const cluster = document.querySelector('.cluster.open:not(#clusters)') ?? document;
-  cluster.querySelector<HTMLElement>(`[role=tab][data-tab=${tab}]`)?.click();
-} else if (before !== undefined && (!isJustPlayed || isClicking)) {
-  if (before.panel !== undefined) document.getElementById(`${before.panel}-tab`)?.click();
+const before = readState(api.getState());
+if (before?.uri === uri) {
+  for (const id of before.folds ?? []) document.getElementById(id)?.setAttribute('open', '');
+  document.getElementById(`${before.panel}-tab`)?.click();
   window.scrollTo({ top: before.scrollPx, behavior: 'instant' });
+  // The editor has loaded this page a second time, so the host may have a newer answer.
+  if (before.page === page) showStatus({ stale: 'files' });
 }
-if (before?.focus !== undefined) focusPart(before.focus);
 
 const keep = (): void => {
-  const [panel, focus] = [openPanel(), focusedPart()];
+  const panel = document.querySelector('.cluster.open .panel.open')?.id;
+  const played = readShown(JSON.parse(document.querySelector('main')?.dataset.shown ?? 'null'));
   const folds = [...document.querySelectorAll('details[id][open]')].map(({ id }) => id);
   api.setState({
     uri,
@@ -58,12 +43,12 @@ const keep = (): void => {
     folds,
     ...(panel && { panel }),
     ...(played && { played }),
-    ...(focus && { focus }),
   });
 };
 keep();
-for (const type of ['scrollend', 'toggle', 'tabchange', 'focus', 'blur'])
+for (const type of ['scrollend', 'toggle', 'tabchange'])
   window.addEventListener(type, keep, { capture: true });
+document.addEventListener(swapEvent, keep);
 
 document.addEventListener('click', (event) => {
   const target =
@@ -86,10 +71,6 @@ for (const box of boxes)
   box.addEventListener('change', () =>
     api.postMessage({ type: 'ticks', ticks: boxes.map(({ checked }) => checked) }),
   );
-
-function openPanel(): string | undefined {
-  return document.querySelector('.cluster.open .panel.open')?.id;
-}
 
 function messageOf({
   ask,

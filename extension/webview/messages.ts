@@ -1,5 +1,6 @@
 /** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
-import { type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
+import type { BrokenFile } from '../../server/src/protocol/report-page';
+import { type ReportTab, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 import { type ActMessage, readAct } from './acts/message';
 
 /** A click on something that has a place in the source. */
@@ -61,8 +62,30 @@ export type PageUpdate = { readonly serial: number } & (
   | { readonly problem: string }
 );
 
+/** The script of a page runs. A message to the page before that is lost. */
+export interface ReadyMessage {
+  readonly type: 'ready';
+  readonly uri: string;
+}
+
+/** How the report of `uri` stands, after so many `clicks` in the drawing of its page. */
+export interface ReportUpdate {
+  readonly type: 'report';
+  readonly uri: string;
+  readonly clicks: number;
+  /** A newer page to take the answer from. */
+  readonly html?: string | undefined;
+  /** The tab to open at its top. */
+  readonly tab?: ReportTab | undefined;
+  /** The answer on show is of another run, or of earlier texts. */
+  readonly stale?: 'run' | 'files';
+  /** Why the answer is not the one that was asked for. */
+  readonly notice?: BrokenFile | Pick<BrokenFile, 'sentence'> | undefined;
+}
+
 export type PageMessage =
   | ActMessage
+  | ReadyMessage
   | InputsMessage
   | DesignMessage
   | TicksMessage
@@ -81,8 +104,6 @@ export interface PageState {
   /** The ids of the open tab's panel and of the open folds. */
   readonly panel?: string;
   readonly folds?: readonly string[];
-  /** Where the focus was in the drawing. */
-  readonly focus?: string;
   /** The nonce of the page that left it. */
   readonly page?: string;
 }
@@ -95,6 +116,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
     const played = readRun(value);
     return played === undefined ? undefined : { type: 'simulate', ...played };
   }
+  if (value.type === 'ready' && typeof value.uri === 'string') return { type: 'ready', uri: value.uri };
   if (value.type === 'down') {
     const { cluster, isFirst, add, remove } = value;
     const isWhole = typeof cluster === 'string' && isTexts(add) && isTexts(remove);
@@ -119,7 +141,7 @@ export function readMessage(value: unknown): PageMessage | undefined {
 /** Reads the state of a page; nothing where it does not name a document. */
 export function readState(value: unknown): PageState | undefined {
   if (!isRecord(value) || typeof value.uri !== 'string' || value.uri === '') return undefined;
-  const { uri, scrollPx, panel, folds, focus, page } = value;
+  const { uri, scrollPx, panel, folds, page } = value;
   const played = readShown(value.played);
   return {
     uri,
@@ -127,7 +149,6 @@ export function readState(value: unknown): PageState | undefined {
     scrollPx: typeof scrollPx === 'number' && scrollPx > 0 ? scrollPx : 0,
     ...(typeof panel === 'string' && { panel }),
     ...(Array.isArray(folds) && { folds: folds.filter((id) => typeof id === 'string') }),
-    ...(typeof focus === 'string' && { focus }),
     ...(typeof page === 'string' && { page }),
   };
 }

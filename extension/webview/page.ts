@@ -1,5 +1,4 @@
 /** Makes a page of the report fit for a webview: its nonce, its security policy, and the script that leads back. */
-import type { ReportTab } from '../../server/src/protocol/requests';
 
 export interface PageSetting {
   readonly nonce: string;
@@ -9,14 +8,12 @@ export interface PageSetting {
   readonly bridge: string;
   /** The document that the report is about. */
   readonly documentUri: string;
-  /** The tab to open, whichever the reader had open before. */
-  readonly tab?: ReportTab | undefined;
 }
 
 /** Fills in a page as `regionwise/report` hands it out. */
 export function webviewPage(html: string, setting: PageSetting): string {
-  const { nonce, documentUri, tab } = setting;
-  const bridge = `<script nonce="${nonce}" data-uri="${escapeHtml(documentUri)}"${tab === undefined ? '' : ` data-tab="${tab}"`}>${setting.bridge}</script>`;
+  const { nonce, documentUri } = setting;
+  const bridge = `<script nonce="${nonce}" data-uri="${escapeHtml(documentUri)}">${setting.bridge}</script>`;
   const filled = html.replaceAll('{{nonce}}', nonce);
   return insertBefore(insertAfter(filled, /<head[^>]*>/i, policy(setting)), /<\/body>/i, bridge);
 }

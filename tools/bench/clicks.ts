@@ -36,12 +36,12 @@ async function clickTimes(browser: Browser, text: string): Promise<number[]> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
   const files = await pack(JSON.stringify({ name: 'racks', files: [{ name: 'topology.yaml', text }] }));
   await page.goto(`${pathToFileURL('out/playground.html').href}#files=${files}`);
-  const report = page.frameLocator('#frames iframe:not(.coming)');
+  const report = page.frameLocator('#frames iframe');
   const values: number[] = [];
   for (const title of parts) {
     const button = report.locator(`.panel.open [title="${title}"][aria-pressed=false]`);
     await button.waitFor();
-    const timer = await page.evaluateHandle(timeNextClick);
+    const timer = await report.locator('main').evaluateHandle(timeNextClick);
     await button.click();
     values.push(await timer.evaluate(({ elapsed }) => elapsed));
   }
@@ -49,18 +49,14 @@ async function clickTimes(browser: Browser, text: string): Promise<number[]> {
   return values.slice(1);
 }
 
-/** Runs in the page. The time is in ms, from the frame's message to the first paint of the frame that replaces it. */
+/** Runs in the frame. The time is in ms, from the click until the answer is painted. */
 function timeNextClick(): { elapsed: Promise<number> } {
   const elapsed = new Promise<number>((resolve) =>
-    addEventListener('message', ({ data }) => {
-      if (data.message?.type !== 'down') return;
-      const fromMs = performance.now();
-      document.addEventListener(
-        'load',
-        () => requestAnimationFrame(() => resolve(performance.now() - fromMs)),
-        { capture: true, once: true },
-      );
-    }),
+    addEventListener('click', ({ timeStamp: fromMs }) =>
+      document.addEventListener('swap', () =>
+        requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs))),
+      ),
+    ),
   );
   return { elapsed };
 }

@@ -1,6 +1,7 @@
 /** Turns a set of files into clusters. It joins each topology with its plan, dumps, policies and overlays. */
 
 export type { Governed, InputFile } from './files';
+export { filesAbout } from './files-about';
 export { withJoining } from './joining';
 export { isNameFor, type NameUse, namesAround, nameWithin, renamedText, sameName } from './names';
 export {

@@ -40,7 +40,8 @@ export class ClusterAtHand implements Disposable {
     // A file that was named, or a plan without a topology, is not about the last cluster.
     const otherwise = () =>
       named !== undefined || ofOneCluster.includes(kind) ? this.ask(own) : this.recall();
-    const found = kind === alsoTakes ? own?.uri : ((await this.topologyOf(own)) ?? (await otherwise()));
+    const found =
+      kind === alsoTakes ? own?.uri : ((await topologyOf(this.session, own)) ?? (await otherwise()));
     if (found === undefined) return undefined;
     // The server answers for open documents only.
     await workspace.openTextDocument(found);
@@ -52,7 +53,8 @@ export class ClusterAtHand implements Disposable {
   async withoutAsking(): Promise<Uri | undefined> {
     const editor = window.activeTextEditor;
     return (
-      this.ofActivePage() ?? (editor === undefined ? this.lastTopology() : this.topologyOf(editor.document))
+      this.ofActivePage() ??
+      (editor === undefined ? this.lastTopology() : topologyOf(this.session, editor.document))
     );
   }
 
@@ -60,8 +62,9 @@ export class ClusterAtHand implements Disposable {
     const { last } = this;
     const open = workspace.textDocuments.find(({ uri }) => uri.toString() === last?.toString());
     // To open a closed document without a name would make a new one.
-    if (open !== undefined || last === undefined || last.scheme === 'untitled') return this.topologyOf(open);
-    return this.topologyOf(await workspace.openTextDocument(last).then(undefined, () => undefined));
+    if (open !== undefined || last === undefined || last.scheme === 'untitled')
+      return topologyOf(this.session, open);
+    return topologyOf(this.session, await workspace.openTextDocument(last).then(undefined, () => undefined));
   }
 
   dispose(): void {
@@ -70,16 +73,6 @@ export class ClusterAtHand implements Disposable {
 
   private see(document: TextDocument | undefined): void {
     if (ofOneCluster.includes(kindOf(document))) this.last = document?.uri;
-  }
-
-  private async topologyOf(document: TextDocument | undefined): Promise<Uri | undefined> {
-    if (document === undefined || !isOurs(document)) return undefined;
-    // Also one that cannot be read: the command then says why, and does not answer for another cluster.
-    if (['tiup', 'operator'].includes(detectIn(document))) return document.uri;
-    const answer = await this.session.request<TopologyAnswer>(topologyRequest, {
-      uri: document.uri.toString(),
-    });
-    return answer === null ? undefined : Uri.parse(answer.uri);
   }
 
   private async recall(): Promise<Uri | undefined> {
@@ -113,6 +106,18 @@ export class ClusterAtHand implements Disposable {
     if (picked !== undefined) await window.showTextDocument(picked.uri, { preview: false });
     return picked?.uri;
   }
+}
+
+/** The topology that a document is about; nothing for a file of no cluster. */
+export async function topologyOf(
+  session: Session,
+  document: TextDocument | undefined,
+): Promise<Uri | undefined> {
+  if (document === undefined || !isOurs(document)) return undefined;
+  // Also one that cannot be read: the command then says why, and does not answer for another cluster.
+  if (['tiup', 'operator'].includes(detectIn(document))) return document.uri;
+  const answer = await session.request<TopologyAnswer>(topologyRequest, { uri: document.uri.toString() });
+  return answer === null ? undefined : Uri.parse(answer.uri);
 }
 
 function kindOf(document: TextDocument | undefined): Detected {

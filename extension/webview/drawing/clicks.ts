@@ -1,66 +1,70 @@
-/** Runs inside the page of the report: a click in a drawing fails a part or brings it back, and the host draws the page anew. */
+/** Runs inside the page of the report: a click in a drawing fails a part or brings it back, and the host sends the answer. */
+import { on, prepare } from '../../../server/src/protocol/page-events';
 import type { DownMessage } from '../messages';
+import { turnTo } from '../swap/turn-to';
 import { afterClick, isDown, type Part } from './down';
 
-/** Connects the drawings of a cluster. That of a scenario or an operation keeps its answers for one part alone. */
-export function connectClicks(cluster: HTMLElement, send: (message: DownMessage) => void): void {
-  const all = (selector: string, scope: Element = cluster) => [
-    ...scope.querySelectorAll<HTMLButtonElement>(selector),
-  ];
-  const drawings = all('.topology[data-cluster]').filter(
-    (drawing) => drawing.closest('.simulation')?.querySelector('.down') !== null,
-  );
-  const id = drawings[0]?.dataset.cluster;
-  if (id === undefined) return;
-  const chips = all('.down [data-part-down]');
-  let down = chips.map(partOf);
+/** What is down in each cluster: as its last answer says, with the clicks since then. */
+const downIn = new WeakMap<Element, readonly Part[]>();
 
-  const change = (after: Part[]) => {
-    const pathsOnlyIn = (parts: Part[], others: Part[]) =>
-      parts.map(({ path }) => path).filter((path) => !others.some((other) => other.path === path));
-    const [add, remove] = [pathsOnlyIn(after, down), pathsOnlyIn(down, after)];
-    send({ type: 'down', cluster: id, isFirst: down.length === 0, add, remove });
-    down = after;
-    markOutdated();
-    for (const drawing of drawings) drawAhead(drawing, down);
-  };
-
-  for (const chip of chips) {
-    chip.disabled = false;
-    chip.addEventListener('click', () => change(down.filter(({ path }) => path !== partOf(chip).path)));
-  }
-  for (const drawing of drawings) {
-    drawing.classList.add('live');
-    const buttons = all('[data-fail]', drawing);
-    // The overview shows the cluster as it runs, also while a failure is simulated.
-    const showsDown = () => drawing.matches('.simulation *, .choosing');
-    for (const button of buttons) {
-      const part = partOf(button);
-      button.ariaPressed = String(showsDown() && isDown(part, down));
-      button.addEventListener('click', () => {
-        if (!showsDown() && isDown(part, down)) return all('[data-tab=failures]')[0]?.click();
-        // Safari does not focus a button on a click.
-        button.focus();
-        change(afterClick(part, down, buttons.map(partOf)));
-      });
+/** Connects the drawings. That of a scenario or an operation keeps its answers for one part alone. */
+export function connectClicks(send: (message: DownMessage, clicked: HTMLElement) => void): void {
+  prepare('.cluster', (cluster) => {
+    const chips = all<HTMLButtonElement>(cluster, '.down [data-part-down]');
+    const down = chips.map(partOf);
+    downIn.set(cluster, down);
+    for (const chip of chips) chip.disabled = false;
+    for (const drawing of all(cluster, '.topology[data-cluster]')) {
+      if (drawing.closest('.simulation')?.querySelector('.down') === null) continue;
+      drawing.classList.add('live');
+      press(drawing, showsDown(drawing) ? down : []);
     }
-  }
+  });
+  on('click', '.topology.live [data-fail], [data-part-down]', (button) => {
+    const [cluster, drawing] = [button.closest('.cluster'), button.closest('.topology')];
+    const drawings = all(cluster, '.topology.live');
+    const id = drawings[0]?.dataset.cluster;
+    if (cluster === null || id === undefined) return;
+    const [part, down = []] = [partOf(button), downIn.get(cluster)];
+    if (drawing !== null && !showsDown(drawing) && isDown(part, down)) return turnTo('failures');
+    // Safari does not focus a button on a click.
+    button.focus({ preventScroll: true });
+    const after =
+      drawing === null
+        ? down.filter(({ path }) => path !== part.path)
+        : afterClick(part, down, all(drawing, '[data-fail]').map(partOf));
+    const [add, remove] = [pathsOnlyIn(after, down), pathsOnlyIn(down, after)];
+    send({ type: 'down', cluster: id, isFirst: down.length === 0, add, remove }, button);
+    downIn.set(cluster, after);
+    for (const each of drawings) drawAhead(each, after);
+  });
 }
 
-/** Fades the answers until the next page comes. */
-export function markOutdated(): void {
-  document.querySelector('main')?.setAttribute('aria-busy', 'true');
+/** The overview shows the cluster as it runs, also while a failure is simulated. */
+function showsDown(drawing: Element): boolean {
+  return drawing.matches('.simulation *, .choosing');
+}
+
+function pathsOnlyIn(parts: readonly Part[], others: readonly Part[]): string[] {
+  return parts.map(({ path }) => path).filter((path) => !others.some((other) => other.path === path));
 }
 
 function drawAhead(drawing: HTMLElement, down: readonly Part[]): void {
   drawing.classList.add('choosing');
   const falling = new Set(down.flatMap(({ nodes }) => nodes));
-  for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
+  for (const node of all(drawing, '[data-node]'))
     node.classList.toggle('falls', falling.has(node.dataset.node ?? ''));
-  for (const button of drawing.querySelectorAll<HTMLElement>('[data-fail]'))
-    button.ariaPressed = String(isDown(partOf(button), down));
+  press(drawing, down);
+}
+
+function press(drawing: HTMLElement, down: readonly Part[]): void {
+  for (const button of all(drawing, '[data-fail]')) button.ariaPressed = String(isDown(partOf(button), down));
 }
 
 function partOf({ dataset }: HTMLElement): Part {
   return { path: dataset.fail ?? dataset.partDown ?? '', nodes: dataset.nodes?.split(' ') ?? [] };
+}
+
+function all<Found extends HTMLElement>(scope: Element | null, selector: string): Found[] {
+  return [...(scope?.querySelectorAll<Found>(selector) ?? [])];
 }

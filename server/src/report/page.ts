@@ -61,6 +61,7 @@ export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}
   const body = html`<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
 <h1 class="unseen">${data.title}</h1>
 ${isAlone ? sections : html`${list}${sections}`}
+<p class="notice" role="status"></p>
 <footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
   return wholePage(data.title, language, pageStyle, body);

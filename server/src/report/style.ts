@@ -70,6 +70,11 @@ a, .link { color: var(--link); text-underline-offset: 2px; }
 .next .act { margin-left: 6px; background: var(--bg); }
 .act:hover { background: color-mix(in srgb, var(--link) 10%, var(--bg)); }
 footer { margin-top: 28px; }
+[data-stale=files] .panel { opacity: .35; }
+.notice { position: fixed; inset: auto 0 0; z-index: 4; }
+.notice > * { display: block; width: 100%; padding: 9px 18px; border-top: 2px solid var(--yellow); background: var(--raised); font-size: 13px; text-align: left; outline-offset: -2px; }
+.notice button:hover { text-decoration: underline; }
+main:has(> .notice > *) { padding-bottom: 96px; }
 
 .ok { --tone: var(--green); }
 .warning, .unknown { --tone: var(--yellow); }

@@ -16,7 +16,7 @@ export async function designs(
   mkdirSync(screenshots, { recursive: true });
   const screenshot = (name: string) => page.screenshot({ path: `${screenshots}/playground-${name}.png` });
   const dialog = page.getByRole('dialog');
-  const shown = page.frameLocator('#designs iframe:not(.coming)');
+  const shown = page.frameLocator('#designs iframe');
   const result = (text: string | RegExp) =>
     shown.locator('#result:not([inert]):has(.write:enabled)', { hasText: text });
   const data = shown.getByRole('textbox', { name: 'Data', exact: true });

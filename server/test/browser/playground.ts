@@ -207,9 +207,8 @@ export async function pasteOutput(page: Page): Promise<void> {
   await report(page).locator('body', { hasText: '10.8.2.3' }).waitFor();
 }
 
-/** The report on show; the next one waits behind it until it is drawn. */
 function report(page: Page): FrameLocator {
-  return page.frameLocator('#frames iframe:not(.coming)');
+  return page.frameLocator('#frames iframe');
 }
 
 /** Waits until the open tab shows this. */

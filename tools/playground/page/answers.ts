@@ -1,16 +1,8 @@
 import type { LSPClient } from '@codemirror/lsp-client';
 import type { Actions } from '../../../extension/webview/acts/actions';
-import { runAfter } from '../../../extension/webview/drawing/down';
-import type { PageMessage } from '../../../extension/webview/messages';
-import {
-  type ReportAnswer,
-  reportRequest,
-  type ScenariosAnswer,
-  type Shown,
-  type SimulateAnswer,
-  scenariosRequest,
-  simulateRequest,
-} from '../../../server/src/protocol/requests';
+import { type Answer, type ReportEditor, ReportHost } from '../../../extension/webview/host';
+import type { PageMessage, ReportUpdate } from '../../../extension/webview/messages';
+import { type ScenariosAnswer, type Shown, scenariosRequest } from '../../../server/src/protocol/requests';
 import {
   type SaveScenarioAnswer,
   type SaveScenarioParams,
@@ -21,9 +13,6 @@ import type { FailureMenu } from './failure-menu';
 import type { Word } from './messages';
 import { ReportFrame } from './report-frame';
 
-/** The answers wait until the typing pauses for so long. */
-const settleMs = 250;
-
 interface Elements {
   readonly region: HTMLElement;
   readonly frames: HTMLElement;
@@ -31,17 +20,12 @@ interface Elements {
   readonly message: HTMLElement;
 }
 
-type Answer = Partial<SimulateAnswer> | null;
-
-/** What the page shows of the cluster: its report, with a failure in it where one is played. */
-export class Answers {
+/** The playground's side of the report: its frame, the menu of failures, and the lines of the editors. */
+export class Answers implements ReportEditor {
+  readonly host: ReportHost;
   private readonly frame: ReportFrame;
-  private timer: number | undefined;
-  private played: Shown | undefined;
-  private isStale = false;
-  private files: Readonly<Record<string, string>> = {};
-  /** The question under way; a newer one gives it up. */
-  private asked: { readonly uri: string } = { uri: '' };
+  /** The entries of the menu for the texts as they are. */
+  private choices: Promise<ScenariosAnswer | null> | undefined;
 
   constructor(
     private readonly client: LSPClient,
@@ -50,79 +34,79 @@ export class Answers {
     private readonly elements: Elements,
     private readonly say: (word: Word) => string,
     frameScript: string,
-    private readonly actions: Actions,
+    actions: Actions,
   ) {
-    this.frame = new ReportFrame(elements.frames, frameScript, (message) => this.hear(message));
-  }
-
-  refreshSoon(): void {
-    clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.refresh(), settleMs);
-  }
-
-  /** Shows the report with this failure, or without any. */
-  play(failure: Shown | undefined): void {
-    this.played = failure;
-    this.editors.draw([]);
-    void this.refresh();
+    this.host = new ReportHost(this, actions);
+    this.frame = new ReportFrame(elements.frames, frameScript, (message) => this.host.hear(message));
   }
 
   /** Another cluster is open. The report of the one before must not stand beside it. */
   turn(): void {
+    this.choices = undefined;
+    this.host.leave();
     this.frame.clear();
-    this.play(undefined);
+    void this.host.show(this.editors.mainUri);
   }
 
-  /** The server knows more of the cluster, such as another file of it: what it was asked before counts no more. */
-  learned(): void {
-    if (this.elements.region.ariaBusy === 'true') this.isStale = true;
-    else this.refreshSoon();
+  /** A text was `edited`, or the language has changed, or the server knows more of the cluster. */
+  changed(how?: 'edited'): void {
+    this.choices = undefined;
+    if (how === 'edited') this.host.edited();
+    else this.host.refreshSoon();
   }
 
-  private async refresh(): Promise<void> {
-    clearTimeout(this.timer);
-    this.isStale = false;
-    const { client, elements, played } = this;
-    client.cancelRequest(this.asked);
-    client.sync();
-    const asked = { uri: this.editors.mainUri, ...played };
-    this.asked = asked;
-    const texts = this.editors.opened().files;
-    elements.region.ariaBusy = 'true';
-    const answer = await this.ask(asked).catch((error: { readonly message?: string }): Answer => {
-      return { problem: `${this.say('failed')}${error.message}` };
-    });
-    if (this.asked !== asked) return;
-    elements.region.ariaBusy = 'false';
-    elements.message.textContent =
-      answer === null ? this.say(this.isEmpty() ? 'empty' : 'noCluster') : (answer.problem ?? '');
-    if (this.isStale) this.refreshSoon();
-    if (this.editors.opened().files.every(({ text }, at) => text === texts[at]?.text))
-      this.editors.draw(answer?.lines ?? []);
-    if (answer === null) {
-      this.frame.clear();
-      this.menu.offer([], undefined);
-    }
-    if (!answer?.html) return;
-    this.files = answer.files ?? {};
-    this.frame.show(answer.html, asked.uri);
-    const choices = await client.request<object, ScenariosAnswer | null>(scenariosRequest, {
-      uri: asked.uri,
-    });
-    if (this.asked === asked) this.menu.offer(choices?.scenarios ?? [], played, answer.caption?.name);
-  }
-
-  private async ask(asked: { readonly uri: string }): Promise<Answer> {
-    const report = () => this.client.request<object, ReportAnswer | null>(reportRequest, asked);
+  async request<Answer>(method: string, params: object, signal: AbortSignal): Promise<Answer | null> {
     if (this.isEmpty()) return null;
-    if (this.played === undefined) return report();
-    const answer = await this.client.request<object, SimulateAnswer | null>(simulateRequest, asked);
-    // The domain may be gone from the text for now.
-    return answer?.problem === undefined ? answer : { ...(await report()), problem: answer.problem };
+    this.client.sync();
+    signal.addEventListener('abort', () => this.client.cancelRequest(params));
+    this.elements.region.ariaBusy = 'true';
+    return this.client.request<object, Answer | null>(method, params).finally(() => {
+      if (!signal.aborted) this.elements.region.ariaBusy = 'false';
+    });
+  }
+
+  load(html: string, uri: string): void {
+    this.frame.show(html, uri);
+  }
+
+  post(update: ReportUpdate): void {
+    this.frame.post(update);
+  }
+
+  explain(error?: unknown): string {
+    if (error === undefined) return this.say(this.isEmpty() ? 'empty' : 'noCluster');
+    return this.say('failed') + String(error instanceof Object && 'message' in error ? error.message : error);
+  }
+
+  showNothing(sentence: string): void {
+    this.elements.message.textContent = sentence;
+    this.menu.offer([], undefined);
+  }
+
+  async draw(shown: Shown | undefined, answer?: Answer): Promise<void> {
+    this.editors.draw(answer?.lines ?? []);
+    if (answer === undefined) return;
+    this.elements.message.textContent = '';
+    this.choices ??= this.client.request(scenariosRequest, { uri: this.host.uri });
+    const choices = await this.choices;
+    if (this.host.page === answer) this.menu.offer(choices?.scenarios ?? [], shown, answer.caption?.name);
+  }
+
+  hear(message: PageMessage): void {
+    const { host, menu } = this;
+    const uri = message.type === 'reveal' && host.uriOf(message.path);
+    if (uri) this.editors.reveal(uri, message);
+    if (message.type === 'another' || message.type === 'scenarios') menu.focus();
+    if (message.type === 'compare') menu.focus((compared) => void host.simulate({ ...host.shown, compared }));
+    if (message.type === 'save') void this.save();
+  }
+
+  isVisible(): boolean {
+    return true;
   }
 
   private async save(): Promise<void> {
-    const { compared: _, ...run } = this.played ?? {};
+    const { compared: _, ...run } = this.host.shown ?? {};
     const uri = this.editors.mainUri;
     this.client.sync();
     const answer = await this.client.request<SaveScenarioParams, SaveScenarioAnswer | null>(
@@ -137,27 +121,5 @@ export class Answers {
 
   private isEmpty(): boolean {
     return this.editors.opened().files[0]?.text.trim() === '';
-  }
-
-  private hear(message: PageMessage): void {
-    const { type } = message;
-    if (type === 'reveal') {
-      const { path } = message;
-      const uri = path === undefined ? this.editors.mainUri : this.files[path];
-      if (uri !== undefined) this.editors.reveal(uri, message);
-    } else if (type === 'act') {
-      void this.actions
-        .run(this.editors.mainUri, message)
-        .then((isDone) => (isDone ? this.refresh() : undefined));
-    } else if (type === 'simulate') {
-      const { type: _, ...run } = message;
-      this.play(run);
-    } else if (type === 'down') {
-      this.frame.outdate();
-      this.play(runAfter(this.played, message));
-    } else if (type === 'another' || type === 'scenarios') this.menu.focus();
-    else if (type === 'compare') this.menu.focus((compared) => this.play({ ...this.played, compared }));
-    else if (type === 'save') void this.save();
-    else this.play(undefined);
   }
 }

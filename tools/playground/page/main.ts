@@ -50,7 +50,7 @@ const client = new LSPClient({
       return true;
     },
     [statusNotification]: (_, { uri }: StatusParams) => {
-      if (uri === editors.mainUri) answers.learned();
+      if (uri === editors.mainUri) answers.changed();
       return true;
     },
   },
@@ -66,17 +66,17 @@ const editors = new Editors(client, byId('tabs'), byId('editors'), {
   onEdit: () => {
     if (byId('import-notes').childElementCount === 0) showImport('', []);
     offerPlan();
-    answers.refreshSoon();
+    answers.changed('edited');
     keepSoon(() => editors.opened());
   },
   onShow: () => showPane('source'),
   onPaste: (text) => void importPasted(text),
 });
 const dialog = new QuestionDialog();
-const answers = new Answers(
+const answers: Answers = new Answers(
   client,
   editors,
-  new FailureMenu(byId('failures'), byId('failure-kinds'), (failure) => answers.play(failure)),
+  new FailureMenu(byId('failures'), byId('failure-kinds'), (failure) => void answers.host.simulate(failure)),
   { region: byId('answers'), frames: byId('frames'), message: byId('message') },
   say,
   dataOf('frame-script'),
@@ -186,7 +186,7 @@ byId('language').addEventListener('click', () => {
   language = language === 'en' ? 'zh-cn' : 'en';
   speak();
   client.notification('workspace/didChangeConfiguration', { settings: null });
-  answers.refreshSoon();
+  answers.changed();
 });
 byId('show-answers').addEventListener('click', () => showPane('answers'));
 share.addEventListener('click', async () => {
@@ -215,7 +215,7 @@ async function start(): Promise<void> {
   });
   await openAddress();
   client.connect(await server);
-  answers.play(undefined);
+  answers.turn();
 }
 
 start().catch((error: unknown) => {

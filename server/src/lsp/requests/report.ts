@@ -1,5 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { type ReportAnswer, type ReportParams, readTab } from '../../protocol/requests';
+import type { ReportPage } from '../../protocol/report-page';
+import { type ReportParams, readTab } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { progressTexts } from '../messages';
 import { withProgress } from '../progress';
@@ -12,16 +13,28 @@ export async function report(
   session: Session,
   params: ReportParams,
   token: CancellationToken,
-): Promise<ReportAnswer | null> {
+): Promise<ReportPage | null> {
   const document = session.documents.get(params.uri);
   if (document === undefined) return null;
   const title = progressTexts.report[languageOf(session, document.uri)];
   const made = await withProgress(session, { title, params, token }, (...waiting) =>
     makeReport(session, document, waiting, { tab: readTab(params.tab) }),
   );
-  return made === undefined
-    ? null
-    : { title: made.title, html: made.html, files: filesOf(session, document) };
+  return made === undefined ? null : pageOf(made, filesOf(session, document));
+}
+
+/** What a client gets of a page. `files`: as `filesOf` gives them. */
+export function pageOf(
+  { title, html, paths, broken }: ReportMade,
+  files: Readonly<Record<string, string>>,
+): ReportPage {
+  return {
+    title,
+    html,
+    files,
+    sources: paths.flatMap((path) => files[path] ?? []),
+    ...(broken && { broken }),
+  };
 }
 
 /** Who waits for it: to be told how far it is, and able to cancel. */

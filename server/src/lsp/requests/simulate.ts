@@ -12,7 +12,7 @@ import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import type { SimulatedAnswer } from '../work/failure';
 import type { ReportMade } from '../work/report';
-import { filesOf, makeReport, type Waiting } from './report';
+import { filesOf, makeReport, pageOf, type Waiting } from './report';
 import { captionOf } from './run-caption';
 
 const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
@@ -121,7 +121,7 @@ async function simulateAndReport(
     made = await makeReport(session, document, [token, onMade], runs);
   } while (made !== undefined && document.revision !== revision && ++tries < reportTries);
   if (made === undefined) return null;
-  const { title, html, failure } = made;
+  const { failure } = made;
   if (failure === undefined) return nothing;
   const { sentence, ok, lines } = failure;
   const files = filesOf(session, document);
@@ -133,7 +133,7 @@ async function simulateAndReport(
   const isScenario = run.scenario !== undefined && document.revision === simulatedRevision;
   const marks = isScenario ? scenarioMarks(result, eventsLine(session, document), language) : [];
   const own = marks.map((mark) => ({ ...mark, uri: document.uri }));
-  return { ...verdict, title, html, files, sentence, ok, lines: [...stated, ...own] };
+  return { ...verdict, ...pageOf(made, files), sentence, ok, lines: [...stated, ...own] };
 }
 
 function eventsLine({ documents }: Session, scenario: OpenDocument): number {

@@ -4,7 +4,8 @@ import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
 import { describeCluster, partName, resolveFailure, type SimulateResult } from '#core/model';
-import { withJoining } from '#core/workspace';
+import { filesAbout, withJoining } from '#core/workspace';
+import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { failedParts, takesDown } from '../../protocol/run-name';
 import type { DownPart } from '../../report/links';
@@ -13,6 +14,7 @@ import { version } from '../../version';
 import { toRange } from '../convert';
 import { messages } from '../messages';
 import type { Asked } from './asked';
+import { brokenFile } from './broken-file';
 
 export interface ReportAsked extends Asked {
   /** A failure that is to be drawn in it, as `FailureAnswer` has it. */
@@ -32,6 +34,9 @@ export interface ReportAsked extends Asked {
 export interface ReportMade {
   readonly title: string;
   readonly html: string;
+  /** The paths of the files of its clusters. */
+  readonly paths: readonly string[];
+  readonly broken: BrokenFile | undefined;
   readonly failure?: {
     readonly sentence: string;
     readonly ok: boolean;
@@ -48,10 +53,18 @@ export function* report(
   const title = `${messages.report[language]} · ${path.split('/').at(-1)}`;
   const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });
   const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
-  if (played === undefined) return { title, html: reportPage(data, options) };
+  const shownClusters = analysis.clusters.filter((one) =>
+    data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
+  );
+  const about = {
+    title,
+    paths: shownClusters.flatMap((one) => filesAbout(one, analysis)),
+    broken: brokenFile(data),
+  };
+  if (played === undefined) return { ...about, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(played);
   const cluster = analysis.clusters.find((one) => clusterId(one) === simulatedIn && one.path === result.path);
-  if (cluster === undefined) return { title, html: reportPage(data, options) };
+  if (cluster === undefined) return { ...about, html: reportPage(data, options) };
   const other: SimulateResult | undefined = compared === undefined ? undefined : JSON.parse(compared);
   const clusters = data.clusters.map((one) =>
     one.id === simulatedIn && filesOf(cluster).includes(one.path)
@@ -61,7 +74,7 @@ export function* report(
   const { sentence, ok } = result.verdict;
   const down = shown && takesDown(shown) ? downParts(analysis, cluster, shown) : undefined;
   return {
-    title,
+    ...about,
     html: reportPage({ ...data, clusters }, { ...options, down }, shown),
     failure: { sentence, ok, lines: linesOf(analysis, cluster, result, language) },
   };

@@ -1,21 +1,28 @@
-/** Makes `parts` one stop for Tab, in which the arrow keys, Home and End move the focus. `onMove` hears of each move. */
-export function connectArrowKeys(parts: readonly HTMLElement[], onMove?: (part: HTMLElement) => void): void {
-  for (const [at, part] of parts.entries()) {
-    part.addEventListener('keydown', (event) => {
-      const [before, after] = [parts.at(at - 1), parts[(at + 1) % parts.length]];
-      const next = {
-        ArrowLeft: before,
-        ArrowUp: before,
-        ArrowRight: after,
-        ArrowDown: after,
-        Home: parts[0],
-        End: parts.at(-1),
-      }[event.key];
-      if (next === undefined) return;
-      event.preventDefault();
-      for (const other of parts) other.tabIndex = other === next ? 0 : -1;
-      next.focus();
-      onMove?.(next);
-    });
-  }
+import { on } from '../../protocol/page-events';
+
+/** In each `group`, the arrow keys, Home and End move the focus through the `part` elements. `onMove` hears of each move. */
+export function connectArrowKeys(group: string, part: string, onMove?: (part: HTMLElement) => void): void {
+  const partsBeside = (one: Element) => [...(one.closest(group)?.querySelectorAll<HTMLElement>(part) ?? [])];
+  on('keydown', `${group} ${part}`, (current, event) => {
+    const parts = partsBeside(current);
+    const at = parts.indexOf(current);
+    const [before, after] = [parts.at(at - 1), parts[(at + 1) % parts.length]];
+    const next = {
+      ArrowLeft: before,
+      ArrowUp: before,
+      ArrowRight: after,
+      ArrowDown: after,
+      Home: parts[0],
+      End: parts.at(-1),
+    }[event.key];
+    if (next === undefined) return;
+    event.preventDefault();
+    next.focus();
+    onMove?.(next);
+  });
+  // A group is one stop for Tab.
+  on('focusin', `${group} ${part}`, (current) => {
+    for (const other of partsBeside(current)) if (other.tabIndex === 0) other.tabIndex = -1;
+    current.tabIndex = 0;
+  });
 }

@@ -1,16 +1,19 @@
+import { on } from '../../protocol/page-events';
+
 const confirmMs = 1500;
 
 /** Lets a button copy the command before it. Where copying is refused, the command stays selected. */
-export function connectCopy(button: HTMLElement): void {
-  const code = button.previousElementSibling;
-  const label = button.textContent;
-  if (code === null) return;
-  button.addEventListener('click', () => {
+export function connectCopy(): void {
+  on('click', '[data-copied]', (button) => {
+    const { previousElementSibling: code, textContent: label } = button;
+    const { copied = '' } = button.dataset;
+    if (code === null) return;
     getSelection()?.selectAllChildren(code);
     // `navigator.clipboard` is refused in a sandboxed frame, such as the playground's.
     if (!document.execCommand('copy')) return;
     getSelection()?.removeAllRanges();
-    button.textContent = button.dataset.copied ?? '';
-    setTimeout(() => button.replaceChildren(label ?? ''), confirmMs);
+    if (label === copied) return;
+    button.textContent = copied;
+    setTimeout(() => button.textContent === copied && button.replaceChildren(label ?? ''), confirmMs);
   });
 }

@@ -1,45 +1,49 @@
+import { on, prepare } from '../../protocol/page-events';
 import { connectArrowKeys } from './arrow-keys';
 
 const gapPx = 6;
 
+const chosenPart = '[data-fail][aria-expanded]';
+
 /** Opens the answer for the failure of one part alone next to the click. An editor makes a drawing `live`, and answers itself. */
-export function connectFailures(drawing: HTMLElement): void {
-  const popup = drawing.querySelector<HTMLElement>('.popup');
-  const title = popup?.querySelector('b');
-  if (!popup || !title) return;
-  const parts = [...drawing.querySelectorAll<HTMLElement>('[data-fail]')];
-  let chosen: HTMLElement | undefined;
-
-  const choose = (part?: HTMLElement) => {
-    chosen?.removeAttribute('aria-expanded');
-    chosen = part === chosen ? undefined : part;
-    const { nodes, answer, fail = '' } = chosen?.dataset ?? {};
-    const falling = new Set(nodes?.split(' '));
-    for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
-      node.classList.toggle('falls', falling.has(node.dataset.node ?? ''));
-    drawing.classList.toggle('choosing', chosen !== undefined);
-    popup.hidden = chosen === undefined;
-    if (chosen === undefined) return;
-    chosen.ariaExpanded = 'true';
-    const name = chosen.title;
-    title.textContent = (title.dataset.title ?? '').replace('{domain}', () => name);
-    for (const [at, one] of popup.querySelectorAll('dl').entries()) one.hidden = at !== Number(answer);
-    popup.querySelector('[data-simulate]')?.setAttribute('data-simulate', fail);
-    place(popup, chosen, drawing);
-  };
-
+export function connectFailures(): void {
   document.addEventListener('click', ({ target }) => {
-    if (drawing.matches('.live') || (target instanceof Node && popup.contains(target))) return;
-    const part = parts.find((one) => one === target);
-    if (part !== undefined || chosen !== undefined) choose(part);
+    if (!(target instanceof Element) || target.closest('.popup')) return;
+    const before = document.querySelector<HTMLElement>(chosenPart);
+    const part = target.closest<HTMLElement>('.topology:not(.live) [data-fail]');
+    if (before !== null) choose(before, false);
+    if (part !== null && part !== before) choose(part, true);
   });
-  drawing.addEventListener('keydown', ({ key }) => {
-    if (key !== 'Escape' || chosen === undefined) return;
+  on('keydown', '.topology', (drawing, { key }) => {
+    const chosen = drawing.querySelector<HTMLElement>(chosenPart);
+    if (key !== 'Escape' || chosen === null) return;
     chosen.focus();
-    choose();
+    choose(chosen, false);
   });
-  connectArrowKeys(parts);
-  parts[0]?.setAttribute('tabindex', '0');
+  connectArrowKeys('.topology', '[data-fail]');
+  prepare('.topology', (drawing) => {
+    const parts = [...drawing.querySelectorAll('[data-fail]')];
+    (parts.find((part) => part === document.activeElement) ?? parts[0])?.setAttribute('tabindex', '0');
+  });
+}
+
+function choose(part: HTMLElement, isChosen: boolean): void {
+  const drawing = part.closest<HTMLElement>('.topology');
+  const popup = drawing?.querySelector<HTMLElement>('.popup');
+  const title = popup?.querySelector('b');
+  if (!drawing || !popup || !title) return;
+  const { nodes, answer, fail = '' } = part.dataset;
+  const falling = new Set(isChosen ? nodes?.split(' ') : []);
+  for (const node of drawing.querySelectorAll<HTMLElement>('[data-node]'))
+    node.classList.toggle('falls', falling.has(node.dataset.node ?? ''));
+  drawing.classList.toggle('choosing', isChosen);
+  popup.hidden = !isChosen;
+  part.ariaExpanded = isChosen ? 'true' : null;
+  if (!isChosen) return;
+  title.textContent = (title.dataset.title ?? '').replace('{domain}', () => part.title);
+  for (const [at, one] of popup.querySelectorAll('dl').entries()) one.hidden = at !== Number(answer);
+  popup.querySelector('[data-simulate]')?.setAttribute('data-simulate', fail);
+  place(popup, part, drawing);
 }
 
 /** Above the part, so that what fails stays in view; below it where the window ends. */

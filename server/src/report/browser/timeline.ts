@@ -1,45 +1,62 @@
+import { on, prepare } from '../../protocol/page-events';
 import type { Moment } from '../moments';
 
 const stepMs = 450;
 
-/** Lets the slider and the play button move the figures and the drawing through the time of a simulation. */
-export function connectTimeline(timeline: HTMLElement): void {
-  const moments: readonly Moment[] = JSON.parse(timeline.dataset.moments ?? '[]');
-  const slider = timeline.querySelector('input');
-  const play = timeline.querySelector<HTMLElement>('[data-pause]');
-  if (slider === null || play === null) return;
-  const playLabel = play.textContent;
-  let timer: number | undefined;
+/** The moments of each timeline, and the text that they were read from. */
+const known = new WeakMap<Element, { readonly text: string; readonly moments: readonly Moment[] }>();
 
-  const isAtEnd = () => slider.valueAsNumber === moments.length - 1;
-  const goTo = (index: number) => {
-    const moment = moments[index];
-    if (moment === undefined) return;
+/** Ends the play that is under way. */
+let pause: (() => void) | undefined;
+
+/** Lets the slider and the play button move the figures and the drawing through the time of a simulation. */
+export function connectTimelines(): void {
+  prepare('.timeline', (timeline) => {
+    pause?.();
+    const text = timeline.dataset.moments ?? '[]';
+    const slider = timeline.querySelector('input');
+    // Another simulation opens at its own worst moment. The same one stays where the reader left it.
+    if (slider !== null && known.get(timeline)?.text !== text) slider.value = slider.defaultValue;
+    known.set(timeline, { text, moments: JSON.parse(text) });
+    move(timeline, 0);
+  });
+  on('input', '.timeline', (timeline) => {
+    pause?.();
+    move(timeline, 0);
+  });
+  on('click', '[data-pause]', (button) => {
+    const timeline = button.closest<HTMLElement>('.timeline');
+    const wasPlaying = button.textContent === button.dataset.pause;
+    pause?.();
+    if (timeline !== null && !wasPlaying) play(timeline, button);
+  });
+}
+
+function play(timeline: HTMLElement, button: HTMLElement): void {
+  const label = button.textContent;
+  if (move(timeline, 0).isAtEnd) move(timeline, Number.NEGATIVE_INFINITY);
+  button.textContent = button.dataset.pause ?? '';
+  const timer = setInterval(() => move(timeline, 1).isAtEnd && pause?.(), stepMs);
+  pause = () => {
+    clearInterval(timer);
+    button.textContent = label;
+    pause = undefined;
+  };
+}
+
+/** Moves the slider by so many stops, and draws its moment. */
+function move(timeline: HTMLElement, stops: number): { readonly isAtEnd: boolean } {
+  const slider = timeline.querySelector('input');
+  const moments = known.get(timeline)?.moments ?? [];
+  const index = Math.max(0, (slider?.valueAsNumber ?? 0) + stops);
+  const moment = moments[index];
+  if (slider !== null && moment !== undefined) {
     slider.valueAsNumber = index;
     draw(timeline, moment);
     const figures = [...timeline.querySelectorAll('.legend li')].map(({ textContent }) => textContent);
     slider.ariaValueText = [moment.time, moment.text, ...figures].join(' · ');
-  };
-  const pause = () => {
-    window.clearInterval(timer);
-    timer = undefined;
-    play.textContent = playLabel;
-  };
-  const start = () => {
-    if (isAtEnd()) goTo(0);
-    play.textContent = play.dataset.pause ?? '';
-    timer = window.setInterval(() => {
-      goTo(slider.valueAsNumber + 1);
-      if (isAtEnd()) pause();
-    }, stepMs);
-  };
-
-  play.addEventListener('click', () => (timer === undefined ? start() : pause()));
-  slider.addEventListener('input', () => {
-    pause();
-    goTo(slider.valueAsNumber);
-  });
-  goTo(slider.valueAsNumber);
+  }
+  return { isAtEnd: index >= moments.length - 1 };
 }
 
 function draw(timeline: HTMLElement, { time, text, values, states, fills }: Moment): void {

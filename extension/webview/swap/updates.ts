@@ -1,0 +1,67 @@
+/** Runs inside the page of the report: takes in what its host sends. */
+import { swapEvent } from '../../../server/src/protocol/page-events';
+import { connectClicks } from '../drawing/clicks';
+import { holdPlace } from '../drawing/place';
+import type { PageMessage, ReportUpdate } from '../messages';
+import { mainOf, morph } from './morph';
+import { turnTo } from './turn-to';
+
+/** Sends the clicks in the drawing, and shows each answer that knows of all of them. */
+export function connectUpdates(uri: string, send: (message: PageMessage) => void): void {
+  let clicks = 0;
+  /** The last click that has no answer yet. */
+  let clicked: HTMLElement | undefined;
+  connectClicks((message, button) => {
+    [clicks, clicked] = [clicks + 1, button];
+    send(message);
+    if (!document.querySelector('main[data-stale]')) showStatus({ stale: 'run' });
+  });
+  window.addEventListener('message', ({ data }: MessageEvent<ReportUpdate | null>) => {
+    if (data?.type !== 'report' || data.uri !== uri || data.clicks !== clicks) return;
+    const { html, tab } = data;
+    if (html !== undefined) {
+      // The reader may have turned to another tab since the click.
+      swap(html, tab === undefined && clicked?.checkVisibility() ? clicked : undefined);
+      clicked = undefined;
+    }
+    showStatus(data);
+    if (tab !== undefined) turnTo(tab);
+  });
+  send({ type: 'ready', uri });
+}
+
+function swap(html: string, clicked: HTMLElement | undefined): void {
+  const [main, fresh] = [document.querySelector('main'), mainOf(html)];
+  if (main === null || fresh === null) return;
+  const hadFocus = document.hasFocus() && main.contains(document.activeElement);
+  const returnToPlace = clicked && holdPlace(clicked);
+  morph(main, fresh);
+  document.documentElement.lang = /<html lang="([\w-]+)"/.exec(html)?.[1] ?? '';
+  document.dispatchEvent(new Event(swapEvent));
+  if (clicked && main.querySelector('.panel:not(.open) .simulation')) turnTo('failures');
+  returnToPlace?.();
+  if (hadFocus && !main.contains(document.activeElement))
+    main.querySelector<HTMLElement>('.cluster.open [aria-selected=true]')?.focus({ preventScroll: true });
+}
+
+/** Fades what is stale, and says why where no answer is under way. */
+export function showStatus({ stale, notice }: Pick<ReportUpdate, 'stale' | 'notice'>): void {
+  const main = document.querySelector('main');
+  const bar = main?.querySelector('.notice');
+  if (!main || !bar) return;
+  main.ariaBusy = stale !== undefined && notice === undefined ? 'true' : null;
+  if (stale === undefined) delete main.dataset.stale;
+  else main.dataset.stale = stale;
+  const line = notice && noticeLine(notice);
+  // A screen reader repeats a line that is put in again.
+  if (line === undefined) bar.replaceChildren();
+  else if (!line.isEqualNode(bar.firstChild)) bar.replaceChildren(line);
+}
+
+/** With a place, it is a link to that line. */
+function noticeLine({ sentence, ...place }: NonNullable<ReportUpdate['notice']>): HTMLElement {
+  const line = document.createElement('line' in place ? 'button' : 'span');
+  Object.assign(line.dataset, place);
+  line.textContent = sentence;
+  return line;
+}
