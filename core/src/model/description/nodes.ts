@@ -1,5 +1,6 @@
 /** The processes of a cluster and where they stand, as plain data: by their labels, else by their neighbours' on one machine. */
 
+import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { shownStateOf } from '../../input/cluster/as-running';
@@ -42,6 +43,8 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels, namespace } = instance;
     const machine = machines.get(instance) ?? '';
+    const own = ownDomains(instance);
+    const around = shared.get(machine) ?? own;
     return {
       id,
       role,
@@ -54,7 +57,7 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       machineName: host?.value ?? id,
       ...(host === undefined ? {} : { address: host.value }),
       labels: labels.map(({ key, value }) => ({ key, value })),
-      domains: new Map([...(shared.get(machine) ?? []), ...ownDomains(instance)]),
+      domains: around === own ? own : new Map([...around, ...own]),
     };
   });
 }
@@ -70,18 +73,18 @@ export function domainOf({ domains }: Node, key: string): string | undefined {
 }
 
 /** As PD reads labels: without case, and the first of two counts. */
-function ownDomains({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> {
-  return new Map(
+const ownDomains = remembered(({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> =>
+  new Map(
     [...labels, ...plannedDomains]
       .reverse()
       .filter(({ value }) => value !== '')
       .map(({ key, value }) => [key.toLowerCase(), value]),
-  );
-}
+  ));
 
 /** The one value that the stores of a machine have; nothing where they contradict one another. */
 function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string> {
-  const places = stores.map(ownDomains);
+  const places = stores.map((store) => ownDomains(store));
+  if (places.length === 1 && places[0] !== undefined) return places[0];
   const keys = new Set(places.flatMap((own) => [...own.keys()]));
   return new Map(
     [...keys].flatMap((key) => {

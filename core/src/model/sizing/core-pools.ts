@@ -18,7 +18,7 @@ export interface CorePool {
  * The machine's cores, those that `numa_node` or `numa_cores` pin the process to, and its own quota. All of them limit it.
  * Empty where no file gives any.
  */
-export function corePools(instance: Instance): CorePool[] {
+export const corePools = remembered((instance: Instance): readonly CorePool[] => {
   const { cpuCores, machineCores } = instance.resources;
   const pinned = pinnedCores(instance);
   const pools: CorePool[] = pinned === undefined ? [] : [pinned];
@@ -26,7 +26,7 @@ export function corePools(instance: Instance): CorePool[] {
   if (cpuCores !== undefined && cpuCores.origin !== 'plan')
     pools.push({ key: undefined, cores: cpuCores.value });
   return pools.filter(({ cores }) => cores > 0);
-}
+});
 
 /** Servers with NUMA mostly have two sockets. */
 const usualNumaNodes = 2;

@@ -36,11 +36,23 @@ const byMonth = remembered((_: Description) => new Map<number, readonly SpaceBud
 export function spaceBudgetsOf(cluster: Description, month: number): readonly SpaceBudget[] {
   return cached(byMonth(cluster), month, () => {
     const partsOf = partsReader(cluster, month);
-    return [
-      ...usedDisks(cluster).flatMap((disk) => diskBudget(cluster, disk, partsOf)),
-      ...buckets(cluster, month),
-    ];
+    // Most disks have one instance, and a thousand of them are of a few kinds.
+    const alone = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
+    const budgetOf = (disk: Disk) => {
+      const make = () => diskBudget(cluster, disk, partsOf);
+      if (disk.instances.length > 1) return make();
+      const bySize = cached(alone, partsOf(disk.instances[0]), () => new Map<number | undefined, SpaceBudget[]>());
+      return cached(bySize, disk.totalBytes, make).map((model) => copyFor(model, disk));
+    };
+    return [...usedDisks(cluster).flatMap(budgetOf), ...buckets(cluster, month)];
   });
+}
+
+/** The budget of another disk of the same size, whose only instance has the same parts. */
+function copyFor(model: SpaceBudget, { instances }: Disk): SpaceBudget {
+  const { id } = instances[0];
+  const parts = model.parts.map((part) => (part.of === undefined ? part : { ...part, of: id }));
+  return { ...model, scope: id, instances, parts };
 }
 
 /** Bytes of the smallest disk that holds what any one node of the role writes in `month`. For roles that hold no Regions. */
