@@ -41,6 +41,12 @@ exports.limitHeapGrowth = () => {
     require('node:v8').setFlagsFromString('--heap-growing-percent=100');
 };
 
+/**
+ * V8 starts with 1 MiB for new objects and doubles it, so a short command collects garbage nine times. This lets it
+ * reach its full size in one step. Call this before `load`, too.
+ */
+exports.growHeapAtOnce = () => require('node:v8').setFlagsFromString('--semi-space-growth-factor=16');
+
 function readWrapped(bundle) {
   const bytes = fs.readFileSync(bundle);
   const source = bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');

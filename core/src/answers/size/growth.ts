@@ -9,7 +9,7 @@ import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result
 import { dataAfter, monthsUntil } from '../../model/sizing/months';
 import type { Subject } from '../../model/sizing/subject';
 import { dateAfter, dateRemark } from './dates';
-import { usableBytes } from './usable';
+import { usableAt, usableBytes } from './usable';
 
 const messages = {
   already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
@@ -66,6 +66,18 @@ export function growthOf(cluster: Description): GrowthRow[] {
     .sort((a, b) => a.month - b.month);
 }
 
+/** Until the limit `lowSpace`, without the samples that a range needs. Infinite where it is not reached, or not known. */
+export function monthsUntilLowSpace(cluster: Description): number {
+  const { subject, sheet } = cluster.demand;
+  const growth = subject.plan?.workload.growth;
+  const data = sheet.value('data');
+  if (growth === undefined || data === undefined) return Number.POSITIVE_INFINITY;
+  const most = usableAt(cluster, sheet, lowSpaceShare(cluster), 'mid');
+  return most === undefined
+    ? Number.POSITIVE_INFINITY
+    : monthsUntil(data.mid, most, growth, 'mid');
+}
+
 /** A row as the result has it, with its date if `today` is known. */
 export function toGrowthLimit(
   { message: told, ...row }: GrowthRow,
@@ -107,10 +119,15 @@ interface Limit {
   readonly name: Message;
 }
 
+/** The share of a disk that data may fill before PD places nothing more on it. */
+function lowSpaceShare({ demand: { subject, sheet } }: Description): number {
+  return subject.cluster.replication.lowSpaceRatio.value - (sheet.value('placeholder_share')?.mid ?? 0);
+}
+
 function limitsOf(cluster: Description): Limit[] {
   const { subject, sheet } = cluster.demand;
   const ratio = subject.cluster.replication.lowSpaceRatio.value;
-  const lowSpace = ratio - (sheet.value('placeholder_share')?.mid ?? 0);
+  const lowSpace = lowSpaceShare(cluster);
   const usable = sheet.value('usable_share')?.mid ?? lowSpace;
   const headroom = sheet.value('headroom')?.mid ?? 0;
   const limits: Limit[] = [];

@@ -12,21 +12,26 @@ import type { End } from '../../model/sizing/growing';
  * Nothing where the disks or the profile's factors are not known.
  */
 export function usableBytes(cluster: Description, sheet: Sheet, share: number): Interval | undefined {
-  const perByte = sheet.value('disk_per_byte');
+  // The more a byte takes on disk, the fewer fit.
+  const [low, mid, high] = (['high', 'mid', 'low'] as const).map((end) =>
+    usableAt(cluster, sheet, share, end),
+  );
+  return low === undefined || mid === undefined || high === undefined ? undefined : { low, mid, high };
+}
+
+/** The same with one end of what a byte takes on disk. The middle needs no samples. */
+export function usableAt(cluster: Description, sheet: Sheet, share: number, end: End): number | undefined {
+  if (cluster.demand.subject.shapes.tikv.diskBytes === undefined) return undefined;
+  const perByte = sheet.value('disk_per_byte')?.[end];
   // Data that takes no room fits without end: an override or a measurement that cannot be.
-  if (perByte === undefined || perByte.low <= 0 || cluster.demand.subject.shapes.tikv.diskBytes === undefined)
-    return undefined;
+  if (perByte === undefined || perByte <= 0) return undefined;
   const stores = allUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
     shares.flatMap(({ component, room }, at) =>
       component === 'tikv' && room > 0 ? [{ room, disk: group.processes[at]?.diskWeight ?? 0 }] : [],
     ),
   );
   if (stores.length === 0) return undefined;
-  const at = (end: End): number => {
-    const log = sheet.value('raft_log')?.[end] ?? 0;
-    const onDisk = Math.min(...stores.map(({ disk, room }) => (disk * share - log) / room));
-    return Math.max(0, onDisk / perByte[end] - (sheet.value('mvcc_garbage')?.[end] ?? 0));
-  };
-  // The more a byte takes on disk, the fewer fit.
-  return { low: at('high'), mid: at('mid'), high: at('low') };
+  const log = sheet.value('raft_log')?.[end] ?? 0;
+  const onDisk = Math.min(...stores.map(({ disk, room }) => (disk * share - log) / room));
+  return Math.max(0, onDisk / perByte - (sheet.value('mvcc_garbage')?.[end] ?? 0));
 }

@@ -1,3 +1,4 @@
+import { present } from '../../base/collections/present';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Label, Resources } from './cluster';
 import type { Sourced } from './source';
@@ -96,26 +97,20 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
   const { cpuCores, memoryBytes, numaNodes } = host;
   const disk = diskOf(instance, host, stores);
   const limits = instance.resources;
-  const [cores, memory, room] = [
-    smaller(limits.cpuCores, cpuCores),
-    smaller(limits.memoryBytes, memoryBytes),
-    smaller(limits.diskBytes, disk?.part),
-  ];
-  return {
-    ...(cores === undefined ? {} : { cpuCores: cores }),
-    ...(memory === undefined ? {} : { memoryBytes: memory }),
-    ...(cpuCores === undefined ? {} : { machineCores: cpuCores }),
-    ...(memoryBytes === undefined ? {} : { machineMemoryBytes: memoryBytes }),
-    ...(disk?.wholeBytes === undefined ? {} : { machineDiskBytes: disk.wholeBytes }),
-    ...(room === undefined ? {} : { diskBytes: room }),
-    ...(disk?.smallFirstDisk === undefined || room !== disk.part
-      ? {}
-      : { smallFirstDisk: disk.smallFirstDisk }),
-    ...(disk?.iops === undefined ? {} : { diskIops: disk.iops }),
-    ...(disk?.bytesPerSecond === undefined ? {} : { diskBytesPerSecond: disk.bytesPerSecond }),
-    ...(disk?.shared === undefined ? {} : { sharedDisk: disk.shared }),
-    ...(numaNodes === undefined ? {} : { numaNodes }),
-  };
+  const diskBytes = smaller(limits.diskBytes, disk?.part);
+  return present<Resources>({
+    cpuCores: smaller(limits.cpuCores, cpuCores),
+    memoryBytes: smaller(limits.memoryBytes, memoryBytes),
+    machineCores: cpuCores,
+    machineMemoryBytes: memoryBytes,
+    machineDiskBytes: disk?.wholeBytes,
+    diskBytes,
+    smallFirstDisk: diskBytes === disk?.part ? disk?.smallFirstDisk : undefined,
+    diskIops: disk?.iops,
+    diskBytesPerSecond: disk?.bytesPerSecond,
+    sharedDisk: disk?.shared,
+    numaNodes,
+  });
 }
 
 function smaller(

@@ -59,12 +59,14 @@ export function copyRulesOf({
         JSON.stringify(labelConstraints),
       );
       return [...alike.values()].map((merged) => ({
-        ...merged[0],
         component: isForTiflash(merged[0]) ? 'tiflash' : 'tikv',
         count: sum(merged.map(({ count }) => count)),
-        leads: Math.min(...merged.map(({ role }) => leadOrder[role])),
+        labelConstraints: merged[0].labelConstraints,
+        locationLabels: merged[0].locationLabels,
+        isolationLevel: merged[0].isolationLevel,
         dataClass,
         share,
+        leads: Math.min(...merged.map(({ role }) => leadOrder[role])),
       }));
     })
     .filter(({ share }) => share > 0);

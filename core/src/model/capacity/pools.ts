@@ -76,16 +76,22 @@ function measuredApart(nodes: readonly Equipped[], observed: Observed): (role: R
 /** The budget of the machine or of each Pod, and the cap of each process that has one of its own. */
 function memoryPools(nodes: readonly Equipped[]): Pool[] {
   const idle = nodes.map(({ hardware }) => hardware?.memory?.idleBytes ?? 0);
-  const pool = { resource: 'memory', idle, reserved: 0, foreign: 0 } as const;
+  const pool = (capacity: number | undefined, users: readonly number[], reserved = 0, foreign = 0): Pool => ({
+    resource: 'memory',
+    capacity,
+    users,
+    reserved,
+    foreign,
+    idle,
+  });
   return nodes.flatMap(({ hardware }, index) => {
     if (hardware?.memory === undefined) return [];
     const { totalBytes, capBytes, systemBytes, otherBytes, isPod } = hardware.memory;
     const users = isPod ? [index] : [...nodes.keys()];
-    const whole = { ...pool, capacity: totalBytes, users, reserved: systemBytes, foreign: otherBytes };
     const isCapped = capBytes !== undefined && capBytes !== totalBytes;
     return [
-      ...(index === users[0] ? [whole] : []),
-      ...(isCapped ? [{ ...pool, capacity: capBytes, users: [index] }] : []),
+      ...(index === users[0] ? [pool(totalBytes, users, systemBytes, otherBytes)] : []),
+      ...(isCapped ? [pool(capBytes, [index])] : []),
     ];
   });
 }

@@ -73,13 +73,15 @@ export function domainOf({ domains }: Node, key: string): string | undefined {
 }
 
 /** As PD reads labels: without case, and the first of two counts. */
-const ownDomains = remembered(({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> =>
-  new Map(
-    [...labels, ...plannedDomains]
-      .reverse()
-      .filter(({ value }) => value !== '')
-      .map(({ key, value }) => [key.toLowerCase(), value]),
-  ));
+const ownDomains = remembered(
+  ({ labels, plannedDomains = [] }: Instance): ReadonlyMap<string, string> =>
+    new Map(
+      [...labels, ...plannedDomains]
+        .reverse()
+        .filter(({ value }) => value !== '')
+        .map(({ key, value }) => [key.toLowerCase(), value]),
+    ),
+);
 
 /** The one value that the stores of a machine have; nothing where they contradict one another. */
 function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string> {

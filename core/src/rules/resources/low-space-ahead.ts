@@ -1,4 +1,4 @@
-import { growthOf } from '../../answers/size/growth';
+import { monthsUntilLowSpace } from '../../answers/size/growth';
 import { localized } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { monthMs, printMonths } from '../../model/results/amounts';
@@ -33,9 +33,9 @@ data for hours or days.',
     const sized = sizedOf(cluster, context);
     if (sized === undefined) return;
     const { plan, described } = sized;
-    const row = growthOf(described).find(({ limit }) => limit === 'lowSpace');
+    const months = monthsUntilLowSpace(described);
     const growth = plan?.workload.growth?.at;
-    if (row === undefined || row.reached || row.month > monthsAhead || growth === undefined) return;
+    if (months === 0 || Math.floor(months) > monthsAhead || growth === undefined) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
       template: {
@@ -43,7 +43,7 @@ data for hours or days.',
         'zh-cn': '磁盘使用率约在 {time}后达到 {share}，届时 PD 将停止向其放置副本。',
       },
       args: {
-        time: localized((language) => printMonths(Math.max(1, row.month) * monthMs, language)),
+        time: localized((language) => printMonths(Math.max(1, Math.floor(months)) * monthMs, language)),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
       related: [related(growth, { en: 'The planned growth.', 'zh-cn': '计划的增长。' })],

@@ -12,7 +12,7 @@ import { type Choose, everyOutcome, takeFirst } from '../choice';
 import { checkRegion, type RegionCheckResult } from '../controller/check-region';
 import { fitRegion } from '../fit/fit-region';
 import type { RegionFit } from '../fit/region-fit';
-import { type ClusterView, regionStores } from '../model/cluster-view';
+import { type ClusterView, regionStores, tracedView } from '../model/cluster-view';
 import type { Operator } from '../model/operator';
 import { isDown, peerOnStore, type Region } from '../model/region';
 import type { Rule } from '../model/rule';
@@ -63,7 +63,7 @@ export function explainRegion(
   memory: RuleCheckerMemory = noMemory,
 ): RegionExplanation {
   const trace: TraceEntry[] = [];
-  const heard = { ...view, trace: (entry: TraceEntry) => trace.push(entry) };
+  const heard = tracedView(view, (entry) => trace.push(entry));
   const { waiting } = patrolRegion(heard, region, takeFirst, memory);
   const fit = view.config.replication.enablePlacementRules ? fitRegion(view, region) : undefined;
   return {

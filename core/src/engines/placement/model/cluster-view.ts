@@ -80,6 +80,11 @@ export function revisedView(view: ClusterView, change: Partial<Omit<ClusterView,
   return Object.assign({ nowMs, config, profile, stores, store, rules, labels, isHot }, change);
 }
 
+/** A copy whose decisions are reported to `trace`. */
+export function tracedView(view: ClusterView, trace: NonNullable<ClusterView['trace']>): ClusterView {
+  return Object.assign(revisedView(view, {}), { trace });
+}
+
 /** The stores of a Region's peers, in the order of the peers; those that PD does not know are left out. */
 export function regionStores(view: ClusterView, { peers }: Region): readonly Store[] {
   return storesOfPeers(view, peers);

@@ -2,8 +2,6 @@
 import type { ReplicationConfig } from '../model/config';
 import type { Rule, RuleGroup } from '../model/rule';
 
-const wholeKeySpace = { startKey: '', endKey: '' } as const;
-
 /** `pd/default` as the replication settings say; with witnesses allowed half of the copies are witnesses. */
 export function defaultRules(
   { maxReplicas, locationLabels, isolationLevel }: ReplicationConfig,
@@ -11,7 +9,8 @@ export function defaultRules(
 ): readonly Rule[] {
   const witnesses = allowsWitness && maxReplicas >= 3 ? Math.trunc(maxReplicas / 2) : 0;
   const voters: Rule = {
-    ...wholeKeySpace,
+    startKey: '',
+    endKey: '',
     groupId: 'pd',
     id: 'default',
     index: 0,
@@ -33,12 +32,13 @@ export const tiflashGroup: RuleGroup = { id: 'tiflash', index: 120, override: fa
 /** A table's copies on TiFlash: learners on stores of that engine. */
 export function tiflashRule(
   id: string,
-  range: { readonly startKey: string; readonly endKey: string },
+  { startKey, endKey }: { readonly startKey: string; readonly endKey: string },
   count: number,
   locationLabels: readonly string[],
 ): Rule {
   return {
-    ...range,
+    startKey,
+    endKey,
     groupId: tiflashGroup.id,
     id,
     index: tiflashGroup.index,

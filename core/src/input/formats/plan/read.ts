@@ -1,5 +1,6 @@
 /** Reads `<topology>.plan.yaml`. What is wrong is a finding; what is right is used. */
 
+import { present } from '../../../base/collections/present';
 import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
@@ -80,14 +81,6 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     ...checkFormulas(formulas),
   ];
   return { plan, findings };
-}
-
-/** An object of the values that are there: absent keys stay absent. */
-function present<T extends object>(values: { readonly [K in keyof T]: T[K] | undefined }): T {
-  const kept = Object.entries(values).filter(([, value]) => value !== undefined);
-  // The keys and the types of their values are those of `T`; only undefined ones were dropped, which `T`
-  // allows.
-  return Object.fromEntries(kept) as T;
 }
 
 function oneOf<T extends string>(

@@ -1,5 +1,7 @@
 /** What is known of every configuration key of a component, by version. */
 
+import { cached } from '../../../base/collections/maps';
+import { once } from '../../../base/collections/remembered';
 import { atLeast, broughtBy, parseVersion } from '../../../base/facts/versions';
 import { catalogueText } from './generated/config';
 import {
@@ -69,20 +71,13 @@ export interface ConfigKey {
 
 /** Everything known of a component's keys, in no particular order. Decoded at the first call. */
 export function configKeys(component: ConfigComponent): ReadonlyMap<string, ConfigKey> {
-  const known = made.get(component);
-  if (known !== undefined) return known;
-  const keys = new Map<string, ConfigKey>();
-  for (const [section, rows] of Object.entries(packed().keys[component] ?? {})) {
-    for (const row of rows) add(keys, component, section, row, packed().rare[row[4]] ?? {});
-  }
-  made.set(component, keys);
-  return keys;
+  return cached(made, component, () => new Map([...lazyKeys(component)].map(([name, key]) => [name, key()])));
 }
 
 /** A key, also by another name that its program takes. Of a learner, TiKV's where it has none of its own. */
 export function configKey(component: ConfigComponent, key: string): ConfigKey | undefined {
-  const found = configKeys(component).get(key);
-  return found === undefined && component === 'tiflash-learner' ? configKeys('tikv').get(key) : found;
+  const found = lazyKeys(component).get(key)?.();
+  return found === undefined && component === 'tiflash-learner' ? configKey('tikv', key) : found;
 }
 
 /** Every English meaning once, and every value that is written as text. */
@@ -100,19 +95,24 @@ function packed(): PackedTable {
 
 let table: PackedTable | undefined;
 const made = new Map<ConfigComponent, ReadonlyMap<string, ConfigKey>>();
+const indexed = new Map<ConfigComponent, ReadonlyMap<string, () => ConfigKey>>();
 
-function add(
-  keys: Map<string, ConfigKey>,
-  component: ConfigComponent,
-  section: string,
-  row: PackedKey,
-  rare: PackedRare,
-): void {
-  const path = (name: string) => (section === '' ? name : `${section}.${name}`);
-  const key = unpacked(component, path(row[0]), row, rare);
-  if (row[0] === '*') return; // The learner inherits TiKV's keys: `configKey` looks there.
-  keys.set(key.key, key);
-  for (const alias of rare.a ?? []) keys.set(path(alias), key);
+/** By name and alias. A file sets few of the keys, so each is unpacked when it is first asked for. */
+function lazyKeys(component: ConfigComponent): ReadonlyMap<string, () => ConfigKey> {
+  return cached(indexed, component, () => {
+    const keys = new Map<string, () => ConfigKey>();
+    for (const [section, rows] of Object.entries(packed().keys[component] ?? {})) {
+      const path = (name: string) => (section === '' ? name : `${section}.${name}`);
+      for (const row of rows) {
+        if (row[0] === '*') continue; // The learner inherits TiKV's keys: `configKey` looks there.
+        const rare = packed().rare[row[4]] ?? {};
+        const key = once(() => unpacked(component, path(row[0]), row, rare));
+        keys.set(path(row[0]), key);
+        for (const alias of rare.a ?? []) keys.set(path(alias), key);
+      }
+    }
+    return keys;
+  });
 }
 
 function unpacked(component: ConfigComponent, path: string, row: PackedKey, rare: PackedRare): ConfigKey {

@@ -41,7 +41,11 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     const budgetOf = (disk: Disk) => {
       const make = () => diskBudget(cluster, disk, partsOf);
       if (disk.instances.length > 1) return make();
-      const bySize = cached(alone, partsOf(disk.instances[0]), () => new Map<number | undefined, SpaceBudget[]>());
+      const bySize = cached(
+        alone,
+        partsOf(disk.instances[0]),
+        () => new Map<number | undefined, SpaceBudget[]>(),
+      );
       return cached(bySize, disk.totalBytes, make).map((model) => copyFor(model, disk));
     };
     return [...usedDisks(cluster).flatMap(budgetOf), ...buckets(cluster, month)];
@@ -69,7 +73,7 @@ function diskBudget(
 ): SpaceBudget[] {
   const isTextbook = subject.plan?.profile?.value === 'textbook';
   const all = instances.flatMap((instance) =>
-    partsOf(instance).map((part) => ({ ...part, of: instance.id })),
+    partsOf(instance).map((part) => ({ of: instance.id, ...part })),
   );
   // The text counts only its own factors.
   const taken = all.filter(({ name }) => !isTextbook || name !== 'repair');
