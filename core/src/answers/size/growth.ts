@@ -73,9 +73,7 @@ export function monthsUntilLowSpace(cluster: Description): number {
   const data = sheet.value('data');
   if (growth === undefined || data === undefined) return Number.POSITIVE_INFINITY;
   const most = usableAt(cluster, sheet, lowSpaceShare(cluster), 'mid');
-  return most === undefined
-    ? Number.POSITIVE_INFINITY
-    : monthsUntil(data.mid, most, growth, 'mid');
+  return most === undefined ? Number.POSITIVE_INFINITY : monthsUntil(data.mid, most, growth, 'mid');
 }
 
 /** A row as the result has it, with its date if `today` is known. */
