@@ -296,7 +296,7 @@ describe('a node that a file shows as down', () => {
     );
     assert.match(resultOf(why(files)).outcome.headline, /PD has no majority/);
     const { sentence = '' } = resultOf(survive(files, { require: 'machine' })).safety ?? {};
-    assert.match(sentence, /Already down: pd=.*tidb=.*store=/);
+    assert.match(sentence, /Already down: pd-.*:4000.*:20160/);
   });
 
   it('is up again once its comment is deleted', () => {

@@ -1,13 +1,20 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
 /** The side bar, in the workspace of the imported cluster: one of its three stores is down. */
-export async function clusterView(workbench: Workbench, tally: Tally): Promise<void> {
+export async function clusterView(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const row = (words: RegExp) => page.locator('.sidebar .monaco-list-row', { hasText: words }).first();
 
   await tally.step('the side bar judges a closed file, marks what is down, and fails a machine', async () => {
     await workbench.closeAll();
+    writeFileSync(
+      join(editor.workspace, '../inherited/cluster/second.scenario.yaml'),
+      'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',
+    );
     await workbench.clickUntil(
       page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }),
       row(/^10\.8\.2\.1\s*down/),
@@ -21,6 +28,10 @@ export async function clusterView(workbench: Workbench, tally: Tally): Promise<v
       },
       row(/^10\.8\.3\.1\s*down/),
     );
+  });
+
+  await tally.step('the side bar says how many scenarios fail', async () => {
+    await row(/^Scenarios\s*1 of 1 fails/).waitFor();
     await workbench.screenshot('cluster-view');
   });
 }

@@ -36,7 +36,7 @@ async function main(): Promise<void> {
     await changes(workbench, editor, tally);
     await design(workbench, editor, tally);
     await importClipboard(workbench, editor, tally);
-    await clusterView(workbench, tally);
+    await clusterView(workbench, editor, tally);
     tally.close();
   } finally {
     await browser.close();

@@ -140,7 +140,7 @@ describe('the formats of survive', () => {
   it('text: columns below one another, in Chinese too', () => {
     for (const language of ['en', 'zh-cn']) {
       const { out } = desk.run(['survive', 'shop.yaml', '--top', '9', '--lang', language]);
-      assert.match(out, /zone=z1 \+ zone=z2 +3 +✕ .* 100 ?%/);
+      assert.match(out, /z1 \+ z2 +3 +✕ .* 100 ?%/);
       assert.ok(!out.includes('\u001b'));
     }
   });

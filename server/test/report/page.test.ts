@@ -86,7 +86,12 @@ describe('the report page', () => {
     ['overview', ['✓ Survives the loss of any one zone', 'Findings ✓1 note', 'Instances (15)']],
     [
       'failures',
-      ['✓ Survives the loss of zone z3', 'Data lost none', 'The cluster at 18 s', 'one zone ✓ stays up'],
+      [
+        '✓ Survives the loss of zone z3',
+        'Data lost none',
+        'failed requests 0 % Regions missing a copy 100 %',
+        'one zone ✓ stays up',
+      ],
     ],
     ['capacity', ['Role Has Needs', 'Memory of', 'Fullest TiKV disk']],
   ] as const) {

@@ -171,7 +171,7 @@ describe('language server: its commands', () => {
     assert.deepEqual(answers, []);
     assert.ok(!asked[2]?.some((title) => title.startsWith('Zone z3')), 'a part is offered once');
     assert.ok(!asked.at(-1)?.some((title) => title.includes(' disk ·')), 'a PD has no disk to fail');
-    assert.match(told.join(), /^✕ All data is offline: PD has no majority/);
+    assert.match(told.join(), /^✕ Half of the data is offline/);
   });
 
   it('ask in Chinese', async () => {

@@ -68,7 +68,7 @@ describe('language server: the lenses of a plan', () => {
 
   it('have no tick above a finding about the reserve or about growth', async () => {
     const rows = [
-      ['data: 2.2 TB', /^objectives: ▲ After a failure, .* needs [\d.]+ % of its disk space/],
+      ['data: 2.2 TB', /^objectives: ▲ If [\d.]+ fails, z1 needs [\d.]+ % of its disk space/],
       ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Holds today, but capacity runs short$/],
       ['data: 1 TB', /^objectives: ✓ /],
     ] as const;
