@@ -20,7 +20,7 @@ const messages = {
 const monthsApart = 3;
 
 /** The earliest first. */
-export function additionsOf(needs: readonly Need[], language: Language, today?: string): Addition[] {
+export function additionsOf(needs: readonly Pick<Need, 'component' | 'present' | 'byMonth'>[], language: Language, today?: string): Addition[] {
   const additions: Addition[] = [];
   for (const { component, present, byMonth } of needs) {
     let has = present;

@@ -171,6 +171,12 @@ export function needOf(
   language: Language,
   today?: string,
 ): Omit<Need, 'costPerMonth'> {
+  const byMonth = countsByMonth(order, counters, horizon);
+  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language, today) };
+}
+
+/** The middle count of an order for each month up to the horizon. */
+export function countsByMonth(order: Order, counters: readonly Counter[], horizon: number): Need['byMonth'] {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
   const countIn = (month: number) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;
@@ -181,8 +187,7 @@ export function needOf(
     const middle = (from + to) >> 1;
     return [...between(from, middle), ...between(middle, to)];
   };
-  const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
-  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language, today) };
+  return [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
 }
 
 /**

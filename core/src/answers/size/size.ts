@@ -182,7 +182,8 @@ export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string):
   return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
 }
 
-function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
+/** None where the files do not give what the figure needs. */
+export function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
   if (!isKnown(row, context, sheet)) return [];
   const derivation = sheet.derivation(row.formula, context.language);
   return derivation === undefined ? [] : [figure(context, `${row.name}${suffix}`, row.scope, derivation)];

@@ -1,5 +1,6 @@
 /** What a cluster survives, how long it is enough and what it costs, as `survive`, `size` and the lens say it. */
 
+import { glanceAtSize } from '../../answers/size/glance';
 import { listedCost } from '../../answers/size/listed';
 import { surviving } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';
@@ -8,15 +9,14 @@ import { errorsFirst, withErrors } from '../../check/errors-first';
 import type { Cluster } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import type { SizeResult } from '../../model/results/size-result';
+import type { SizeGlance } from '../../model/results/size-result';
 import type { Workspace } from '../../workspace/workspace';
-import { sizeDescribed } from '../size';
 
 export interface Prospects {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
   /** Null where `size` refuses, because no count of nodes is enough. */
-  readonly size: SizeResult | null;
+  readonly size: SizeGlance | null;
   /** Why `size` refuses. */
   readonly sizeProblem?: string;
   /** USD a month for the nodes that the files list. Null where a machine has no price. */
@@ -40,7 +40,7 @@ export function* prospectsOf(
   yield;
   const { outcome } = yield* surviving(described, { language });
   yield;
-  const size = sizeDescribed(cluster, plan, language, { today });
+  const size = glanceAtSize(described, { language, today });
   yield;
   return {
     survival: errorsFirst(outcome, cluster, workspace, language),

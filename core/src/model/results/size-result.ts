@@ -43,6 +43,16 @@ export interface SizeResult extends Warned {
   readonly assumptions: readonly string[];
 }
 
+/** What the bars and the curve show of a `SizeResult`. `figures` may be only those of storage and hot data. */
+export interface SizeGlance
+  extends Warned,
+    Pick<SizeResult, 'profile' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
+  /** `byMonth` has at least the horizon. */
+  readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth'> & {
+    readonly count: Pick<Interval, 'mid'>;
+  })[];
+}
+
 /** A backup and a restore are of the data at the horizon. The import is the first load of today's data. */
 export interface Duration {
   readonly what: 'backup' | 'restore' | 'import';

@@ -1,0 +1,55 @@
+/** The verdict of `size` with its bars and its curve, quickly enough for a slider. */
+
+import type { Result } from '../../base/result';
+import { profiles } from '../../engines/formula/catalogue';
+import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
+import type { Description } from '../../model/description/describe';
+import type { SizeGlance } from '../../model/results/size-result';
+import { fillSheet } from '../../model/sizing/sheet';
+import { withOutageFirst } from '../survive/outage-first';
+import { additionsOf } from './additions';
+import { countersOf, usualHorizon as horizon } from './count-nodes';
+import { figureContextOf } from './figures/figure';
+import { hotDataInputs } from './figures/hot-data';
+import { figureRows } from './figures/rows';
+import { limitCurve } from './limit-curve';
+import { countsByMonth, ordersOf } from './needs';
+import { outOfReach } from './out-of-reach';
+import { figureOf, judgeOrders, type SizeOptions } from './size';
+
+/** The figures that stand below the bars. None of them depends on a count. */
+const ownFigures = /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
+
+/**
+ * Each part is that of `sizeCluster` for the usual horizon. It leaves out what takes further searches: the ranges of the
+ * counts, the counts of the other profile, and what to measure next.
+ */
+export function glanceAtSize(described: Description, options: Omit<SizeOptions, 'horizon'>): Result<SizeGlance> {
+  const { language, today } = options;
+  const { demand } = described;
+  const counters = countersOf(described, demand);
+  const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
+  if (problem !== undefined) return { ok: false, problem };
+  const orders = ordersOf(described, horizon, demand, counters);
+  const short = orders.flatMap((order) =>
+    order.short === null ? [] : { component: order.component, present: order.present, byMonth: countsByMonth(order, counters, horizon) },
+  );
+  const { outcome } = judgeOrders(described, orders, horizon, language, undefined, additionsOf(short, language, today));
+  const profile = demand.subject.plan?.profile?.value ?? 'physical';
+  const other = profiles.find((name) => name !== profile) ?? profile;
+  const context = figureContextOf(described, language);
+  const [own, second] = [demand.sheet.with(hotDataInputs(described)), fillSheet(demand.subject, other).sheet];
+  const result: SizeGlance = {
+    outcome,
+    profile,
+    needs: orders.map(({ component, present, count: { mid } }) => ({ component, present, count: { mid }, byMonth: [{ month: horizon, count: mid }] })),
+    budgets: mergedBudgets(budgetsOf(described, horizon)),
+    budgetsToday: mergedBudgets(budgetsOf(described, 0)),
+    figures: figureRows.flatMap((row) => [
+      ...(ownFigures.test(row.name) ? figureOf(context, own, row, '') : []),
+      ...(row.name === 'storage.provisioned' ? figureOf(context, second, row, `@${other}`) : []),
+    ]),
+    curve: limitCurve(described, counters, orders, { horizon, language, today }),
+  };
+  return { ok: true, result: withOutageFirst(result, described, language) };
+}
