@@ -1,5 +1,5 @@
 import { groupBy } from '../base/collections/maps';
-import { remembered } from '../base/collections/remembered';
+import { remembered, rememberedPair } from '../base/collections/remembered';
 import type { Finding, Severity } from '../base/findings/finding';
 import { encodingFinding, syntaxFindings } from '../base/findings/syntax';
 import type { Language } from '../base/messages/message';
@@ -178,10 +178,10 @@ function compareText(a: string, b: string): number {
 }
 
 /** The errors that `check` reports in the files of one cluster and in its plan. An outage is no error of the files. */
-export function clusterErrors(cluster: Cluster, workspace: Workspace): Finding[] {
+export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Workspace): readonly Finding[] => {
   const rules = catalogue.filter((rule) => rule.severity === 'error' && rule !== offlineNow);
   return findingsIn(cluster, workspace, rules, ['error'], undefined);
-}
+});
 
 /** The errors and the warnings there. Their fixes have not been tried. */
 export function clusterTroubles(

@@ -29,8 +29,14 @@ export interface Counter {
   readonly range: (month: number) => Interval;
 }
 
-/** A counter for each component but PD. */
-export function countersOf(cluster: Description, demand: Demand): Counter[] {
+/** A counter for each component but PD. Lenses, rules and answers share what it has found for the cluster's own demand. */
+export function countersOf(cluster: Description, demand: Demand): readonly Counter[] {
+  return demand === cluster.demand ? ownCounters(cluster) : newCounters(cluster, demand);
+}
+
+const ownCounters = remembered((cluster: Description) => newCounters(cluster, cluster.demand));
+
+function newCounters(cluster: Description, demand: Demand): Counter[] {
   const { growth, qpsGrowth } = demand.subject.plan?.workload ?? {};
   const order = [...leastNodes(cluster.demand.subject).keys()];
   return searchesFor(cluster)

@@ -13,6 +13,11 @@ export interface MatrixOptions {
   readonly top?: number;
 }
 
+export interface LevelOptions extends MatrixOptions {
+  /** Leaves out the pairs of domains. The outcome does not look at them. */
+  readonly isSingle?: boolean;
+}
+
 /** Equivalent failures, judged together. */
 export interface JudgedClass extends FailureClass {
   readonly judgement: Judgement;
@@ -28,15 +33,16 @@ export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
   judge: Judge,
-  { all: listed = false }: MatrixOptions,
+  { all: listed = false, isSingle = false }: LevelOptions,
   count?: Count,
 ): Generator<void, JudgedClass[]> {
   if (count !== undefined && domains.length <= countedMax) {
-    return yield* judged(yield* countedClasses(domains, equivalence, count, listed), judge);
+    return yield* judged(yield* countedClasses(domains, equivalence, count, listed, isSingle), judge);
   }
   const footings = domains.map((domain) => equivalence.footing(domain));
   const singles = new Classes(listed);
   for (const footing of footings) singles.put(footing.key, footing, undefined, 1);
+  if (isSingle) return yield* judged(singles.all(), judge);
   const pairs = new Classes(listed);
   if (listed) everyPair(footings, equivalence, pairs);
   else countPairs(footings, equivalence, pairs);
@@ -63,6 +69,7 @@ function* countedClasses(
   equivalence: Equivalence,
   count: Count,
   listed: boolean,
+  isSingle: boolean,
 ): Generator<void, readonly FailureClass[]> {
   const footings = domains.map((domain) => equivalence.footing(domain));
   const keys = new Map<string, number>();
@@ -75,7 +82,7 @@ function* countedClasses(
   const [singles, pairs] = [new Classes(listed), new Classes(listed)];
   for (const [index, a] of footings.entries()) {
     singles.put(numbered(a.key, count([a.domain])), a, undefined, 1);
-    for (const b of footings.slice(index + 1)) {
+    for (const b of isSingle ? [] : footings.slice(index + 1)) {
       pairs.put(numbered(equivalence.pair(a, b), count([a.domain, b.domain])), a, b, 1);
     }
     yield;

@@ -3,6 +3,7 @@ import { joinSentences, punctuation } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
+import type { AnswerOutcome } from '../../model/results/outcome';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
 import { judgingAlone } from './alone';
@@ -10,7 +11,7 @@ import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
 import { survivalClasses } from './data-classes';
 import { failureKeyOf, judge } from './judge';
-import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
+import { type Judge, judgingLevel, levelResult, type MatrixOptions, type LevelOptions } from './matrix';
 import { type SurvivalModel, survivalModels } from './model';
 import { locationSteps } from './next';
 import { withOutageFirst } from './outage-first';
@@ -61,9 +62,17 @@ export function* surviving(
   return { ...result, verdict: now.sentence + punctuation[language].sentence + verdict, next: now.next };
 }
 
+/** The outcome of `surviving`, which single failures decide. It takes a fraction of the time. */
+export function* survivalOutcome(cluster: Description, language: Language): Generator<unknown, AnswerOutcome> {
+  const result = yield* judgingFailures(cluster, { language, isSingle: true }, undefined);
+  return withOutageFirst(result, cluster, language).outcome;
+}
+
+type Options = SurviveOptions & LevelOptions;
+
 function* judgingFailures(
   cluster: Description,
-  options: SurviveOptions,
+  options: Options,
   question: SafetyQuestion | undefined,
 ): Generator<unknown, SurviveResult> {
   const { language } = options;
@@ -150,7 +159,7 @@ const [settledShare, judgedShare] = [0.4, 0.9];
 
 type Answer = Pick<SurviveResult, 'verdict' | 'levels' | 'cuts' | 'alone'>;
 
-function* answering(model: SurvivalModel, options: SurviveOptions): Generator<unknown, Answer> {
+function* answering(model: SurvivalModel, options: Options): Generator<unknown, Answer> {
   const { language, all, top } = options;
   const refused = refusedPart(model);
   if (refused !== undefined) {
@@ -167,19 +176,21 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
     judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
+  const levels = judged.map(({ level, classes }) => levelResult(level, classes, options));
+  if (options.isSingle) return { verdict: '', levels, cuts: [] };
   const alone = options.alone === true ? yield* judgingAlone(model, answer, keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
   const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
   return {
     verdict: joinSentences([...verdictMessages(model, judged, language), ...nowhere, ...refusals], language),
-    levels: judged.map(({ level, classes }) => levelResult(level, classes, options)),
+    levels,
     cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
     ...(alone === undefined ? {} : { alone }),
   };
 }
 
-function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<unknown, DataClassResult> {
+function* classResult(model: SurvivalModel, options: Options): Generator<unknown, DataClassResult> {
   const { names, rules } = model.data;
   return {
     names,

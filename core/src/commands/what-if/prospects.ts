@@ -2,7 +2,7 @@
 
 import { glanceAtSize } from '../../answers/size/glance';
 import { listedCost } from '../../answers/size/listed';
-import { surviving } from '../../answers/survive/survive';
+import { survivalOutcome } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
@@ -38,7 +38,7 @@ export function* prospectsOf(
   const plan = workspace.plans.get(cluster);
   const described = describeCluster(cluster, plan);
   yield;
-  const { outcome } = yield* surviving(described, { language });
+  const outcome = yield* survivalOutcome(described, language);
   yield;
   const size = glanceAtSize(described, { language, today });
   yield;
