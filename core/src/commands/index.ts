@@ -8,6 +8,7 @@ export { orderFix } from './order-fix';
 export { report, reporting } from './report';
 export { simulatingOn, withObjectives } from './simulate';
 export { sizeDescribed } from './size';
+export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';
 export type { WhatIfTile } from './what-if/tiles';
 export { WhatIf, type WhatIfResult } from './what-if/what-if';

@@ -1,9 +1,12 @@
 /** The machines to add, and by when. */
 
+import { fewest } from '../../base/collections/fewest';
 import { type Language, message, render, type Template } from '../../base/messages/message';
 import type { Addition, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
+import type { Order } from './order';
+import type { Step } from './verdict/order-headline';
 
 const messages = {
   now: {
@@ -20,7 +23,7 @@ const messages = {
 const monthsApart = 3;
 
 /** The earliest first. */
-export function additionsOf(needs: readonly Pick<Need, 'component' | 'present' | 'byMonth'>[], language: Language, today?: string): Addition[] {
+export function additionsOf(needs: readonly Need[], language: Language, today?: string): Addition[] {
   const additions: Addition[] = [];
   for (const { component, present, byMonth } of needs) {
     let has = present;
@@ -42,4 +45,27 @@ export function additionsOf(needs: readonly Pick<Need, 'component' | 'present' |
     }
   }
   return additions.sort((a, b) => a.month - b.month);
+}
+
+/**
+ * The first two additions of an order, and the rest as a third: a headline names no more. It asks `countIn` for a few
+ * months only, since each is a search.
+ */
+export function firstAdditions(
+  { component, present, count: { mid: total }, short }: Order,
+  countIn: (month: number) => number,
+  horizon: number,
+  today: string | undefined,
+): Step[] {
+  const steps: Step[] = [];
+  for (let [has, guess] = [present, short?.month ?? 0]; has < total; ) {
+    const isRest = steps.length === 2;
+    const month = isRest
+      ? horizon
+      : (fewest((tried) => tried >= guess - 1 && countIn(tried) > has, guess, horizon) ?? horizon);
+    const count = Math.max(countIn(month), countIn(Math.min(horizon, month + monthsApart - 1)));
+    steps.push({ component, month, date: dateAfter(today, month), more: count - has, count });
+    [has, guess] = [count, Math.min(horizon, month + monthsApart)];
+  }
+  return steps;
 }

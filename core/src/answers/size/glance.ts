@@ -7,34 +7,38 @@ import type { Description } from '../../model/description/describe';
 import type { SizeGlance } from '../../model/results/size-result';
 import { fillSheet } from '../../model/sizing/sheet';
 import { withOutageFirst } from '../survive/outage-first';
-import { additionsOf } from './additions';
+import { firstAdditions } from './additions';
 import { countersOf, usualHorizon as horizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { hotDataInputs } from './figures/hot-data';
 import { figureRows } from './figures/rows';
 import { limitCurve } from './limit-curve';
-import { countsByMonth, ordersOf } from './needs';
+import { monthlyCount, ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { figureOf, judgeOrders, type SizeOptions } from './size';
 
 /** The figures that stand below the bars. None of them depends on a count. */
-const ownFigures = /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
+const ownFigures =
+  /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
 
 /**
  * Each part is that of `sizeCluster` for the usual horizon. It leaves out what takes further searches: the ranges of the
  * counts, the counts of the other profile, and what to measure next.
  */
-export function glanceAtSize(described: Description, options: Omit<SizeOptions, 'horizon'>): Result<SizeGlance> {
+export function glanceAtSize(
+  described: Description,
+  options: Omit<SizeOptions, 'horizon'>,
+): Result<SizeGlance> {
   const { language, today } = options;
   const { demand } = described;
   const counters = countersOf(described, demand);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem };
   const orders = ordersOf(described, horizon, demand, counters);
-  const short = orders.flatMap((order) =>
-    order.short === null ? [] : { component: order.component, present: order.present, byMonth: countsByMonth(order, counters, horizon) },
-  );
-  const { outcome } = judgeOrders(described, orders, horizon, language, undefined, additionsOf(short, language, today));
+  const steps = orders
+    .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
+    .sort((a, b) => a.month - b.month);
+  const { outcome } = judgeOrders(described, orders, horizon, language, undefined, steps);
   const profile = demand.subject.plan?.profile?.value ?? 'physical';
   const other = profiles.find((name) => name !== profile) ?? profile;
   const context = figureContextOf(described, language);
@@ -42,7 +46,12 @@ export function glanceAtSize(described: Description, options: Omit<SizeOptions, 
   const result: SizeGlance = {
     outcome,
     profile,
-    needs: orders.map(({ component, present, count: { mid } }) => ({ component, present, count: { mid }, byMonth: [{ month: horizon, count: mid }] })),
+    needs: orders.map(({ component, present, count: { mid } }) => ({
+      component,
+      present,
+      count: { mid },
+      byMonth: [{ month: horizon, count: mid }],
+    })),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     figures: figureRows.flatMap((row) => [

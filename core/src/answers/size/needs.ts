@@ -163,6 +163,13 @@ function monitoringOrder(cluster: Description, demand: Demand, horizon: number):
   return [{ ...order, each, because: 'disk-space' }];
 }
 
+/** The middle count of an order in a month. */
+export function monthlyCount(order: Order, counters: readonly Counter[]): (month: number) => number {
+  const counter =
+    order.because === null ? undefined : counters.find(({ component }) => component === order.component);
+  return (month) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;
+}
+
 /** An order with its count for each month up to the horizon, and its sentence. */
 export function needOf(
   order: Order,
@@ -171,15 +178,7 @@ export function needOf(
   language: Language,
   today?: string,
 ): Omit<Need, 'costPerMonth'> {
-  const byMonth = countsByMonth(order, counters, horizon);
-  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language, today) };
-}
-
-/** The middle count of an order for each month up to the horizon. */
-export function countsByMonth(order: Order, counters: readonly Counter[], horizon: number): Need['byMonth'] {
-  const counter =
-    order.because === null ? undefined : counters.find(({ component }) => component === order.component);
-  const countIn = (month: number) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;
+  const countIn = monthlyCount(order, counters);
   // The load only grows, so the months between two with equal counts have that count too.
   const between = (from: number, to: number): number[] => {
     if (to - from <= 1 || countIn(from) === countIn(to))
@@ -187,7 +186,8 @@ export function countsByMonth(order: Order, counters: readonly Counter[], horizo
     const middle = (from + to) >> 1;
     return [...between(from, middle), ...between(middle, to)];
   };
-  return [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
+  const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
+  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language, today) };
 }
 
 /**

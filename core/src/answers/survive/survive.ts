@@ -11,7 +11,7 @@ import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
 import { survivalClasses } from './data-classes';
 import { failureKeyOf, judge } from './judge';
-import { type Judge, judgingLevel, levelResult, type MatrixOptions, type LevelOptions } from './matrix';
+import { type Judge, judgingLevel, type LevelOptions, levelResult, type MatrixOptions } from './matrix';
 import { type SurvivalModel, survivalModels } from './model';
 import { locationSteps } from './next';
 import { withOutageFirst } from './outage-first';
@@ -63,7 +63,10 @@ export function* surviving(
 }
 
 /** The outcome of `surviving`, which single failures decide. It takes a fraction of the time. */
-export function* survivalOutcome(cluster: Description, language: Language): Generator<unknown, AnswerOutcome> {
+export function* survivalOutcome(
+  cluster: Description,
+  language: Language,
+): Generator<unknown, AnswerOutcome> {
   const result = yield* judgingFailures(cluster, { language, isSingle: true }, undefined);
   return withOutageFirst(result, cluster, language).outcome;
 }

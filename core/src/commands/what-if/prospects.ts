@@ -7,14 +7,17 @@ import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
 import type { Cluster } from '../../input/cluster/cluster';
-import { describeCluster } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { SizeGlance } from '../../model/results/size-result';
 import type { Workspace } from '../../workspace/workspace';
 
-export interface Prospects {
+export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
+}
+
+export interface Capacity {
   /** Null where `size` refuses, because no count of nodes is enough. */
   readonly size: SizeGlance | null;
   /** Why `size` refuses. */
@@ -33,19 +36,27 @@ export interface ProspectOptions {
 export function* prospectsOf(
   cluster: Cluster,
   workspace: Workspace,
-  { language, today }: ProspectOptions,
+  options: ProspectOptions,
 ): Steps<Prospects> {
-  const plan = workspace.plans.get(cluster);
-  const described = describeCluster(cluster, plan);
-  yield;
+  const { language } = options;
+  const described = describeCluster(cluster, workspace.plans.get(cluster));
   const outcome = yield* survivalOutcome(described, language);
+  const capacity = yield* capacityOf(described, options);
+  return {
+    ...capacity,
+    survival: errorsFirst(outcome, cluster, workspace, language),
+    size: capacity.size && withErrors(capacity.size, cluster, workspace, language),
+  };
+}
+
+/** The same without survival, and whatever errors the files have. */
+export function* capacityOf(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
-  const size = glanceAtSize(described, { language, today });
+  const size = glanceAtSize(described, options);
   yield;
   return {
-    survival: errorsFirst(outcome, cluster, workspace, language),
-    size: size.ok ? withErrors(size.result, cluster, workspace, language) : null,
-    ...(!size.ok && { sizeProblem: render(size.problem, language) }),
+    size: size.ok ? size.result : null,
+    ...(!size.ok && { sizeProblem: render(size.problem, options.language) }),
     costUsd: listedCost(described) ?? null,
   };
 }

@@ -6,7 +6,7 @@ import { printNumber } from '../../base/units/print';
 import { monthsMost } from '../../model/capacity/limit/deciding';
 import { formatShortOutcome, type OutcomeStatus } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
-import type { Prospects } from './prospects';
+import type { Capacity, Prospects } from './prospects';
 
 const messages = {
   survival: { en: 'Survival', 'zh-cn': '容灾' },
@@ -50,7 +50,7 @@ export interface Lasting extends Pick<WhatIfTile, 'status' | 'detail'> {
 }
 
 /** The first limit, as the curve of `size` has it. A verdict that is worse than the curve outranks it. */
-export function lastingOf({ size, sizeProblem }: Prospects, language: Language): Lasting {
+export function lastingOf({ size, sizeProblem }: Capacity, language: Language): Lasting {
   const format = formatIn(language);
   const short = { month: 0, text: format(messages.short), status: 'failed' } as const;
   if (size === null) return { ...short, ...(sizeProblem && { detail: sizeProblem }) };

@@ -30,7 +30,7 @@ const messages = {
     'zh-cn': '无法修改 {name} 节点：其配置段或规划文件的 hosts 是别名或写法特殊。请手动修改。',
   },
   overloaded: {
-    en: 'The plan has measured {share} of the CPUs of {name}. {count} of these nodes could not carry that load.',
+    en: 'The plan has measured {share} of the CPUs of {name}. That load does not fit on {count} of these nodes.',
     'zh-cn': '规划文件中 {name} 的实测 CPU 使用率为 {share}，{count} 个节点无法承担该负载。',
   },
   scheduled: {

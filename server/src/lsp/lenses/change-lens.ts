@@ -1,13 +1,16 @@
 /** Under the lenses of each section that differs from the deployed version: how it differs. A click opens the change plan. */
 import type { Phrase } from '#core/answers';
-import { asMap, formatIn, groupBy } from '#core/base';
+import { asMap, formatIn, groupBy, punctuation } from '#core/base';
 import { findPath, isIn } from '#core/input';
+import { width } from '#core/model';
 import { commands, type Deployed } from '../../protocol/requests';
 import { toRange } from '../convert';
 import { deployedName, readToday } from '../documents/deployed';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
+import { type ChangeWords, noChange } from '../work/change';
+import { lineColumns } from './lens-line';
 import { type LensRow, linesBetween } from './lens-rows';
 
 /** So long the text must rest before it is compared. */
@@ -21,24 +24,42 @@ interface Comparison {
   /** The texts that were compared. */
   basis: string;
   deployed: Deployed;
-  phrases: readonly Phrase[];
+  words: ChangeWords;
 }
 
 const comparisons = new WeakMap<OpenDocument, Comparison>();
 
 /** What the last comparison found, so that no other lens waits for git. */
 export function changeRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
-  const { phrases = [], deployed = document.deployed } = comparisons.get(document) ?? {};
-  const format = formatIn(languageOf(session, document.uri));
+  const { words = noChange, deployed = document.deployed } = comparisons.get(document) ?? {};
+  const { phrases, priceTag } = words;
+  const language = languageOf(session, document.uri);
+  const format = formatIn(language);
   const placed = phrases.flatMap((phrase) => {
     const lines = linesOf(phrase, document, reading);
-    return lines === undefined ? [] : [{ lines, text: phrase.text }];
+    return lines === undefined ? [] : [{ lines, ...phrase }];
   });
+  // The whole change has one price tag. It stands at the stores if they change.
+  const tagged = placed.find(({ role }) => role === 'tikv') ?? placed[0];
+  const { comma } = punctuation[language];
   return [...groupBy(placed, ({ lines }) => lines.first).values()].map((own) => {
     const name = deployedName(session, deployed).split('/').at(-1);
     const texts = own.map(({ text }) => text).join(' · ');
     const count = format(own.length === 1 ? messages.oneChange : messages.changes, { count: own.length });
-    const titles = [`Δ ${name}: ${texts}`, `Δ ${texts}`, `Δ ${name}: ${count}`, `Δ ${count}`, 'Δ'];
+    const plain = [`Δ ${name}: ${texts}`, `Δ ${texts}`, `Δ ${name}: ${count}`, `Δ ${count}`, 'Δ'];
+    const shorts = own.map(({ short }) => short).join(' · ');
+    const parts = own.some((one) => one === tagged) ? priceTag : [];
+    const tags = parts.map((_, at) => parts.slice(0, parts.length - at).join(comma));
+    const priced = tags.flatMap((tag) =>
+      [`${name}: ${texts}`, `${name}: ${shorts}`, shorts, count].map((change) =>
+        own.length === phrases.length
+          ? `Δ ${change}${comma}${tag}`
+          : format(messages.changeInAll, { change, tag }),
+      ),
+    );
+    const fitting = priced.find((title) => width(title) <= lineColumns);
+    const titles =
+      fitting === undefined ? plain : [fitting, ...plain.filter((title) => width(title) < width(fitting))];
     const command = { command: commands.compareDeployed, arguments: [document.uri, deployed] };
     return { lines: own[0].lines, lenses: [{ titles, command }] };
   });
@@ -70,7 +91,7 @@ export function compareSoon(session: Session, document: OpenDocument): void {
     underWay: Promise.resolve(),
     basis: '',
     deployed: document.deployed,
-    phrases: [],
+    words: noChange,
   };
   comparisons.set(document, comparison);
   const round = ++comparison.round;
@@ -100,12 +121,12 @@ async function compare(
     : undefined;
   const basis = JSON.stringify([deployed, asked]);
   if (!isCurrent() || basis === comparison.basis) return;
-  const phrases =
-    asked === undefined ? [] : await session.longWork.do({ work: 'difference', asked, document });
-  if (phrases === undefined || !isCurrent()) return;
+  const words =
+    asked === undefined ? noChange : await session.longWork.do({ work: 'difference', asked, document });
+  if (words === undefined || !isCurrent()) return;
   const isSame =
-    deployed === comparison.deployed && JSON.stringify(phrases) === JSON.stringify(comparison.phrases);
-  Object.assign(comparison, { basis, deployed, phrases });
+    deployed === comparison.deployed && JSON.stringify(words) === JSON.stringify(comparison.words);
+  Object.assign(comparison, { basis, deployed, words });
   if (isSame) return;
   delete document.current?.lenses;
   if (session.client.refreshesCodeLenses) await session.connection.sendRequest('workspace/codeLens/refresh');

@@ -1,8 +1,8 @@
 import { differenceOf, type Phrase, phrasesOf } from '#core/answers';
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
-import { type ChangeFiles, changing, openBoth } from '#core/commands';
-import type { ChangeResult } from '#core/model';
+import { type ChangeFiles, changing, openBoth, priceTag } from '#core/commands';
+import { type ChangeResult, describeCluster } from '#core/model';
 import { type InputFile, withNeighbours } from '#core/workspace';
 import type { Asked } from './asked';
 
@@ -26,27 +26,42 @@ export function* change(
   return answer.ok ? answer.result : { problem: render(answer.problem, language) };
 }
 
+/** A change as its lenses show it. */
+export interface ChangeWords {
+  readonly phrases: readonly Phrase[];
+  /** What the whole change costs, and how much longer the cluster lasts. */
+  readonly priceTag: readonly string[];
+}
+
+export const noChange: ChangeWords = { phrases: [], priceTag: [] };
+
 /**
  * The words of its summary, without a play. None where the two cannot be compared, and none where the files are as in git:
  * what dumps beside them show otherwise is drift, and has findings.
  */
-export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown, Phrase[]> {
-  const { today, wanted } = asked;
+export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown, ChangeWords> {
+  const { today, wanted, language } = asked;
   const written = wanted.filter(({ state }) => state !== true);
-  if ('folder' in today && written.length < wanted.length) {
-    const edits = yield* phrases({ ...asked, wanted: written });
-    if (edits.length === 0) return edits;
-  }
-  return yield* phrases(asked);
+  const hasDumps = 'folder' in today && written.length < wanted.length;
+  const edited = hasDumps ? yield* compared({ ...asked, wanted: written }) : undefined;
+  const found = hasDumps && edited === undefined ? undefined : yield* compared(asked);
+  if (found === undefined) return noChange;
+  // Each side has its own plan, as in *What if*: the measurements in it are those of its nodes.
+  const { sides, today: old, wanted: now } = (edited ?? found).both;
+  const before = describeCluster(sides.today.cluster, old.plan ?? now.plan);
+  const after = describeCluster(sides.wanted.cluster, now.plan ?? old.plan);
+  return { phrases: found.phrases, priceTag: yield* priceTag(before, after, language) };
 }
 
-function* phrases(asked: ChangeAsked): Generator<unknown, Phrase[]> {
+/** Undefined where nothing differs. */
+function* compared(asked: ChangeAsked) {
   const { language } = asked;
-  const both = openBoth(sidesOf(asked), { language });
-  if (!both.ok) return [];
+  const opened = openBoth(sidesOf(asked), { language });
+  if (!opened.ok) return undefined;
   yield;
-  const { today, wanted } = both.result.sides;
-  return phrasesOf(differenceOf(today.cluster, wanted.cluster), language);
+  const both = opened.result;
+  const phrases = phrasesOf(differenceOf(both.sides.today.cluster, both.sides.wanted.cluster), language);
+  return phrases.length === 0 ? undefined : { both, phrases };
 }
 
 function sidesOf({ path, today, wanted }: ChangeAsked): ChangeFiles {

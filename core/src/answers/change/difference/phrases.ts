@@ -8,8 +8,8 @@ import type { Difference } from './difference';
 import { changesPlacement } from './placement';
 
 const messages = {
-  adds: { en: 'adds {nodes}', 'zh-cn': '新增 {nodes}' },
-  removes: { en: 'removes {nodes}', 'zh-cn': '移除 {nodes}' },
+  adds: { en: 'adds {nodes}', 'zh-cn': '新增 {nodes}', short: { en: '+{few}', 'zh-cn': '+{few}' } },
+  removes: { en: 'removes {nodes}', 'zh-cn': '移除 {nodes}', short: { en: '−{few}', 'zh-cn': '−{few}' } },
   redeploys: { en: 'redeploys {nodes}', 'zh-cn': '重新部署 {nodes}' },
   relabels: { en: 'relabels {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
   changes: { en: 'changes {keys} of {role}', 'zh-cn': '修改 {role} 的 {keys}' },
@@ -27,6 +27,8 @@ export interface Phrase {
   /** It is about `server_configs`, and not about the section of its role. */
   readonly isShared: boolean;
   readonly text: string;
+  /** The same in fewer words where there are some: `+2 TiKV`. */
+  readonly short: string;
 }
 
 /** `2 TiKV in z2`; the instances have one role. */
@@ -57,15 +59,20 @@ export function phrasesOf(difference: Difference, language: Language): Phrase[] 
   ];
   const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
   return [
-    ...whole.map((message) => ({ role: undefined, isShared: false, text: render(message, language) })),
+    ...whole.map((message) => ({ role: undefined, isShared: false, ...wordsOf(message, language) })),
     ...[...roles].flatMap((role) =>
       messagesOf(difference, role).map((message) => ({
         role,
         isShared: message.template === messages.changes && areShared(difference, role),
-        text: render(message, language),
+        ...wordsOf(message, language),
       })),
     ),
   ];
+}
+
+function wordsOf({ template, args }: Message, language: Language): Pick<Phrase, 'text' | 'short'> {
+  const words = (wording: Template) => render(message(wording, args), language);
+  return { text: words(template), short: words(template.short ?? template) };
 }
 
 function named(keys: ReadonlySet<string>): Message | string {
@@ -83,7 +90,9 @@ function messagesOf(difference: Difference, role: Role): Message[] {
   const { added, removed, redeployed, relabelled, settings, fields, manifests } = difference;
   const about = (template: Template, instances: readonly Instance[]) => {
     const own = instances.filter((instance) => instance.role === role);
-    return own.length === 0 ? [] : [message(template, { nodes: countedNodes(difference, own) })];
+    return own.length === 0
+      ? []
+      : [message(template, { nodes: countedNodes(difference, own), few: `${own.length} ${roleName(role)}` })];
   };
   const isUpgrade = difference.before.version.value !== difference.after.version.value;
   const kinds = ['volumes', 'pods', 'quiet', 'unknown', ...(isUpgrade ? [] : ['version'])];
