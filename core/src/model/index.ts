@@ -50,7 +50,7 @@ export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';
-export type { Figure, LimitCurve, SizeResult } from './results/size-result';
+export type { Figure, LimitCurve, SizeGlance, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
 export { trouble, verdictOf } from './results/verdict';

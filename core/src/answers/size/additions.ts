@@ -60,6 +60,7 @@ export function firstAdditions(
   const steps: Step[] = [];
   for (let [has, guess] = [present, short?.month ?? 0]; has < total; ) {
     const isRest = steps.length === 2;
+    // No month long before the guess is short, so none is searched.
     const month = isRest
       ? horizon
       : (fewest((tried) => tried >= guess - 1 && countIn(tried) > has, guess, horizon) ?? horizon);

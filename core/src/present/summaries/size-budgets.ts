@@ -161,7 +161,10 @@ export function budgetScope({ scope, count }: Budget, language: Language): strin
 }
 
 /** The same budget at the horizon. */
-export function atHorizon({ budgets }: SizeResult, { resource, scope }: Budget): Budget | undefined {
+export function atHorizon(
+  { budgets }: Pick<SizeResult, 'budgets'>,
+  { resource, scope }: Budget,
+): Budget | undefined {
   return budgets.find((one) => one.resource === resource && one.scope === scope);
 }
 

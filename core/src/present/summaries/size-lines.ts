@@ -4,7 +4,7 @@ import { formatIn, type Language, type Template } from '../../base/messages/mess
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
-import type { Figure, SizeResult } from '../../model/results/size-result';
+import type { Figure, SizeGlance } from '../../model/results/size-result';
 import type { SummaryFigure } from '../summary';
 import { atHorizon, bytesOf, isSized, namedParts, tightest } from './size-budgets';
 
@@ -50,7 +50,7 @@ const usualCacheShare = 0.45;
 
 /** A line that has nothing to say is undefined. Its `note` has the usual rule. */
 export function sizeLines(
-  result: SizeResult,
+  result: SizeGlance,
   language: Language,
 ): Record<'storage' | 'memory' | 's3' | 'hot', SummaryFigure | undefined> {
   return {
@@ -62,11 +62,11 @@ export function sizeLines(
 }
 
 /** The last month that the answer looks at. */
-export function horizonOf({ needs }: SizeResult): number {
+export function horizonOf({ needs }: SizeGlance): number {
   return needs[0]?.byMonth.at(-1)?.month ?? 0;
 }
 
-function storageLine(result: SizeResult, language: Language): SummaryFigure | undefined {
+function storageLine(result: SizeGlance, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const isUsual = result.profile === 'textbook';
   const [data, copies, own, other] = [
@@ -93,7 +93,7 @@ function storageLine(result: SizeResult, language: Language): SummaryFigure | un
   };
 }
 
-function memoryLine({ budgetsToday }: SizeResult, language: Language): SummaryFigure | undefined {
+function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = tightest(budgetsToday, 'memory', 'tikv');
   if (budget === undefined || !isSized(budget)) return undefined;
@@ -118,7 +118,7 @@ function memoryLine({ budgetsToday }: SizeResult, language: Language): SummaryFi
   };
 }
 
-function s3Line(result: SizeResult, language: Language): SummaryFigure | undefined {
+function s3Line(result: SizeGlance, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const budget = result.budgetsToday.find(({ resource }) => resource === 's3');
   if (budget === undefined || !isSized(budget)) return undefined;
@@ -135,7 +135,7 @@ function s3Line(result: SizeResult, language: Language): SummaryFigure | undefin
   };
 }
 
-function hotLine(result: SizeResult, language: Language): SummaryFigure | undefined {
+function hotLine(result: SizeGlance, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
   const held = (name: string, template: Template) => {
     const figure = figureNamed(result, name);
@@ -149,7 +149,7 @@ function hotLine(result: SizeResult, language: Language): SummaryFigure | undefi
   return text === '' ? undefined : { label: format(messages.hot), text };
 }
 
-function figureNamed({ figures }: SizeResult, name: string): Figure | undefined {
+function figureNamed({ figures }: SizeGlance, name: string): Figure | undefined {
   return figures.find((figure) => figure.name === name);
 }
 

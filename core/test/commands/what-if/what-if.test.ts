@@ -1,12 +1,14 @@
+import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { structuredPatch } from 'diff';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
+import { priceTag } from '#core/commands/what-if/price-tag';
 import { editedFiles, textIn } from '#core/generate/what-if/draft';
 import { type Wanted, whatIfKeys } from '#core/generate/what-if/knob';
 import { withDumps } from '../../dumps';
 import { type FixtureInput, runFixtures } from '../../fixtures';
-import { whatIfOn } from './tried';
+import { describedIn, whatIfOn } from './tried';
 
 const usual = `server_configs: { pd: { replication.location-labels: [zone] } }
 pd_servers: [{ host: 10.0.1.1 }, { host: 10.0.2.1 }, { host: 10.0.3.1 }]
@@ -72,4 +74,14 @@ function compare(input: FixtureInput): string {
   ].join('\n');
 }
 
-describe('What if', () => runFixtures('core/test/commands/what-if/testdata', { controls, edits, compare }));
+/** What the lens of the change says after *Apply*. */
+function tag(input: FixtureInput): string {
+  const { files, wanted, language, whatIf } = opened(input);
+  const made = whatIf.edits(wanted);
+  assert.ok(made.ok);
+  const after = describedIn(editedFiles(files, made.result));
+  return toEnd(priceTag(describedIn(files), after, language)).join(', ') || '(nothing)';
+}
+
+describe('What if', () =>
+  runFixtures('core/test/commands/what-if/testdata', { controls, edits, compare, tag }));

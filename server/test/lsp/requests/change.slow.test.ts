@@ -112,6 +112,18 @@ describe('language server: the deployed version', () => {
     });
   }
 
+  it('has the cost and the months in the lens of the stores', async () => {
+    const text = sample('today');
+    const plan = `workload: { data: 500 GB, growth: 50 %/year }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }
+prices: { node: 1 USD/h }`;
+    desk.write({ 'priced/topology.yaml': text, 'priced/topology.plan.yaml': plan });
+    desk.git('add', '.');
+    desk.git('commit', '-m', 'Price');
+    open(sample('add-stores'), 'priced/topology.yaml');
+    assert.deepEqual(await nextLenses(), []);
+  });
+
   it('has all manifests of its cluster', async () => {
     open(
       readFileSync('samples/operator-v2/stores.yaml', 'utf8').replace('replicas: 7', 'replicas: 9'),

@@ -13,7 +13,7 @@ function phrases(committed: string, text: string, dumps: readonly InputFile[] = 
   const path = 'topology.yaml';
   const asked = { path, today: { folder: [{ path, text: committed }] }, wanted: [{ path, text }, ...dumps] };
   const steps = difference(analyse([], { language: 'en' }), { ...asked, language: 'en' });
-  return toEnd(steps).map((phrase) => phrase.text);
+  return toEnd(steps).phrases.map((phrase) => phrase.text);
 }
 
 describe('the lens of a change', () => {

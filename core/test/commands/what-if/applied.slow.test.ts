@@ -1,0 +1,130 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps';
+import { size } from '#core/commands/size';
+import { survive } from '#core/commands/survive';
+import { costLens } from '#core/editor/lenses/cost';
+import { editedFiles } from '#core/generate/what-if/draft';
+import type { Wanted } from '#core/generate/what-if/knob';
+import type { InputFile } from '#core/workspace/files';
+import { runs } from '../../../../tools/mocha/runs';
+import { zoned } from '../../cluster-of';
+import { opened, today, whatIfOn } from './tried';
+
+const sample = (path: string): InputFile => ({
+  path: path.replace(/.*\//, ''),
+  text: readFileSync(`samples/${path}`, 'utf8'),
+});
+
+const topologies = [
+  [sample('three-zones/topology.yaml')],
+  [sample('six-stores/topology.yaml')],
+  [sample('disaggregated/topology.yaml')],
+  [{ path: 'topology.yaml', text: zoned(4, 2) }],
+  [sample('kubernetes/tidb-cluster.yaml')],
+  [sample('operator-v2/cluster.yaml'), sample('operator-v2/stores.yaml')],
+];
+
+const plans = [
+  undefined,
+  'workload:\n  data: 1 TB\n  growth: 80 %/year\n  qps: 9000\nhardware:\n  default: { cpu: 16, memory: 64 GiB, disk: 1 TB }\nprices: { node: 2 USD/h }\n',
+  'workload: { growth: 3 GB/day, qps: 4000, hotData: 10 % }\nobserved:\n  storeUsed: 200 GB\n  tikvCpu: 10 %\nhardware:\n  tikv:\n    disks: [{ size: 2 TB, iops: 9000 }]\n',
+];
+
+/** A cluster with a comment above every line that can have one, and for each control whether and how far it is moved. */
+const questions = fc
+  .record({
+    topology: fc.constantFrom(...topologies),
+    plan: fc.constantFrom(...plans),
+    lineBreak: fc.constantFrom('\n', '\r\n'),
+    moves: fc.array(fc.constantFrom(0, 0, 0, -2, -1, 1, 1, 3), { minLength: 11, maxLength: 11 }),
+  })
+  .map(({ topology, plan, lineBreak, moves }) => {
+    const planned =
+      plan === undefined
+        ? []
+        : [{ path: topology[0]?.path.replace('.yaml', '.plan.yaml') ?? '', text: plan }];
+    const files = [...topology, ...planned].map(({ path, text }) => ({
+      path,
+      text: text
+        .replace(/^ {0,2}(?:- host|\w+):/gm, (line, at) => `# at ${at}\n${line}`)
+        .replaceAll('\n', lineBreak),
+    }));
+    return { files, moves, lineBreak };
+  });
+
+function asked({ files, moves }: { files: readonly InputFile[]; moves: readonly number[] }) {
+  const whatIf = whatIfOn(files);
+  const wanted: Wanted = Object.fromEntries(
+    whatIf.controls().flatMap(({ key, steps, start }, at) => {
+      const step = moves[at] ? steps[start + moves[at]] : undefined;
+      return step === undefined ? [] : [[key, step.value]];
+    }),
+  );
+  const edits = whatIf.edits(wanted);
+  assert.ok(edits.ok, edits.ok ? '' : render(edits.problem, 'en'));
+  return { whatIf, wanted, applied: editedFiles(files, edits.result) };
+}
+
+describe('What if, once it is applied', function () {
+  this.timeout(0);
+
+  it('has the wanted values, and keeps all other lines', () => {
+    fc.assert(
+      fc.property(questions, (question) => {
+        const { wanted, applied } = asked(question);
+        const again = whatIfOn(applied);
+        const present = Object.fromEntries(
+          again.controls().flatMap((one) => (one.present === null ? [] : [[one.key, one.present]])),
+        );
+        assert.deepEqual({ ...present, ...wanted }, present);
+        assert.deepEqual(again.edits(present), { ok: true, result: [] });
+        // Only the line of a value, of a setting that follows it, or of a node that leaves may go.
+        const mayChange =
+          /data|qps|growth|storeUsed|Cpu|disk|memory|storage|capacity|replicas|^ {2}- host|^ {4}\w|^ {6}\w|^ {8}\w/;
+        for (const [at, { text }] of question.files.entries()) {
+          const [before, after] = [text, applied[at]?.text ?? ''].map((one) => one.split(question.lineBreak));
+          assert.ok(after?.every((line) => !/[\r\n]/.test(line)));
+          const kept = before?.filter((line) => line.startsWith('#') || !mayChange.test(line)) ?? [];
+          let from = 0;
+          for (const line of kept) {
+            from = (after?.indexOf(line, from) ?? -1) + 1;
+            assert.ok(from > 0, line);
+          }
+        }
+      }),
+      runs(60),
+    );
+  });
+
+  it('gets the answers that were shown from survive, size and the lens', () => {
+    fc.assert(
+      fc.property(questions, (question) => {
+        const { whatIf, wanted, applied } = asked(question);
+        const compared = toEnd(whatIf.comparing(wanted));
+        assert.ok(compared.ok);
+        const { survival, size: glance, costUsd } = compared.result.after;
+        const [survived, sized] = [
+          survive(applied, { language: 'en' }),
+          size(applied, { language: 'en', today }),
+        ];
+        assert.ok(survived.ok && sized.ok && glance !== null);
+        assert.deepEqual(survival, survived.result.outcome);
+        const { needs, figures, ...whole } = glance;
+        assert.deepEqual({ ...sized.result, ...whole }, sized.result);
+        assert.deepEqual(
+          needs.map(({ count }) => count.mid),
+          sized.result.needs.map(({ count }) => count.mid),
+        );
+        for (const { name, text } of figures)
+          assert.equal(text, sized.result.figures.find((figure) => figure.name === name)?.text, name);
+        const { cluster, plan } = opened(applied);
+        const lens = costLens(cluster, plan, 'en')?.[0]?.replace(/\D/g, '');
+        assert.equal(costUsd === null ? undefined : String(Math.round(costUsd)), lens);
+      }),
+      runs(15),
+    );
+  });
+});
