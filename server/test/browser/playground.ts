@@ -11,6 +11,7 @@ import { acts } from './acts';
 import { audit, everyRule } from './audit';
 import { designs } from './designs';
 import { samples } from './samples';
+import { swaps } from './swaps';
 
 const bytesMost = 3_000_000;
 const patienceMs = 30_000;
@@ -125,6 +126,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await verdict(page, /10 min of writes.*6\.00 GB, at up to 10\.0 MB\/s/s);
     page.off('dialog', answer);
   });
+  await swaps(page, tally);
   await tally.step('the playground keeps the rules of accessibility, and fits every width', async () => {
     assert.deepEqual(await audit(page, everyRule), []);
     for (const width of [360, 860, 1800]) {

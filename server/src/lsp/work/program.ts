@@ -5,6 +5,13 @@ import type { FromWorker, Question, ToWorker } from './messages';
 import { valueInSlices } from './slices';
 import { type AskedOf, type Work, works } from './works';
 
+/** An analysis, with the texts and all else that it was made from. */
+interface Reading {
+  readonly basis: string;
+  readonly texts: readonly string[];
+  readonly analysis: Analysis;
+}
+
 /**
  * What runs in the worker: works on all questions in turn, slice by slice, so that a short one does not wait for a long
  * one, and one that is given up ends at once.
@@ -15,6 +22,8 @@ export class WorkerProgram {
   /** Of the last question: the texts that the next one need not bring, and what was read of them. */
   private texts: ReadonlyMap<string, string> = new Map();
   private previous: Analysis | undefined;
+  /** The last analysis with rules, and the last without. A click in a report changes no file, so it needs neither anew. */
+  private readonly kept = new Map<boolean, Reading>();
 
   constructor(
     private readonly host: Pick<Host, 'defer' | 'nowMs'>,
@@ -57,15 +66,21 @@ export class WorkerProgram {
       (file): InputFile => ({ ...file, text: file.text ?? this.texts.get(file.path) ?? '' }),
     );
     this.texts = new Map(whole.map(({ path, text }) => [path, text]));
+    // Only a report tells of findings.
+    const withRules = work === 'report';
+    const basis = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
+    const kept = this.kept.get(withRules);
+    if (kept?.basis === basis && whole.every(({ text }, at) => text === kept.texts[at])) return kept.analysis;
     const { previous } = this;
-    this.previous = analyse(whole, {
+    const analysis = analyse(whole, {
       language: 'en',
       today,
       ...(previous === undefined ? {} : { previous }),
-      // Only a report tells of findings.
-      ...(work === 'report' ? {} : { withoutRules: true as const }),
+      ...(withRules ? {} : { withoutRules: true as const }),
     });
-    return this.previous;
+    this.kept.set(withRules, { basis, texts: whole.map(({ text }) => text), analysis });
+    this.previous = analysis;
+    return analysis;
   }
 }
 

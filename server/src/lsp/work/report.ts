@@ -1,9 +1,9 @@
-import type { Language } from '#core/base';
+import { type Language, remembered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
-import { describeCluster, partName, resolveFailure, type SimulateResult } from '#core/model';
+import { describeCluster, partName, type ReportData, resolveFailure, type SimulateResult } from '#core/model';
 import { filesAbout, withJoining } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
@@ -15,6 +15,7 @@ import { toRange } from '../convert';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { brokenFile } from './broken-file';
+import { Lately } from './lately';
 
 export interface ReportAsked extends Asked {
   /** A failure that is to be drawn in it, as `FailureAnswer` has it. */
@@ -45,13 +46,18 @@ export interface ReportMade {
   };
 }
 
+/** Survival, sizing and findings do not depend on the run. They are kept by their title, which is in their language. */
+const reportsOf = remembered((_: Analysis) => new Lately<ReportData>(1));
+
 /** The report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
   { path, language, played, simulatedIn, compared, shown, tab, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
   const title = `${messages.report[language]} · ${path.split('/').at(-1)}`;
-  const data = yield* reporting({ ...analysis, language }, { title, madeBy: { version } });
+  const data = yield* reportsOf(analysis).answer(title, () =>
+    reporting({ ...analysis, language }, { title, madeBy: { version } }),
+  );
   const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),

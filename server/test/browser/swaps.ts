@@ -1,0 +1,70 @@
+/** The playground's report while it is clicked in and its text is edited. */
+import { strict as assert } from 'node:assert';
+import type { Page } from 'playwright-core';
+import type { Tally } from '../../../tools/ci/tally';
+import { pack } from '../../../tools/playground/page/packed-text';
+import { topologyText } from '../report/fixture';
+import { audit, everyRule } from './audit';
+
+const markup = '<img src=x onerror=alert(1)>';
+
+export async function swaps(page: Page, tally: Tally): Promise<void> {
+  const report = page.frameLocator('#frames iframe');
+  const part = (title: string) => report.locator(`.panel.open [title="${title}"]`);
+  const current = (expected: RegExp) =>
+    report.locator('main:not([data-stale]) .panel.open', { hasText: expected }).waitFor();
+  const notice = report.locator('.notice');
+  const append = async (text: string) => {
+    await page.locator('.editor:visible .cm-content').press('Control+End');
+    await page.keyboard.insertText(text);
+  };
+
+  await tally.step('an answer is swapped in, and the clicked part stays under the pointer', async () => {
+    const text = topologyText(3, 3).replace('host: h3-3', `host: "${markup}"`);
+    const files = await pack(JSON.stringify({ name: 'swaps', files: [{ name: 'topology.yaml', text }] }));
+    await page.goto(`${page.url().split('#')[0]}#files=${files}`);
+    await part('host h2-1').waitFor();
+    await report.locator('body').evaluate((body) => body.classList.add('first'));
+    for (const [title, answer] of [
+      ['zone z1', /Down:\s+zone z1/],
+      ['host h2-1', /Down:\s+zone z1\s+h2-1/],
+      ['host h2-1', /Down:\s+zone z1(?!\s+h2-1)/],
+    ] as const) {
+      const before = await part(title).boundingBox();
+      await part(title).click();
+      await current(answer);
+      const after = await part(title).boundingBox();
+      assert.ok(before && after && Math.abs(after.y - before.y) <= 1, `${title}: ${before?.y}, ${after?.y}`);
+    }
+    assert.equal(await report.locator('body.first').count(), 1);
+  });
+
+  await tally.step('of a hundred quick clicks the last one counts, and names stay text', async () => {
+    await part('zone z2').evaluate((zone: HTMLElement) => {
+      for (let click = 0; click < 100; click++) zone.click();
+    });
+    await part(`host ${markup}`).click();
+    await current(/Down:\s+zone z1\s+<img/);
+    assert.equal(await report.locator('[data-part-down]').count(), 2);
+    assert.equal(await report.locator('img').count(), 0);
+  });
+
+  await tally.step('a broken file fades the last answer and names its line, and nothing is lost', async () => {
+    const [name, fold] = [report.locator('.panel.open [data-variable]'), report.locator('.panel.open details')];
+    await name.first().fill('orders');
+    await fold.last().locator('summary').click();
+    await append('x: "');
+    await report.locator('main[data-stale=files]').waitFor();
+    await notice.filter({ hasText: /topology\.yaml has a syntax error in line \d+/ }).waitFor();
+    await part(`host ${markup}`).click();
+    await append('"');
+    await current(/Down:\s+zone z1(?!\s+<img)/);
+    assert.equal(await notice.textContent(), '');
+    assert.equal(await name.first().inputValue(), 'orders');
+    await report.locator('.panel.open .command', { hasText: 'orders' }).first().waitFor();
+    assert.equal(await fold.last().getAttribute('open'), '');
+    const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
+    assert.ok(frame);
+    assert.deepEqual(await audit(frame, everyRule), []);
+  });
+}
