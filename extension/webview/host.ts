@@ -11,7 +11,7 @@ import { runAfter } from './drawing/down';
 import type { PageMessage, ReportUpdate } from './messages';
 
 /** A report is drawn anew when the typing pauses for so long. */
-export const settleMs = 250;
+const settleMs = 250;
 
 /** What the host needs of the program around it: VS Code, or the playground. */
 export interface ReportEditor {

@@ -7,6 +7,7 @@ import { changes } from './changes';
 import { clusterView } from './cluster-view';
 import { design } from './design';
 import { startEditor } from './editor';
+import { following } from './following';
 import { importClipboard } from './import';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
@@ -31,6 +32,7 @@ async function main(): Promise<void> {
     await journey(workbench, editor, tally);
     await outcomes(workbench, editor, tally);
     await palette(workbench, editor, tally);
+    await following(workbench, tally);
     await acts(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);

@@ -1,4 +1,4 @@
-import { formatIn, type Template } from '#core/base';
+import { formatIn, remembered, type Template } from '#core/base';
 import { type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
 import { repairCell, repairNote, serviceCell } from '#core/present';
 import type { View } from './links';
@@ -51,12 +51,18 @@ export class Choices {
 
   private numberOf(failure: LoneResult): number {
     const { view, answers } = this;
-    const { language } = view;
-    const note = repairNote(failure, ['back', 'not-needed'].includes(recoveryOf(failure)), language);
-    const { text } =
-      html`<dt>${messages.service[language]}</dt><dd>${value(serviceCell(failure, language), view)}</dd><dt>${messages.repair[language]}</dt><dd>${value({ ...repairCell(failure, language), note }, view)}</dd>`;
+    const text = answerOf(failure, view.language);
     const number = answers.get(text) ?? answers.size;
     answers.set(text, number);
     return number;
   }
 }
+
+/** Each drawing of a cluster has the same answers, and so has the page after a click. */
+const answerOf = remembered((failure: LoneResult, given) => {
+  const language = given === 'zh-cn' ? given : 'en';
+  const view: View = { language, id: '' };
+  const note = repairNote(failure, ['back', 'not-needed'].includes(recoveryOf(failure)), language);
+  return html`<dt>${messages.service[language]}</dt><dd>${value(serviceCell(failure, language), view)}</dd><dt>${messages.repair[language]}</dt><dd>${value({ ...repairCell(failure, language), note }, view)}</dd>`
+    .text;
+});

@@ -44,6 +44,8 @@ function flatten(value: Piece): string {
  * only ours.
  */
 export function escapeText(text: string): string {
+  // A large drawing has thousands of names and addresses.
+  if (/^[\w .,:=/%()-]*$/.test(text)) return text;
   return sanitize(text)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')

@@ -49,22 +49,28 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     assert.equal(await report.locator('img').count(), 0);
   });
 
-  await tally.step('a broken file fades the last answer and names its line, and nothing is lost', async () => {
-    const [name, fold] = [report.locator('.panel.open [data-variable]'), report.locator('.panel.open details')];
-    await name.first().fill('orders');
-    await fold.last().locator('summary').click();
-    await append('x: "');
-    await report.locator('main[data-stale=files]').waitFor();
-    await notice.filter({ hasText: /topology\.yaml has a syntax error in line \d+/ }).waitFor();
-    await part(`host ${markup}`).click();
-    await append('"');
-    await current(/Down:\s+zone z1(?!\s+<img)/);
-    assert.equal(await notice.textContent(), '');
-    assert.equal(await name.first().inputValue(), 'orders');
-    await report.locator('.panel.open .command', { hasText: 'orders' }).first().waitFor();
-    assert.equal(await fold.last().getAttribute('open'), '');
-    const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
-    assert.ok(frame);
-    assert.deepEqual(await audit(frame, everyRule), []);
-  });
+  await tally.step(
+    'a broken file fades the last answer and names its line, and nothing is lost',
+    async () => {
+      const [name, fold] = [
+        report.locator('.panel.open [data-variable]'),
+        report.locator('.panel.open details'),
+      ];
+      await name.first().fill('orders');
+      await fold.last().locator('summary').click();
+      await append('x: "');
+      await report.locator('main[data-stale=files]').waitFor();
+      await notice.filter({ hasText: /topology\.yaml has a syntax error in line \d+/ }).waitFor();
+      await part(`host ${markup}`).click();
+      await append('"');
+      await current(/Down:\s+zone z1(?!\s+<img)/);
+      assert.equal(await notice.textContent(), '');
+      assert.equal(await name.first().inputValue(), 'orders');
+      await report.locator('.panel.open .command', { hasText: 'orders' }).first().waitFor();
+      assert.equal(await fold.last().getAttribute('open'), '');
+      const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
+      assert.ok(frame);
+      assert.deepEqual(await audit(frame, everyRule), []);
+    },
+  );
 }

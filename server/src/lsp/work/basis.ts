@@ -1,8 +1,15 @@
+import { remembered } from '#core/base';
 import type { Cluster, Plan } from '#core/input';
 
 /** All that an answer on a cluster depends on, without places: an edit that only moves them costs nothing. */
 export function basisOf(cluster: Cluster, plan: Plan | undefined, request: object): string {
-  return JSON.stringify([request, cluster, plan], (_, value: unknown) => contentOf(value));
+  return `${textOf(request)} ${rememberedText(cluster)} ${plan && rememberedText(plan)}`;
+}
+
+const rememberedText = remembered(textOf);
+
+function textOf(value: object): string {
+  return JSON.stringify(value, (_, part: unknown) => contentOf(part));
 }
 
 /** Settings are kept as nodes, so a node counts with what it holds. */

@@ -1,0 +1,36 @@
+import { strict as assert } from 'node:assert';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Workbench } from './workbench';
+
+/** The report follows the active file and its text. */
+export async function following(workbench: Workbench, tally: Tally): Promise<void> {
+  const report = workbench.webview();
+  const current = (words: string | RegExp) =>
+    report.locator('main:not([data-stale]) .panel.open', { hasText: words }).waitFor();
+
+  await tally.step('the report turns to the cluster of the active file, with all its findings', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('policies/topology.yaml');
+    await workbench.runCommand('Regionwise: Show Report');
+    await report.locator('.findings [data-path$=".sql"]').first().waitFor();
+    await workbench.focusEditor();
+    await workbench.openFile('three-zones/topology.plan.yaml');
+    await current(/Survives the loss of any one zone/);
+    assert.equal(await workbench.page.locator('.tab', { hasText: /report/ }).count(), 1);
+  });
+
+  await tally.step('a broken plan fades the report and names its line, and the tab stays', async () => {
+    const capacity = report.getByRole('tab', { name: 'Capacity' });
+    await workbench.clickUntil(capacity, capacity.and(report.locator('[aria-selected=true]')));
+    await report.locator('body').evaluate((body) => body.classList.add('first'));
+    await workbench.goTo(1, 1);
+    await workbench.type('@');
+    const notice = report.locator('main[data-stale] .notice');
+    await notice.getByText(/topology\.plan\.yaml has a syntax error in line 1/).waitFor();
+    await workbench.screenshot('report-broken');
+    await workbench.page.keyboard.press('Backspace');
+    await report.locator('body.first main:not([data-stale]) .panel.open .capacity').waitFor();
+    await workbench.save();
+    await workbench.closeAll();
+  });
+}

@@ -1,0 +1,148 @@
+import { strict as assert } from 'node:assert';
+import { mock } from 'node:test';
+import type { Shown } from '../../../server/src/protocol/requests';
+import { failedParts } from '../../../server/src/protocol/run-name';
+import { type Answer, ReportHost } from '../../webview/host';
+
+const broken = { sentence: 'line 3', path: 'a', line: 2, character: 0 };
+
+/** Ends the host's wait for a pause in the typing. */
+let waiting: (() => void) | undefined;
+
+/** What the server can answer to the request for a page that is called `html`. */
+const replies: Readonly<Record<string, (html: string) => Answer | null | Promise<never>>> = {
+  page: (html) => ({ title: '', html }),
+  broken: () => ({ title: '', html: 'half', broken }),
+  gone: () => ({ title: '', html: '', problem: 'no z1' }),
+  nothing: () => null,
+  fault: () => Promise.reject('fault'),
+};
+
+/**
+ * Runs the steps on a report of the file `a`, whose page is on show. Returns what the page has come to, and the requests made.
+ * A page is called after its file, the count of the edits before its request, and what is down.
+ */
+async function run(steps: string): Promise<{ page: string; requests: number }> {
+  const open: { readonly html: string; readonly reply: (answer: unknown) => void }[] = [];
+  let [edits, requests, clicks, isVisible] = [0, -1, 0, true];
+  let [html, marks] = ['', ['']];
+  const host = new ReportHost(
+    {
+      request: <Reply>(_: string, params: { readonly uri: string } & Shown) =>
+        new Promise<Reply>((resolve) => {
+          requests += 1;
+          const name = [params.uri + edits, ...failedParts(params)].join('+');
+          open.push({ html: name, reply: (answer) => resolve(answer as Reply) });
+        }),
+      load: (page) => {
+        [html, marks, clicks] = [page, [], 0];
+      },
+      post: (update) => {
+        if (update.clicks !== clicks) return;
+        html = update.html ?? html;
+        marks = [update.stale && 'stale', update.tab, update.notice?.sentence].flatMap((mark) => mark ?? []);
+      },
+      explain: (error) => String(error ?? 'no cluster'),
+      showNothing: (sentence) => {
+        [html, marks] = ['', [sentence]];
+      },
+      draw: () => undefined,
+      hear: () => undefined,
+      isVisible: () => isVisible,
+    },
+    { run: async () => ++edits > 0 },
+  );
+  const click = (add: string[], remove: string[]) => {
+    clicks += 1;
+    host.hear({ type: 'down', cluster: 'c', isFirst: false, add, remove });
+  };
+  const gestures: Readonly<Record<string, (word: string) => unknown>> = {
+    open: (uri) => void host.show(uri),
+    lens: () => void host.show(host.uri, { shown: host.shown, tab: 'findings' }),
+    menu: (fail) => void host.simulate({ fail }),
+    ready: (uri) => host.hear({ type: 'ready', uri }),
+    fail: (part) => click([part], []),
+    back: (part) => click([], [part]),
+    fix: () => host.hear({ type: 'act', action: { kind: 'ask' } }),
+    type: () => ++edits && host.edited(),
+    status: () => host.refreshSoon(),
+    pause: () => waiting?.(),
+    sight: (word) => {
+      isVisible = word === 'on';
+      host.catchUp();
+    },
+    last: (kind) => answer(open.pop(), kind),
+    first: (kind) => answer(open.shift(), kind),
+  };
+  const answer = (asked: (typeof open)[number] | undefined, kind: string) => {
+    assert.ok(asked, 'no request is open');
+    asked.reply(replies[kind]?.(asked.html));
+  };
+  for (const step of `open a, last page, ready a, ${steps}`.split(', ')) {
+    const [name = '', word = ''] = step.split(' ');
+    assert.ok(name in gestures, name);
+    gestures[name]?.(word);
+    await new Promise(setImmediate);
+  }
+  host.cancel();
+  return { page: [html, ...marks].filter(Boolean).join(', '), requests };
+}
+
+describe('the host of a report', () => {
+  before(() => {
+    mock.method(globalThis, 'setTimeout', (end: () => void) => {
+      waiting = end;
+    });
+    mock.method(globalThis, 'clearTimeout', () => {
+      waiting = undefined;
+    });
+  });
+  after(() => mock.restoreAll());
+
+  const rows: readonly [steps: string, page: string, requests: number][] = [
+    // Clicks.
+    ['fail z1', 'a0, stale', 1],
+    ['fail z1, last page', 'a0+z1', 1],
+    ['fail z1, fail h7, first page', 'a0, stale', 2],
+    ['fail z1, fail h7, last page, last page', 'a0+z1+h7', 2],
+    ['fail z1, back z1, last page, last page', 'a0', 2],
+    ['menu z2, last page', 'a0+z2, failures', 1],
+    // Edits.
+    ['type', 'a0, stale', 0],
+    ['type, type, type, pause, last page', 'a3', 1],
+    ['fail z1, type, last page', 'a0, stale', 1],
+    ['type, fail z1, last page, pause', 'a1+z1', 1],
+    ['fix, last page', 'a1', 1],
+    ['status, pause', 'a0', 1],
+    ['fail z1, status, pause', 'a0, stale', 1],
+    ['fail z1, status, pause, last page', 'a0+z1', 2],
+    ['sight off, type, pause', 'a0, stale', 0],
+    ['sight off, type, pause, sight on, last page', 'a1', 1],
+    // No answer.
+    ['type, pause, last broken', 'a0, stale, line 3', 1],
+    ['type, pause, last broken, fail z1, last broken, type, pause, last page', 'a2+z1', 3],
+    ['type, pause, last broken, lens, last broken', 'half, findings, line 3', 2],
+    ['type, pause, last nothing', 'a0, stale, no cluster', 1],
+    ['fail z1, last fault', 'a0, stale, fault', 1],
+    ['fail z1, last gone, last page', 'a0, no z1', 2],
+    ['fail z1, last gone, last page, type, pause, last page', 'a1+z1', 3],
+    // Another file.
+    ['open b', 'a0, stale', 1],
+    ['open b, fail z1, last page, ready b', 'b0', 1],
+    ['fail z1, open b, last page, ready b, last page', 'b0', 2],
+    ['open b, last page, type, ready b', 'b0, stale', 1],
+    ['open b, last page, type, pause, last page, ready b', 'b1', 2],
+    ['open b, last nothing', 'no cluster', 1],
+    ['open b, last broken, ready b', 'half, line 3', 1],
+  ];
+  for (const [steps, page, requests] of rows)
+    it(`${steps}: shows “${page}”`, async () => assert.deepEqual(await run(steps), { page, requests }));
+
+  it('answers only the last of a hundred clicks, in whichever order the answers come', async () => {
+    const clicks = Array.from({ length: 100 }, (_, at) => (at % 2 === 0 ? 'fail h1' : 'back h1'));
+    for (const end of ['first', 'last']) {
+      const { page } = await run([...clicks, 'fail z2', ...Array(101).fill(`${end} page`)].join(', '));
+      assert.equal(page, 'a0+z2');
+    }
+  });
+});
