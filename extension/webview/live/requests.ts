@@ -10,17 +10,33 @@ export type DrawPage<Answer> = (
   signal: AbortSignal,
 ) => Promise<Answer | Refusal>;
 
-/** Answers the requests of a live page, in VS Code and in the playground. A request cancels the one before. */
+/** Answers the requests of a live page, in VS Code and in the playground. */
 export class PageRequests<Answer extends Page> {
   /** The whole answer to the last request, once it is there. */
   current: Answer | undefined;
   private running = new AbortController();
+  /** What `follow` has not sent yet. */
+  private next: InputsMessage | undefined;
+  private isFollowing = false;
 
   constructor(
     private readonly draw: DrawPage<Answer>,
     private readonly post: (update: PageUpdate) => void,
   ) {}
 
+  /**
+   * For a drag: the request under way is finished, and the newest of those that came meanwhile is next. If each cancelled the
+   * one before, no picture would come until the drag ends.
+   */
+  async follow(message: InputsMessage): Promise<void> {
+    this.next = message;
+    if (this.isFollowing) return;
+    this.isFollowing = true;
+    while (this.next !== undefined) await this.answer(this.next);
+    this.isFollowing = false;
+  }
+
+  /** Cancels the request before. */
   async answer({ serial, inputs }: InputsMessage): Promise<void> {
     this.cancel();
     const { signal } = this.running;
@@ -40,5 +56,6 @@ export class PageRequests<Answer extends Page> {
     this.running.abort();
     this.running = new AbortController();
     this.current = undefined;
+    this.next = undefined;
   }
 }
