@@ -43,8 +43,8 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     follows: (uri) => reports.follows(uri),
     again: (uri, shown) => void simulate(desk, uri, shown),
   });
-  const reports = new ReportPanel(context.extensionUri, session, outcomes);
   const changes = new ChangePanels(context.workspaceState);
+  const reports = new ReportPanel(context.extensionUri, session, outcomes, changes);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const desk = { session, outcomes, reports };
   const clusterView = new ClusterView(session, outcomes);
@@ -82,7 +82,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),
     onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
     onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),
-    onCluster(commands.sizeCluster, (uri, key) => sizeCluster(session, uri, key)),
+    onCluster(commands.sizeCluster, (uri, key) => sizeCluster(session, changes, uri, key)),
     onCluster(commands.createPlan, (uri) => createPlan(session, uri)),
     onCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
     register(commands.newTopology, (uri) => newTopology(session, uri)),

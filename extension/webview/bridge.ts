@@ -5,7 +5,7 @@
  */
 import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
-import { connectInputs } from './live/inputs';
+import { LiveInputs } from './live/inputs';
 import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
 import { connectUpdates, showStatus } from './swap/updates';
 
@@ -63,8 +63,7 @@ document.addEventListener('click', (event) => {
 
 connectActs((message) => api.postMessage(message));
 
-const form = document.querySelector<HTMLElement>('[data-inputs]');
-if (form !== null) connectInputs(form, (message) => api.postMessage(message));
+new LiveInputs((message) => api.postMessage(message));
 
 const boxes = [...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]:not([data-inputs] *)')];
 for (const box of boxes)

@@ -31,7 +31,7 @@ export async function chooseDesign(session: Session, wish: DesignParams): Promis
   });
   const stopped = { problem: l10n.t('The search was stopped. Press Enter in a field to search again.') };
   const requests = new PageRequests<DesignPage>(
-    async (inputs, onPartial, signal) => {
+    async ({ inputs }, onPartial, signal) => {
       // The server answers for open documents only, and the page may outlive the plan's editor.
       if (wish.uri !== undefined) await workspace.openTextDocument(Uri.parse(wish.uri));
       return (

@@ -6,9 +6,11 @@ import {
   type SimulateAnswer,
   simulateRequest,
 } from '../../server/src/protocol/requests';
+import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
 import { runAfter } from './drawing/down';
-import type { PageMessage, ReportUpdate } from './messages';
+import { PageRequests } from './live/requests';
+import type { PageMessage, PageUpdate, ReportUpdate } from './messages';
 
 /** A report is drawn anew when the typing pauses for so long. */
 const settleMs = 250;
@@ -23,7 +25,7 @@ export interface ReportEditor {
   ): Promise<Answer | null>;
   /** Puts a whole page in the place of the one on show. */
   load(html: string, uri: string): void;
-  post(update: ReportUpdate): void;
+  post(update: ReportUpdate | PageUpdate): void;
   /** The sentence for a document without a report: it has no cluster, or the request ended in an `error`. */
   explain(error?: unknown): string;
   /** Shows that sentence in the place of a page. */
@@ -66,6 +68,15 @@ export class ReportHost {
   private timer: ReturnType<typeof setTimeout> | undefined;
   /** An answer is wanted, as soon as the page is in sight and no request is under way. */
   private isDue = false;
+  /** The requests of *What if*. */
+  private readonly trials = new PageRequests(
+    async ({ inputs: wanted, form, cluster }, _, signal) => {
+      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form };
+      const answer = await this.editor.request<WhatIfAnswer>(whatIfRequest, params, signal);
+      return answer ?? { problem: this.editor.explain() };
+    },
+    (update) => this.editor.post(update),
+  );
 
   constructor(
     private readonly editor: ReportEditor,
@@ -90,6 +101,7 @@ export class ReportHost {
 
   /** One of its files was edited. The page fades at once, and is drawn anew when the typing pauses. */
   edited(): void {
+    this.trials.cancel();
     this.cancel();
     this.outdate('files');
     this.refreshSoon();
@@ -111,6 +123,7 @@ export class ReportHost {
 
   /** Gives up the page on show. The next answer is loaded as a new page. */
   leave(): void {
+    this.trials.cancel();
     this.cancel();
     this.outdate('files');
     [this.page, this.frame] = [undefined, undefined];
@@ -146,7 +159,8 @@ export class ReportHost {
         this.outdate('files');
         return this.refresh();
       });
-    } else if (message.type === 'clear') void this.simulate(undefined);
+    } else if (message.type === 'inputs') void this.trials.follow(message);
+    else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.hear(message);
   }
 

@@ -54,6 +54,9 @@ export interface InputsMessage {
   /** Counts the page's requests. */
   readonly serial: number;
   readonly inputs: Readonly<Record<string, string>>;
+  /** In a report: the ids of the form and of its cluster. */
+  readonly form?: string | undefined;
+  readonly cluster?: string | undefined;
 }
 
 /** What a live page gets for its request `serial`: a page to take the parts from, or why there is none. */
@@ -127,7 +130,9 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (value.type === 'design' && isPosition(value.index)) return { type: 'design', index: value.index };
   if (value.type === 'inputs' && isPosition(value.serial) && isRecord(value.inputs)) {
     const inputs = Object.entries(value.inputs).map(([name, text]) => [name, String(text)] as const);
-    return { type: 'inputs', serial: value.serial, inputs: Object.fromEntries(inputs) };
+    const { serial, form, cluster } = value;
+    const place = typeof form === 'string' && typeof cluster === 'string' && { form, cluster };
+    return { type: 'inputs', serial, inputs: Object.fromEntries(inputs), ...place };
   }
   const ask = asks.find((type) => type === value.type);
   if (ask !== undefined) return { type: ask };

@@ -20,8 +20,9 @@ import type { Outcomes } from '../src/outcomes';
 import { saveScenario } from '../src/save-scenario';
 import { Actions } from './acts/actions';
 import { editorHost } from './acts/editor-host';
+import type { ChangePanels } from './change-panels';
 import { type Answer, type ReportEditor, ReportHost, type Showing } from './host';
-import { type PageMessage, type ReportUpdate, readMessage, readState } from './messages';
+import { type PageMessage, type PageUpdate, type ReportUpdate, readMessage, readState } from './messages';
 import { messagePage } from './page';
 import { revealSource } from './reveal-source';
 import { showPage } from './show-page';
@@ -41,8 +42,9 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     private readonly extensionUri: Uri,
     private readonly session: Session,
     private readonly outcomes: Outcomes,
+    changes: ChangePanels,
   ) {
-    this.host = new ReportHost(this, new Actions(editorHost(session)));
+    this.host = new ReportHost(this, new Actions(editorHost(session, changes)));
   }
 
   /** Lets the editor bring back the panel that was open when it was closed. */
@@ -111,7 +113,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     if (this.panel !== undefined) showPage(this.panel.webview, html, this.host.uri);
   }
 
-  post(update: ReportUpdate): void {
+  post(update: ReportUpdate | PageUpdate): void {
     void this.panel?.webview.postMessage(update);
   }
 

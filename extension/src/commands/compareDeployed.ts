@@ -2,12 +2,12 @@ import { l10n, Uri, window } from 'vscode';
 import { readDeployed } from '../../../server/src/protocol/read-deployed';
 import {
   type ChangeAnswer,
-  type ChangeParams,
   changeRequest,
   type Deployed,
   type DeployedAnswer,
   deployedRequest,
 } from '../../../server/src/protocol/requests';
+import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ChangePanels } from '../../webview/change-panels';
 import type { Session } from '../client';
 
@@ -19,8 +19,15 @@ export async function compareDeployed(
   given: unknown,
 ): Promise<void> {
   const deployed = readDeployed(given) ?? (await pickDeployed(session, uri));
-  if (deployed === undefined) return;
-  const params: ChangeParams = { uri: uri.toString(), deployed };
+  if (deployed !== undefined) await showChangePlan(session, panels, { uri: uri.toString(), deployed });
+}
+
+/** Plans a change and opens its page, or says why there is none. */
+export async function showChangePlan(
+  session: Session,
+  panels: ChangePanels,
+  params: RolloutParams,
+): Promise<void> {
   const answer = await session.requestWithProgress<ChangeAnswer | null>(
     l10n.t('Planning the change'),
     changeRequest,

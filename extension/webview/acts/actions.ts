@@ -1,10 +1,12 @@
 /** Carries out the buttons of a report, for VS Code and the playground alike. */
+
 import type {
   ActionEdit,
   DocumentEdit,
   ReportActionAnswer,
   ReportActionParams,
 } from '../../../server/src/protocol/report-action';
+import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from './message';
 import type { Next } from './questions';
 
@@ -26,6 +28,8 @@ export interface ActionHost {
   /** Applies all changes as one step that can be undone, or none. `outdated`: a text has changed meanwhile. */
   apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
   show(message: string): void;
+  /** Sends `regionwise/change`, and shows its page or its problem. */
+  showChangePlan(params: RolloutParams): Promise<void>;
 }
 
 /** An edit that a keystroke has outdated is worked out again, at most so often. */
@@ -59,8 +63,9 @@ export class Actions {
       return host.request({ ...params, answers });
     });
     for (let attempt = 1; answer !== undefined && 'edit' in answer; attempt++) {
-      const { words }: ActionEdit = answer;
+      const { words, rollout }: ActionEdit = answer;
       const outcome = await host.apply(changesOf(answer), words);
+      if (outcome === 'done' && rollout !== undefined) void host.showChangePlan({ uri: params.uri, rollout });
       if (outcome === 'done') return true;
       const isWorthRepeating = outcome === 'outdated' && attempt < attemptsMost;
       answer = isWorthRepeating ? await host.request({ ...params, answers: given }) : undefined;

@@ -1,4 +1,5 @@
 /** How VS Code asks the questions of an action and applies its edit. */
+
 import { l10n, Range, type TextDocument, Uri, ViewColumn, WorkspaceEdit, window, workspace } from 'vscode';
 import {
   type ActionEdit,
@@ -7,10 +8,12 @@ import {
 } from '../../../server/src/protocol/report-action';
 import { askAll } from '../../src/ask-question';
 import type { Session } from '../../src/client';
+import { showChangePlan } from '../../src/commands/compareDeployed';
+import type { ChangePanels } from '../change-panels';
 import type { ActionHost, FileChange } from './actions';
 
 /** `drafts` keeps what was typed for each question, as in `askAll`. */
-export function editorHost(session: Session, drafts?: Map<string, string>): ActionHost {
+export function editorHost(session: Session, changes: ChangePanels, drafts?: Map<string, string>): ActionHost {
   return {
     request: async (params) => {
       // The server answers for open documents only; a report may outlive its editor.
@@ -20,6 +23,7 @@ export function editorHost(session: Session, drafts?: Map<string, string>): Acti
     },
     askAll: (next) => askAll(next, drafts),
     apply,
+    showChangePlan: (params) => showChangePlan(session, changes, params),
     show: (message) => void window.showInformationMessage(message),
   };
 }
@@ -71,7 +75,8 @@ async function apply(changes: readonly FileChange[], words: ActionEdit['words'])
 /** The focus stays in the report, where Undo does not reach the files. */
 async function offerUndo(changed: readonly Changed[], words: ActionEdit['words']): Promise<void> {
   const unseen = changed.find(({ document }) => editorOf(document) === undefined);
-  const chosen = await window.showInformationMessage(words.done, ...(unseen ? [words.open] : []), words.undo);
+  const text = [words.done, words.note].join(' ').trim();
+  const chosen = await window.showInformationMessage(text, ...(unseen ? [words.open] : []), words.undo);
   if (unseen !== undefined && chosen === words.open)
     await window.showTextDocument(unseen.document.uri, { viewColumn: ViewColumn.One, preview: false });
   if (chosen === words.undo && !(await undo(changed))) void window.showWarningMessage(words.notUndone);

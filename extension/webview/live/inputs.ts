@@ -1,81 +1,128 @@
 /**
- * Runs inside a live page: one with named controls in a `data-inputs` element. The page asks to be drawn for their values,
- * and takes the `data-part` elements of the answer by their ids. The controls stay, so nothing typed is lost. A part with
- * `data-part="result"` is stale and inert from the first keystroke until an answer to the last request has it, not inert.
+ * Runs inside a live page: one with a form, which is a `data-inputs` element with controls and `data-part` elements. The page
+ * asks to be drawn for the values of the controls, and takes the parts of the answer. Nothing typed is lost.
+ *
+ * A slow form has its status in `data-inputs`. Its result is inert from the first keystroke until the answer to the last request.
+ * A quick form shows each answer as it comes, and is busy until the last one.
  */
-import type { InputsMessage, PageUpdate } from '../messages';
+import { on } from '../../../server/src/protocol/page-events';
+import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
+import { Dials } from './dials';
+import { holdingStill, markBusy, replacePart, restartFading, showStatus } from './parts';
 
 /** A text is sent when the typing pauses for so long. */
 const settleMs = 500;
 
-type Control = HTMLInputElement | HTMLSelectElement;
+type Field = HTMLInputElement | HTMLSelectElement;
 
-/** Asks for the first time at once, and again after each change, Enter, and the message `refresh` of the host. */
-export function connectInputs(form: HTMLElement, send: (message: InputsMessage) => void): void {
-  const inputs: Record<string, string> = {};
-  let serial = 0;
-  let timer: number | undefined;
-  const ask = (afterMs: number) => {
-    serial += 1;
-    for (const part of document.querySelectorAll<HTMLElement>('[data-part=result]')) part.inert = true;
-    showStatus(form.dataset.inputs ?? '');
-    clearTimeout(timer);
-    timer = window.setTimeout(() => send({ type: 'inputs', serial, inputs }), afterMs);
-  };
-  form.addEventListener('input', ({ target }) => {
-    if (!isControl(target)) return;
-    const isOff = target instanceof HTMLInputElement && target.type === 'checkbox' && !target.checked;
-    inputs[target.name] = isOff ? '' : target.value;
-    ask(target.type === 'text' ? settleMs : 0);
-  });
-  form.addEventListener('keydown', ({ key, isComposing }) => {
-    if (key === 'Enter' && !isComposing) ask(0);
-  });
-  window.addEventListener('message', ({ data }: MessageEvent<PageUpdate | 'refresh' | null>) => {
-    if (data === 'refresh') return ask(settleMs);
-    if (data?.serial !== serial) return;
-    if ('problem' in data) return showStatus(data.problem);
-    // Only `main` is parsed: the security policy would report the style and the script around it.
+/** Asks when a form comes into sight, after each change and Enter, and when the files have changed. */
+export class LiveInputs {
+  private readonly dials = new Dials((form) => this.ask(form, 0));
+  /** The fields that the reader has changed. */
+  private readonly typed: Record<string, string> = {};
+  /** The form that was asked about last. Only one is in sight at a time. */
+  private form: HTMLElement | undefined;
+  private serial = 0;
+  /** The answers to earlier requests are of other files, or of another form. */
+  private oldest = 0;
+  private timer: number | undefined;
+
+  constructor(private readonly send: (message: InputsMessage) => void) {
+    on('input', '[data-inputs]', (form, { target }) => {
+      if (!isField(target)) return;
+      const isOff = target instanceof HTMLInputElement && target.type === 'checkbox' && !target.checked;
+      this.typed[target.name] = isOff ? '' : target.value;
+      this.ask(form, target.type === 'text' ? settleMs : 0);
+    });
+    on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
+      if (key === 'Enter' && !isComposing && isField(target)) this.ask(form, 0);
+    });
+    window.addEventListener(
+      'message',
+      ({ data }: MessageEvent<PageUpdate | ReportUpdate | 'refresh' | null>) => {
+        if (data === null) return;
+        if (data === 'refresh') this.renew(settleMs);
+        else if ('type' in data) this.follow(data);
+        else if (data.serial >= this.oldest) this.take(data);
+      },
+    );
+    document.addEventListener('tabchange', () => {
+      if (formInSight() !== this.form) this.renew(0);
+    });
+    this.renew(0);
+  }
+
+  /** A swap of the report leaves a form alone that has had an answer. It is outdated until it gets the next. */
+  private follow({ stale }: ReportUpdate): void {
+    if (stale === undefined) this.renew(0);
+    if (stale !== 'files') return;
+    this.oldest = this.serial + 1;
+    for (const form of document.querySelectorAll('[data-kept]')) {
+      form.setAttribute('data-kept', 'outdated');
+      markBusy(form, false);
+    }
+  }
+
+  private renew(afterMs: number): void {
+    this.form = formInSight();
+    this.oldest = this.serial + 1;
+    if (this.form !== undefined) this.ask(this.form, afterMs);
+  }
+
+  private ask(form: HTMLElement, afterMs: number): void {
+    const { inputs: status = '', cluster } = form.dataset;
+    const serial = ++this.serial;
+    if (status === '') markBusy(form, true);
+    else {
+      this.oldest = serial;
+      showStatus(form, status);
+    }
+    const inputs = { ...this.typed, ...this.dials.valuesOf(form) };
+    const send = () => this.send({ type: 'inputs', serial, inputs, form: form.id, cluster });
+    clearTimeout(this.timer);
+    if (afterMs === 0) send();
+    else this.timer = window.setTimeout(send, afterMs);
+  }
+
+  private take(update: PageUpdate): void {
+    const { form } = this;
+    if (form === undefined) return;
+    form.dataset.kept = '';
+    holdingStill(form, () => {
+      if ('problem' in update) showStatus(form, update.problem);
+      else this.show(update.html);
+      this.dials.show(form);
+    });
+    markBusy(form, update.serial < this.serial);
+    restartFading(form);
+  }
+
+  private show(html: string): void {
+    // Of a whole page only `main` is parsed: the security policy would report the style and the script around it.
     const template = document.createElement('template');
-    template.innerHTML = data.html.slice(data.html.indexOf('<main'), data.html.lastIndexOf('</main>'));
+    template.innerHTML = /<main.*<\/main>/s.exec(html)?.[0] ?? html;
     for (const part of template.content.querySelectorAll('[data-part]')) replacePart(part);
-    for (const control of template.content.querySelectorAll('[data-inputs] [name]'))
-      if (isControl(control)) updateControl(control, control.name in inputs);
-  });
-  ask(0);
+    for (const field of template.content.querySelectorAll('[name]'))
+      if (isField(field)) updateField(field, field.name in this.typed);
+  }
 }
 
-/** The element itself stays, so that a screen reader announces a status. Open folds and the focus stay too. */
-function replacePart(fresh: Element): void {
-  const part = document.getElementById(fresh.id);
-  if (part === null || fresh.hasAttribute('inert')) return;
-  const open = [...part.querySelectorAll('details[open]')].map(({ id }) => id);
-  const focused = part.contains(document.activeElement)
-    ? document.activeElement?.closest('[id]')?.id
-    : undefined;
-  part.replaceChildren(...fresh.childNodes);
-  part.inert = false;
-  for (const id of open) document.getElementById(id)?.setAttribute('open', '');
-  const again = focused === undefined ? null : document.getElementById(focused);
-  (again?.querySelector('summary') ?? again)?.focus({ preventScroll: true });
+function formInSight(): HTMLElement | undefined {
+  const forms = [...document.querySelectorAll<HTMLElement>('[data-inputs]')];
+  return forms.find((form) => form.closest('.panel:not(.open), .cluster:not(.open)') === null);
 }
 
-/** A control that the reader has not changed follows the files. */
-function updateControl(fresh: Control, isChanged: boolean): void {
-  const control = document.getElementById(fresh.id);
-  if (!isControl(control)) return;
-  control.ariaInvalid = fresh.ariaInvalid;
-  if (isChanged || control.outerHTML === fresh.outerHTML) return;
-  const hasFocus = document.activeElement === control;
-  control.replaceWith(fresh);
+/** A field that the reader has not changed follows the files. */
+function updateField(fresh: Field, isChanged: boolean): void {
+  const field = document.getElementById(fresh.id);
+  if (!isField(field)) return;
+  field.ariaInvalid = fresh.ariaInvalid;
+  if (isChanged || field.outerHTML === fresh.outerHTML) return;
+  const hasFocus = document.activeElement === field;
+  field.replaceWith(fresh);
   if (hasFocus) fresh.focus();
 }
 
-function showStatus(text: string): void {
-  const line = Object.assign(document.createElement('span'), { textContent: text });
-  document.querySelector('[data-part=status]')?.replaceChildren(line);
-}
-
-function isControl(target: unknown): target is Control {
-  return target instanceof HTMLInputElement || target instanceof HTMLSelectElement;
+function isField(target: unknown): target is Field {
+  return (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) && target.name !== '';
 }

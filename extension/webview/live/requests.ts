@@ -5,7 +5,7 @@ type Refusal = { readonly problem: string };
 
 /** Has the language server draw the page. `onPartial` takes the pages that come before the last. */
 export type DrawPage<Answer> = (
-  inputs: InputsMessage['inputs'],
+  message: InputsMessage,
   onPartial: (answer: Answer | Refusal) => void,
   signal: AbortSignal,
 ) => Promise<Answer | Refusal>;
@@ -37,14 +37,15 @@ export class PageRequests<Answer extends Page> {
   }
 
   /** Cancels the request before. */
-  async answer({ serial, inputs }: InputsMessage): Promise<void> {
+  async answer(message: InputsMessage): Promise<void> {
+    const { serial } = message;
     this.cancel();
     const { signal } = this.running;
     const show = (answer: Page | Refusal) => {
       if (!signal.aborted)
         this.post('html' in answer ? { serial, html: answer.html } : { serial, problem: answer.problem });
     };
-    const answer = await this.draw(inputs, show, signal).catch(
+    const answer = await this.draw(message, show, signal).catch(
       (error: { readonly message?: string }): Refusal => ({ problem: error.message ?? String(error) }),
     );
     if (!signal.aborted && 'html' in answer) this.current = answer;

@@ -1,8 +1,8 @@
 /** Runs inside the page: makes an element equal to a newer one by the smallest changes, so that focus, scroll and hover stay. */
 
-/** Elements that stay keep whether they are open, and what the reader has typed or chosen in them. */
+/** Elements that stay keep whether they are open, and what the reader has typed or chosen in them. One with `data-kept` stays whole. */
 export function morph(old: Element, fresh: Element): void {
-  if (old.isEqualNode(fresh)) return;
+  if (old.hasAttribute('data-kept') || old.isEqualNode(fresh)) return;
   for (const name of old.getAttributeNames())
     if (name !== 'open' && !fresh.hasAttribute(name)) old.removeAttribute(name);
   for (const { name, value } of fresh.attributes)
@@ -10,7 +10,7 @@ export function morph(old: Element, fresh: Element): void {
   morphChildren(old, fresh);
 }
 
-function morphChildren(old: Element, fresh: Element): void {
+export function morphChildren(old: Element, fresh: Element): void {
   const wanted = childrenByKey(fresh);
   const twins = new Map<Node, Element>();
   for (const [key, child] of childrenByKey(old)) {
@@ -36,7 +36,16 @@ function morphChildren(old: Element, fresh: Element): void {
 }
 
 /** A button is known by what it does, so that the focus never passes to one that does something else. */
-const identities = ['id', 'name', 'data-fail', 'data-part-down', 'data-ask', 'data-act', 'data-variable'];
+const identities = [
+  'id',
+  'name',
+  'data-fail',
+  'data-part-down',
+  'data-ask',
+  'data-act',
+  'data-variable',
+  'data-cluster',
+];
 
 /** Children of the same kind are counted. Scripts add classes at the end, so only the first one counts. */
 function childrenByKey(parent: Element): Map<string, Element> {

@@ -145,6 +145,7 @@ export const progressTexts = {
 
 /** What long work comes to, within a sentence. */
 export const workTexts = {
+  whatIf: { en: 'the what-if', 'zh-cn': '假设分析' },
   tree: { en: 'the cluster view', 'zh-cn': '集群视图' },
   survival: { en: 'what the cluster survives', 'zh-cn': '容灾分析' },
   failure: { en: 'the simulation', 'zh-cn': '故障模拟' },

@@ -36,6 +36,7 @@ import {
 } from '../protocol/requests';
 import { type SaveScenarioAnswer, saveScenarioRequest } from '../protocol/save-scenario';
 import { type TopologyAnswer, topologyRequest } from '../protocol/topology';
+import { type WhatIfAnswer, whatIfRequest } from '../protocol/what-if';
 import { version } from '../version';
 import { capabilities } from './capabilities';
 import { readClient } from './client';
@@ -84,6 +85,7 @@ import { saveScenario } from './requests/save-scenario';
 import { scenarioChoices } from './requests/scenario-choices';
 import { simulateFailure } from './requests/simulate';
 import { topology } from './requests/topology';
+import { whatIf } from './requests/what-if';
 import type { Session } from './session';
 import { SettingsCache } from './settings';
 import { type Wakeup, wake } from './wakeups';
@@ -237,6 +239,7 @@ function answer(session: Session): void {
     by(simulateRequest, nothing, simulateFailure),
   );
   connection.onRequest<DesignAnswer | null, void>(designRequest, by(designRequest, nothing, design));
+  connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, by(whatIfRequest, nothing, whatIf));
   connection.onRequest<ImportAnswer | null, void>(importRequest, by(importRequest, nothing, importText));
   connection.onRequest<WizardAnswer | null, void>(
     newTopologyRequest,

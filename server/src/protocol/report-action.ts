@@ -1,6 +1,8 @@
 /** The request behind the buttons of a report that change files. */
+
 import type { TextEdit } from 'vscode-languageserver';
 import type { TopologyQuestion } from './requests';
+import type { Rollout, WhatIfAction } from './what-if';
 
 /**
  * Works out what a button of the report does, from the texts as they are now. The server answers with a question as long
@@ -18,7 +20,7 @@ export interface ReportActionParams {
   readonly answers?: Readonly<Record<string, string>>;
 }
 
-export type ReportAction = FixAction | OrderAction | AskAction;
+export type ReportAction = FixAction | OrderAction | AskAction | WhatIfAction;
 
 /** Applies a quick fix of a finding. */
 export interface FixAction {
@@ -53,7 +55,12 @@ export interface ActionEdit {
   /** A `WorkspaceEdit`, to be applied as one step. */
   readonly edit: { readonly documentChanges: readonly (NewDocument | DocumentEdit)[] };
   /** What the client shows afterwards, in the document's language. */
-  readonly words: Readonly<Record<'done' | 'refused' | 'undo' | 'open' | 'notUndone', string>>;
+  readonly words: Readonly<Record<'done' | 'refused' | 'undo' | 'open' | 'notUndone', string>> & {
+    /** What the edit means for the cluster. It follows `done`. */
+    readonly note?: string;
+  };
+  /** The edit changes the cluster. Once it is applied, the client shows what `regionwise/change` answers to this. */
+  readonly rollout?: Rollout;
 }
 
 interface NewDocument {

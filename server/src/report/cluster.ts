@@ -5,7 +5,7 @@ import { type ClusterReport, countBySeverity, type Headline, type TopologyNode }
 import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView, failuresView, overviewView } from './acts/views';
-import { capacitySection } from './capacity/section';
+import { capacitySection, unsizedSection } from './capacity/section';
 import { comparisonSection } from './comparison';
 import { drawing } from './drawing';
 import { findingList, findingsOutcome } from './findings';
@@ -75,9 +75,11 @@ export function clusterSection(
     overview: overview(cluster, view),
     failures: failures(cluster, viewOf('failures')),
     capacity:
-      size === undefined
-        ? headline(outcomes.capacity)
-        : capacitySection(size, cluster.input, capacityView(cluster, viewOf('capacity'))),
+      size !== undefined
+        ? capacitySection(size, cluster.input, capacityView(cluster, viewOf('capacity')))
+        : cluster.survive === undefined
+          ? headline(outcomes.capacity)
+          : unsizedSection(outcomes.capacity, viewOf('capacity')),
     findings: html`${headline(outcomes.findings)}${findingList(files, view)}`,
   };
   const { length } = files.flatMap(({ findings }) => findings);

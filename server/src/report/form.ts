@@ -45,7 +45,7 @@ export interface LiveParts {
 /** The form beside its result. */
 export function liveParts({ title, fields, busy, status, result }: LiveParts): Markup {
   const isStale = result === undefined;
-  return html`<div class="live"><section class="inputs" aria-labelledby="inputs" data-inputs="${busy}"><h2 id="inputs">${title}</h2>${fields.map(field)}</section>
+  return html`<div class="live" data-inputs="${busy}"><section class="inputs" aria-labelledby="inputs"><h2 id="inputs">${title}</h2>${fields.map(field)}</section>
 <div><p id="status" role="status" data-part="status">${status}</p><div id="result" data-part="result"${isStale ? html` inert` : undefined}>${result}</div></div></div>`;
 }
 

@@ -1,4 +1,5 @@
 import { barStyle } from './capacity/bar-style';
+import { whatIfStyle } from './capacity/what-if-style';
 import { pictureStyle } from './picture-style';
 
 /** The colours and fonts: the editor's where there is one (`--vscode-*`), else our own for light and dark. */
@@ -167,6 +168,7 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .findings .link { margin-right: 6px; }
 ${pictureStyle}
 ${barStyle}
+${whatIfStyle}
 @media screen and (scripting: enabled) {
   .cluster:not(.open), .panel:not(.open), .panel-title { display: none; }
   .cluster > header { position: sticky; top: 0; z-index: 2; }

@@ -265,6 +265,10 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const { name } = await client.request<custom.NewFile>(method, { uri, run: { fail: 'zone=z3' } });
     assert.equal(name, 'z3-down.scenario.yaml');
   },
+  async 'regionwise/whatIf'(method) {
+    const { html } = await client.request<{ html: string }>(method, { uri, wanted: { data: 2e12 } });
+    assert.match(html, /Storage: .*2 TB/);
+  },
   async 'regionwise/newTopology'(method) {
     const answers: Record<string, string> = {};
     for (;;) {

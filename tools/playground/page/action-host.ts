@@ -1,4 +1,5 @@
 /** How the playground asks the questions of an action and applies its edit. */
+
 import type { LSPClient } from '@codemirror/lsp-client';
 import type { ActionHost, FileChange } from '../../../extension/webview/acts/actions';
 import {
@@ -7,6 +8,7 @@ import {
   type ReportActionParams,
   reportActionRequest,
 } from '../../../server/src/protocol/report-action';
+import type { ChangeDialog } from './change-dialog';
 import { byId } from './document';
 import type { Editors } from './editors';
 import type { QuestionDialog } from './question-dialog';
@@ -15,6 +17,7 @@ export function actionHost(
   client: LSPClient,
   editors: Editors,
   dialog: QuestionDialog,
+  change: ChangeDialog,
   failed: () => string,
 ): ActionHost {
   return {
@@ -36,6 +39,7 @@ export function actionHost(
       return 'done';
     },
     show: showNotice,
+    showChangePlan: (params) => change.show(params),
   };
 }
 
@@ -45,7 +49,7 @@ function apply(editors: Editors, changes: readonly FileChange[], words: ActionEd
     editors.edit(uri, edits);
     return { uri, before, after: editors.textOf(uri) };
   });
-  showNotice(words.done, {
+  showNotice([words.done, words.note].join(' ').trim(), {
     label: words.undo,
     run: () => {
       if (files.some(({ uri, after }) => editors.textOf(uri) !== after)) return showNotice(words.notUndone);

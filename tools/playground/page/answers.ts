@@ -1,7 +1,7 @@
 import type { LSPClient } from '@codemirror/lsp-client';
 import type { Actions } from '../../../extension/webview/acts/actions';
 import { type Answer, type ReportEditor, ReportHost } from '../../../extension/webview/host';
-import type { PageMessage, ReportUpdate } from '../../../extension/webview/messages';
+import type { PageMessage, PageUpdate, ReportUpdate } from '../../../extension/webview/messages';
 import { type ScenariosAnswer, type Shown, scenariosRequest } from '../../../server/src/protocol/requests';
 import {
   type SaveScenarioAnswer,
@@ -69,7 +69,7 @@ export class Answers implements ReportEditor {
     this.frame.show(html, uri);
   }
 
-  post(update: ReportUpdate): void {
+  post(update: ReportUpdate | PageUpdate): void {
     this.frame.post(update);
   }
 

@@ -28,7 +28,7 @@ export class Designs {
     onChosen: (design: ChosenDesign) => void,
   ) {
     const requests = new PageRequests<DesignPage>(
-      (inputs, show, signal) => {
+      ({ inputs }, show, signal) => {
         this.partial = { token: `design-${performance.now()}`, show };
         const asked = { ...this.wish, inputs, partialResultToken: this.partial.token };
         signal.addEventListener('abort', () => client.cancelRequest(asked));

@@ -17,6 +17,7 @@ import {
 import { actionHost, showNotice } from './action-host';
 import { keep, keepSoon, type Opened, readAddress } from './address';
 import { Answers } from './answers';
+import { ChangeDialog } from './change-dialog';
 import { Designs } from './designs';
 import { byId, dataOf } from './document';
 import { Editors } from './editors';
@@ -73,6 +74,7 @@ const editors = new Editors(client, byId('tabs'), byId('editors'), {
   onPaste: (text) => void importPasted(text),
 });
 const dialog = new QuestionDialog();
+const change = new ChangeDialog(client, editors, say, dataOf('frame-script'));
 const answers: Answers = new Answers(
   client,
   editors,
@@ -80,7 +82,7 @@ const answers: Answers = new Answers(
   { region: byId('answers'), frames: byId('frames'), message: byId('message') },
   say,
   dataOf('frame-script'),
-  new Actions(actionHost(client, editors, dialog, () => say('failed'))),
+  new Actions(actionHost(client, editors, dialog, change, () => say('failed'))),
 );
 
 const openNew = (files: readonly TextFile[]) => turnTo({ name: 'new-cluster', files });

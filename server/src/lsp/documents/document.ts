@@ -227,6 +227,7 @@ export function toReading(
   };
 }
 
-function isBroken({ parsed }: AnalysedFile): boolean {
+/** Whether the grammar of a file is hurt. */
+export function isBroken({ parsed }: AnalysedFile): boolean {
   return parsed.problems.some(({ code }) => code === 'yaml/syntax' || code === 'json/syntax');
 }

@@ -1,8 +1,10 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { render } from '#core/base';
+import { render, type Template } from '#core/base';
 import { changeDocument, changeSummary, changeWords } from '#core/present';
+import type { InputFile } from '#core/workspace';
 import { readDeployed } from '../../protocol/read-deployed';
-import type { ChangeAnswer, ChangeParams } from '../../protocol/requests';
+import type { ChangeAnswer } from '../../protocol/requests';
+import type { EditedFile, RolloutParams } from '../../protocol/what-if';
 import { changePage } from '../../report/change-page';
 import { deployedName, readToday } from '../documents/deployed';
 import { compareSoon } from '../lenses/change-lens';
@@ -11,10 +13,12 @@ import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import { filesOf } from './report';
 
+const beforeEdit: Template = { en: 'before Apply', 'zh-cn': '应用前' };
+
 /** `regionwise/change`: the plan from the deployed version to the text in the editor. Null where it is cancelled. */
 export async function changePlan(
   session: Session,
-  params: ChangeParams,
+  params: RolloutParams,
   token: CancellationToken,
 ): Promise<ChangeAnswer | null> {
   const document = session.documents.get(params.uri);
@@ -23,19 +27,29 @@ export async function changePlan(
   const language = languageOf(session, uri);
   const deployed = readDeployed(params.deployed) ?? document.deployed;
   await session.documents.settled(document);
-  const today = await readToday(session, document, deployed);
+  const { rollout } = params;
+  const side = (which: 'before' | 'after') => withEdited(document.inputs, rollout?.edited ?? [], which);
+  const today = rollout
+    ? ({ ok: true, result: { files: side('before') } } as const)
+    : await readToday(session, document, deployed);
   if (!today.ok) return { problem: render(today.problem, language) };
   if (token.isCancellationRequested) return null;
-  const asked = { path, language, today: today.result, wanted: document.inputs };
+  const asked = {
+    path,
+    language,
+    today: today.result,
+    wanted: side('after'),
+    ...(rollout && { cluster: rollout.cluster }),
+  };
   const planned = await withProgress(
     session,
     { title: progressTexts.change[language], params, token },
     (stop, onShare) => session.longWork.do({ work: 'change', asked, document, token: stop, onShare }),
   );
   if (planned === undefined || 'problem' in planned) return planned ?? null;
-  document.deployed = deployed;
+  if (rollout === undefined) document.deployed = deployed;
   compareSoon(session, document);
-  const result = { ...planned, from: deployedName(session, deployed) };
+  const result = { ...planned, from: rollout ? beforeEdit[language] : deployedName(session, deployed) };
   const files = filesOf(session, document);
   return {
     ok: result.ok,
@@ -50,4 +64,18 @@ export async function changePlan(
     ),
     files,
   };
+}
+
+/** The files on one side of an edit. The server may not have seen the edit yet, or later ones besides. */
+function withEdited(
+  files: readonly InputFile[],
+  edited: readonly EditedFile[],
+  side: 'before' | 'after',
+): InputFile[] {
+  const changed = edited.flatMap(({ path, [side]: text }) =>
+    text === null
+      ? []
+      : { ...(files.find((file) => file.path === path) ?? { companion: true as const }), path, text },
+  );
+  return [...files.filter(({ path }) => edited.every((file) => file.path !== path)), ...changed];
 }

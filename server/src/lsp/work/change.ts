@@ -14,6 +14,8 @@ export type Today =
 export interface ChangeAsked extends Asked {
   readonly today: Today;
   readonly wanted: readonly InputFile[];
+  /** The name of the cluster, where the files have several. */
+  readonly cluster?: string;
 }
 
 /** What `regionwise change` answers. */
@@ -21,8 +23,8 @@ export function* change(
   _: Analysis,
   asked: ChangeAsked,
 ): Generator<unknown, ChangeResult | { readonly problem: string }> {
-  const { language } = asked;
-  const answer = yield* changing(sidesOf(asked), { language });
+  const { language, cluster } = asked;
+  const answer = yield* changing(sidesOf(asked), { language, ...(cluster !== undefined && { cluster }) });
   return answer.ok ? answer.result : { problem: render(answer.problem, language) };
 }
 

@@ -56,6 +56,7 @@ export function budgetBar(
   budget: Budget,
   notes: readonly string[],
   language: Language,
+  tag?: Markup,
 ): Markup {
   const format = formatIn(language);
   const { resource, totalBytes, limitBytes, neededBytes, status } = budget;
@@ -84,7 +85,7 @@ export function budgetBar(
   const laterBar =
     later &&
     html`${gauge(later, scale, language, 'thin')}<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: bytesOf(later, later.neededBytes.mid), month: horizonOf(size) }))}</p>`;
-  return html`<div class="budget"><h4>${sign(budget)}${budgetTitle(budget, language)} <small>· ${prose(about.join(' · '))}</small></h4>
+  return html`<div class="budget"><h4>${sign(budget)}${budgetTitle(budget, language)} <small>· ${prose(about.join(' · '))}</small>${tag}</h4>
 ${gauge(budget, scale, language)}${laterBar}<ul class="legend">${key}${free > 0 ? html`<li><i></i>${format(messages.free)} ${prose(bytesOf(budget, free))}</li>` : undefined}</ul>
 ${sentences.length === 0 ? undefined : html`<p class="note">${prose(sentences.join(punctuation[language].sentence))}</p>`}</div>`;
 }

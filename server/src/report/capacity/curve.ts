@@ -12,48 +12,103 @@ const messages = {
   limit: { en: 'limit {share}', 'zh-cn': '上限 {share}' },
   now: { en: 'now', 'zh-cn': '现在' },
   reached: { en: 'over the limit', 'zh-cn': '超过上限' },
+  before: { en: 'The files: {nodes}', 'zh-cn': '当前文件：{nodes}' },
+  beforeOther: { en: 'The files: {title}, limit {share}', 'zh-cn': '当前文件：{title}，上限 {share}' },
+  after: { en: 'What if: {nodes}', 'zh-cn': '假设：{nodes}' },
+  reachedBefore: { en: 'the files', 'zh-cn': '当前文件' },
 } satisfies Record<string, Template>;
 
-const looks = { present: 'information', range: 'information band', ordered: 'ok dashed' };
+const looks = {
+  present: 'information',
+  range: 'information band',
+  ordered: 'ok dashed',
+  before: 'hint dashed',
+};
 
 /** The chart with its title and its key; nothing where nothing grows. */
-export function limitPicture({ curve, needs }: SizeResult, language: Language): Markup | undefined {
-  const chart = curve && limitChart(curve, language);
-  if (!curve || !chart) return undefined;
-  const format = formatIn(language);
-  const need = needs.find(({ component }) => component === curve.component);
-  const nodes = (count = 0) => format(messages.nodes, { count, name: componentNames[curve.component] });
-  const key = [
-    [looks.present, nodes(need?.present)],
-    [looks.range, format(messages.range)],
-    [looks.ordered, nodes(need?.count.mid)],
-  ].flatMap(([look, text]) =>
-    chart.series.some((one) => one.look === look) ? html`<li><i class="${look}"></i>${text}</li>` : [],
-  );
-  return html`<h4>${curve.title}</h4><ul class="legend">${key}</ul>${lineChart(chart)}`;
+export function limitPicture(size: SizeResult, language: Language): Markup | undefined {
+  const { curve } = size;
+  if (curve === null) return undefined;
+  return picture(curve, limitChart(curve, language), [
+    [looks.present, nodesOf(size, 'present', language)],
+    [looks.range, messages.range[language]],
+    [looks.ordered, nodesOf(size, 'needed', language)],
+  ]);
 }
 
-export function limitChart(curve: LimitCurve, language: Language): Chart | undefined {
+/** The curve of a what-if, with that of the files behind it. Another resource may decide in the files. */
+export function comparedPicture(
+  before: SizeResult | null,
+  after: SizeResult,
+  language: Language,
+): Markup | undefined {
   const format = formatIn(language);
-  const { points, limit, month: reached } = curve;
+  const { curve } = after;
+  if (curve === null) return undefined;
+  const old = before?.curve;
+  const oldKey =
+    old && (old.title !== curve.title || old.limit !== curve.limit)
+      ? format(messages.beforeOther, { title: old.title, share: percent(old.limit, language) })
+      : format(messages.before, { nodes: before ? nodesOf(before, 'present', language) : '' });
+  return picture(curve, limitChart(curve, language, { before: old ?? undefined }), [
+    [looks.present, format(messages.after, { nodes: nodesOf(after, 'present', language) })],
+    [looks.range, format(messages.range)],
+    [looks.before, oldKey],
+  ]);
+}
+
+function picture(
+  { title }: LimitCurve,
+  chart: Chart | undefined,
+  key: readonly (readonly [look: string, text: string])[],
+): Markup | undefined {
+  const items = key
+    .filter(([look]) => chart?.series.some((one) => one.look === look))
+    .map(([look, text]) => html`<li><i class="${look}"></i>${text}</li>`);
+  return chart && html`<h4>${title}</h4><ul class="legend">${items}</ul>${lineChart(chart)}`;
+}
+
+function nodesOf({ curve, needs }: SizeResult, which: 'present' | 'needed', language: Language): string {
+  const need = needs.find(({ component }) => component === curve?.component);
+  const count = (which === 'present' ? need?.present : need?.count.mid) ?? 0;
+  return formatIn(language)(messages.nodes, { count, name: curve ? componentNames[curve.component] : '' });
+}
+
+/** With `whatIf`, the curve of the files stands in the place of that of the order. */
+export function limitChart(
+  curve: LimitCurve,
+  language: Language,
+  whatIf?: { readonly before: LimitCurve | undefined },
+): Chart | undefined {
+  const format = formatIn(language);
+  const { limit, month: reached } = curve;
+  const before = (whatIf?.before?.points.length ?? 0) > 1 ? whatIf?.before : undefined;
+  const all = [...curve.points, ...(before?.points ?? [])];
+  const months = Math.max(0, ...all.map(({ month }) => month));
+  // The files have a growth and the what-if has none, so the use stays as it is.
+  const points =
+    curve.points.length === 1
+      ? curve.points.flatMap((point) => [point, { ...point, month: months }])
+      : curve.points;
   const last = points.at(-1);
-  if (last === undefined || last.month === 0) return undefined;
-  const line = (y: (point: LimitCurve['points'][number]) => number) =>
-    points.map((point) => ({ x: point.month / last.month, y: y(point) }));
+  if (last === undefined || months === 0) return undefined;
+  const line = (y: (point: LimitCurve['points'][number]) => number, of = points) =>
+    of.map((point) => ({ x: point.month / months, y: y(point) }));
   const band = [...line(({ use }) => use.low), ...line(({ use }) => use.high).reverse()];
   const series: Series[] = [
     ...(points.some(({ use }) => use.low < use.high) ? [{ look: looks.range, points: band }] : []),
-    ...(last.ordered === undefined
+    ...(before ? [{ look: looks.before, points: line(({ use }) => use.mid, before.points) }] : []),
+    ...(last.ordered === undefined || whatIf
       ? []
       : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
     { look: looks.present, points: line(({ use }) => use.mid) },
   ];
   const tick = (month: number, event?: string) => ({
-    x: month / last.month,
+    x: month / months,
     label:
       month === 0
         ? format(messages.now)
-        : render(monthName(points.find((point) => point.month === month) ?? { month, date: null }), language),
+        : render(monthName(all.find((point) => point.month === month) ?? { month, date: null }), language),
     event,
   });
   return {
@@ -61,10 +116,16 @@ export function limitChart(curve: LimitCurve, language: Language): Chart | undef
     series,
     ticks: [
       ...(reached === null ? [] : [tick(reached, format(messages.reached))]),
-      ...[0, 1, 0.5, 0.25, 0.75].map((share) => tick(last.month * share)),
+      ...(before?.month ? [tick(before.month, format(messages.reachedBefore))] : []),
+      ...[0, 1, 0.5, 0.25, 0.75].map((share) => tick(months * share)),
     ],
     // The upper end of a wide range would flatten the line.
-    yMost: Math.max(limit * 1.1, last.use.mid, Math.min(1, last.use.high)),
+    yMost: Math.max(
+      limit * 1.1,
+      last.use.mid,
+      Math.min(1, last.use.high),
+      before?.points.at(-1)?.use.mid ?? 0,
+    ),
     yLabel: (share) => percent(share, language),
     limits: [
       {

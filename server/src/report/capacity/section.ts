@@ -1,58 +1,44 @@
 /** The tab of the capacity: what fills the disks and the memory, the limit that decides, and the nodes to have. */
 
-import { formatIn, type Language, type Template } from '#core/base';
-import type { Budget, SizeResult } from '#core/model';
-import { isSized, type SummaryFigure, sizeLines, sizeSummary, tightest } from '#core/present';
+import type { Template } from '#core/base';
+import type { Headline, SizeResult } from '#core/model';
+import { sizeSummary } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { fold, summaryBlock, tableBlock } from '../summary';
-import { budgetBar } from './bars';
+import { headline, summaryBlock, tableBlock } from '../summary';
+import { budgetBars } from './budgets';
 import { limitPicture } from './curve';
+import { whatIfFrame } from './what-if';
 
+/** These show only beside a what-if. */
 const messages = {
-  others: { en: 'Other disks and machines', 'zh-cn': '其他磁盘与机器' },
-  line: { en: '{label}: {text}.', 'zh-cn': '{label}：{text}。' },
-  sentence: { en: '{text}.', 'zh-cn': '{text}。' },
+  above: { en: 'As the files are now', 'zh-cn': '当前文件的结果' },
+  below: { en: 'The rest is as the files are now', 'zh-cn': '以下为当前文件的结果' },
 } satisfies Record<string, Template>;
 
-/** More bars than this push the curve out of sight. The fold has at most `foldedMost`, and the table of parts all. */
-const [barsMost, foldedMost] = [4, 24];
-
 export function capacitySection(size: SizeResult, input: readonly string[], view: View): Markup {
-  const { id, language } = view;
+  const { language } = view;
   const { table, ...summary } = sizeSummary(size, { language, input });
-  const notes = notesOf(size, language);
-  const bar = (budget: Budget) => budgetBar(size, budget, notes.get(budget) ?? [], language);
-  const isTight = ({ status }: Budget) => status === 'failed' || status === 'warning';
-  const sized = size.budgetsToday.filter(isSized);
-  const shown = [...new Set([...notes.keys(), ...sized.filter(isTight)])]
-    .filter((budget) => budget !== undefined)
-    .filter(isSized)
-    .slice(0, barsMost);
-  const rest = sized.filter((budget) => !shown.includes(budget)).slice(0, foldedMost);
-  const others =
-    rest.length === 0
-      ? undefined
-      : fold(`${id}-bars`, messages.others[language], rest.length, html`${rest.map(bar)}`);
-  const lead = html`${shown.map(bar)}${others}${limitPicture(size, language)}`;
+  const { main, more, folded } = budgetBars(size, formView(view));
+  const below = html`${limitPicture(size, language)}${more}${folded}`;
+  const lead = isLive(view)
+    ? html`<span class="tag of-files">${messages.above[language]}</span>${whatIfFrame(main, below, formView(view))}<h4 class="of-files">${messages.below[language]}</h4>`
+    : html`${main}${below}`;
   const picture = html`${table && tableBlock(table, view, 'answer')}`;
   return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}</div>`;
 }
 
-/** The budgets that are always in view, with what the terminal says of them below its table. */
-function notesOf(size: SizeResult, language: Language): Map<Budget | undefined, string[]> {
-  const format = formatIn(language);
-  const { budgetsToday } = size;
-  const { storage, memory, hot } = sizeLines(size, language);
-  const whole = (line?: SummaryFigure) =>
-    line ? [format(messages.line, { label: line.label, text: line.text })] : [];
-  const rule = (line?: SummaryFigure) =>
-    line?.note
-      ? [format(messages.sentence, { text: line.note.replace(/^./, (first) => first.toUpperCase()) })]
-      : [];
-  return new Map([
-    [tightest(budgetsToday, 'disk', 'tikv'), [...whole(storage), ...rule(storage)]],
-    [tightest(budgetsToday, 'memory', 'tikv'), [...rule(memory), ...whole(hot)]],
-    [budgetsToday.find(({ resource }) => resource === 's3'), []],
-  ]);
+/** For a whole cluster that `size` refuses. Other values may still give an answer. */
+export function unsizedSection(outcome: Headline, view: View): Markup {
+  const frame = isLive(view) ? whatIfFrame(undefined, undefined, formView(view)) : undefined;
+  return html`<div class="capacity">${headline(outcome)}${frame}</div>`;
+}
+
+/** Only an editor can answer the controls. */
+function isLive({ hrefOf }: View): boolean {
+  return hrefOf === undefined;
+}
+
+function formView(view: View): View {
+  return { ...view, id: `${view.id}-what-if` };
 }

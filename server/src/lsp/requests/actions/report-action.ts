@@ -6,6 +6,7 @@ import { askAction } from './ask';
 import { fixAction } from './fix';
 import { orderAction } from './order';
 import { outdated, type Target } from './target';
+import { whatIfAction } from './what-if';
 
 const unknownAction: Template = {
   en: 'This button belongs to another version of Regionwise. Open the report again.',
@@ -32,6 +33,8 @@ export async function reportAction(
       return orderAction(target, action);
     case 'ask':
       return askAction(target, action, answers);
+    case 'what-if':
+      return whatIfAction(target, action);
     default:
       return { message: unknownAction[language] };
   }

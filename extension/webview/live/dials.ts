@@ -1,0 +1,99 @@
+/** Runs inside the page: the sliders and the − and + of *What if*, with *Reset* and *Apply*. */
+import { on } from '../../../server/src/protocol/page-events';
+import type { Dial, WhatIfAction } from '../../../server/src/protocol/what-if';
+import { type Chosen, choose, isPresent, standing } from './steps';
+
+/** Keeps what the reader has chosen. That outlives the controls, which are drawn anew from the files after an edit. */
+export class Dials {
+  /** By the id of the cluster. */
+  private readonly chosen = new Map<string, Chosen>();
+
+  constructor(onChange: (form: HTMLElement) => void) {
+    const set = (control: HTMLElement, change: (chosen: Chosen) => Chosen) => {
+      const form = control.closest<HTMLElement>('[data-inputs]');
+      if (form === null || control.ariaDisabled === 'true') return;
+      this.chosen.set(clusterOf(form), change(this.of(form)));
+      onChange(form);
+      this.show(form);
+    };
+    on('input', '[data-dial] input', (slider) => {
+      const dial = dialOf(slider);
+      const at = Number((slider as HTMLInputElement).value);
+      set(slider, (chosen) => choose(dial, chosen, at));
+    });
+    on('click', '[data-dial] [data-step]', (button) => {
+      const dial = dialOf(button);
+      set(button, (chosen) => {
+        const { at, isSet } = standing(dial, chosen);
+        return choose(dial, chosen, isSet ? at + Number(button.dataset.step) : at);
+      });
+    });
+    on('click', '[data-reset]', (button) => set(button, () => ({})));
+  }
+
+  /** The chosen values of a form, as the server takes them. */
+  valuesOf(form: HTMLElement): Record<string, string> {
+    return Object.fromEntries(
+      Object.entries(this.of(form)).map(([name, { value }]) => [name, String(value)]),
+    );
+  }
+
+  /** Puts the chosen values into the controls. One that the files have by now, as after *Apply*, is no choice any more. */
+  show(form: HTMLElement): void {
+    const elements = [...form.querySelectorAll<HTMLElement>('[data-dial]')];
+    if (elements.length === 0) return;
+    const dials = elements.map(dialOf);
+    const open = Object.entries(this.of(form)).filter(([name, step]) =>
+      dials.some((dial) => dial.name === name && !isPresent(dial, step)),
+    );
+    const chosen = Object.fromEntries(open);
+    this.chosen.set(clusterOf(form), chosen);
+    for (const element of elements) showDial(element, chosen);
+    const canApply = open.length > 0 && form.querySelector('[data-part][inert]') === null;
+    const action: WhatIfAction = { kind: 'what-if', wanted: this.valuesOf(form) };
+    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(open.length === 0));
+    const apply = form.querySelector('[data-apply]');
+    apply?.setAttribute('aria-disabled', String(!canApply));
+    if (canApply) apply?.setAttribute('data-act', JSON.stringify(action));
+    else apply?.removeAttribute('data-act');
+  }
+
+  private of(form: HTMLElement): Chosen {
+    return this.chosen.get(clusterOf(form)) ?? {};
+  }
+}
+
+function showDial(element: HTMLElement, chosen: Chosen): void {
+  const dial = dialOf(element);
+  const { steps, at, isSet, before } = standing(dial, chosen);
+  const text = chosen[dial.name]?.text;
+  element.classList.toggle('moved', text !== undefined);
+  element.classList.toggle('unset', dial.present === null);
+  const reading = element.querySelector('.reading');
+  // A screen reader announces each change of an `output`.
+  if (reading !== null && reading.textContent !== (text === undefined ? dial.shown : `${before} → ${text}`)) {
+    const old = Object.assign(document.createElement('s'), { textContent: `${before} → ` });
+    reading.replaceChildren(...(text === undefined ? [dial.shown] : [old, text]));
+  }
+  for (const button of element.querySelectorAll<HTMLElement>('[data-step]'))
+    button.ariaDisabled = String(steps[isSet ? at + Number(button.dataset.step) : at] === undefined);
+  const slider = element.querySelector('input');
+  if (slider === null) return;
+  const last = Math.max(1, steps.length - 1);
+  const was = element.closest<HTMLElement>('[data-was]')?.dataset.was ?? '';
+  Object.assign(slider, { max: String(last), value: String(at) });
+  slider.ariaValueText =
+    text === undefined
+      ? dial.presentText
+      : was.replace('{text}', text).replace('{present}', dial.presentText);
+  slider.style.setProperty('--from', String(steps.findIndex(({ value }) => value === dial.present) / last));
+  slider.style.setProperty('--to', String(at / last));
+}
+
+function dialOf(control: HTMLElement): Dial {
+  return JSON.parse(control.closest<HTMLElement>('[data-dial]')?.dataset.dial ?? '');
+}
+
+function clusterOf(form: HTMLElement): string {
+  return form.dataset.cluster ?? '';
+}

@@ -1,0 +1,41 @@
+/** Where a control of *What if* stands among its steps. */
+import type { Dial, DialStep } from '../../../server/src/protocol/what-if';
+
+/** The values that the reader has changed, by the names of their controls. */
+export type Chosen = Readonly<Record<string, DialStep>>;
+
+export interface Standing {
+  /** Those of the files. An edit may have changed them, so the chosen one is added where they lack it. */
+  readonly steps: readonly DialStep[];
+  readonly at: number;
+  /** False while neither the files nor the reader give a value. `at` is then where to begin. */
+  readonly isSet: boolean;
+  /** What stands before the arrow: the value of the files, without a unit that the chosen one repeats. */
+  readonly before: string;
+}
+
+export function standing({ name, steps, start, present, shown }: Dial, chosen: Chosen): Standing {
+  const step = chosen[name];
+  if (step === undefined) return { steps, at: start, isSet: present !== null, before: shown };
+  const lower = steps.filter(({ value }) => value < step.value);
+  const unit = /\d( \D+)$/.exec(step.text)?.[1];
+  return {
+    steps: [...lower, step, ...steps.filter(({ value }) => value > step.value)],
+    at: lower.length,
+    isSet: true,
+    before: unit !== undefined && shown.endsWith(unit) ? shown.slice(0, -unit.length) : shown,
+  };
+}
+
+/** The choices after a control has moved to the step with that index. Back at the value of the files, it has none. */
+export function choose(dial: Dial, chosen: Chosen, at: number): Chosen {
+  const step = standing(dial, chosen).steps[at];
+  if (step === undefined) return chosen;
+  const { [dial.name]: _, ...others } = chosen;
+  return isPresent(dial, step) ? others : { ...others, [dial.name]: step };
+}
+
+/** The files hold a value as text, so they may give it back a little rounded. */
+export function isPresent({ present, presentText }: Dial, { value, text }: DialStep): boolean {
+  return value === present || text === presentText;
+}

@@ -1,0 +1,35 @@
+import { render } from '#core/base';
+import type { Analysis } from '#core/check';
+import { WhatIf } from '#core/commands';
+import type { Wanted } from '#core/generate';
+import { clusterId } from '#core/input';
+import { whatIfParts } from '../../report/capacity/what-if';
+import type { Asked } from './asked';
+
+export interface WhatIfAsked extends Asked {
+  /** The id of a cluster in the file at `path`. */
+  readonly cluster: string;
+  readonly wanted: Wanted;
+  readonly form: string;
+}
+
+/** The cluster that was asked about last. Its files stay the same during a drag, so "before" is worked out once. */
+let last: { readonly basis: readonly unknown[]; readonly trial: WhatIf } | undefined;
+
+/** The markup of the parts of the tab *Capacity* for other values. Nothing where the files lack the cluster. */
+export function* whatIf(
+  analysis: Analysis,
+  { path, language, cluster: id, wanted, form }: WhatIfAsked,
+): Generator<unknown, string | undefined> {
+  const { today, files, clusters } = analysis;
+  const cluster = clusters.find((one) => one.path === path && clusterId(one) === id);
+  if (cluster === undefined) return undefined;
+  const basis = [path, id, language, today, ...files.map(({ parsed }) => parsed)];
+  if (last?.basis.length !== basis.length || last.basis.some((part, at) => part !== basis[at]))
+    last = { basis, trial: new WhatIf(analysis, cluster, { language, today }) };
+  const { trial } = last;
+  const controls = trial.controls();
+  const compared = yield* trial.comparing(wanted);
+  const result = compared.ok ? compared.result : render(compared.problem, language);
+  return whatIfParts(controls, result, { id: form, language, cluster: id }).text;
+}

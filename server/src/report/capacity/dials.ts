@@ -1,0 +1,63 @@
+/** The controls of *What if*. They show the values of the files; the page's script adds those that the reader chooses. */
+
+import { formatIn, type Template } from '#core/base';
+import { type WhatIfControl, workloadKeys } from '#core/generate';
+import type { Dial } from '../../protocol/what-if';
+import type { View } from '../links';
+import { html, type Markup, prose } from '../markup';
+
+const messages = {
+  title: { en: 'What if', 'zh-cn': '假设分析' },
+  reset: { en: 'Reset', 'zh-cn': '重置' },
+  apply: { en: 'Apply', 'zh-cn': '应用' },
+  applyHint: { en: 'Write these values into the files', 'zh-cn': '将这些数值写入文件' },
+  less: { en: 'Decrease: {label}', 'zh-cn': '减少：{label}' },
+  more: { en: 'Increase: {label}', 'zh-cn': '增加：{label}' },
+  was: { en: '{text}, was {present}', 'zh-cn': '{text}，原为 {present}' },
+  refusal: { en: '{label}: {reason}', 'zh-cn': '{label}：{reason}' },
+} satisfies Record<string, Template>;
+
+/** The title with *Reset* and *Apply*, the sliders of the workload, and − and + for the rest. */
+export function dialPanel(controls: readonly WhatIfControl[], view: View): Markup {
+  const { id, language, cluster } = view;
+  const format = formatIn(language);
+  const isSlider = ({ key }: WhatIfControl) => workloadKeys.some((one) => one === key);
+  const sliders = controls.filter(isSlider).map((control) => slider(control, view));
+  const steppers = controls.filter((one) => !isSlider(one)).map((control) => stepper(control, view));
+  const refusals = controls.map(
+    ({ key, label, refusal }) =>
+      refusal &&
+      html`<p class="note" id="${id}-${key}-refusal">${prose(format(messages.refusal, { label, reason: refusal }))}</p>`,
+  );
+  return html`<header><h4 id="${id}-title">${format(messages.title)}</h4>
+<button type="button" class="act" id="${id}-reset" data-reset aria-disabled="true">${format(messages.reset)}</button>
+<button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></header>
+<div class="dials" role="group" aria-labelledby="${id}-title" data-was="${messages.was[language]}"><div class="sliders">${sliders}</div><div class="steppers">${steppers}</div>${refusals}</div>`;
+}
+
+function slider(control: WhatIfControl, { id }: View): Markup {
+  const { key, label, steps, start, presentText, refusal } = control;
+  const refused = refusal && html` disabled aria-describedby="${id}-${key}-refusal"`;
+  return html`<div class="slider" ${dial(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
+<input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${refused}></div>`;
+}
+
+function stepper(control: WhatIfControl, { id, language }: View): Markup {
+  const { key, label, refusal } = control;
+  const format = formatIn(language);
+  const refused = refusal && html` aria-disabled="true" aria-describedby="${id}-${key}-refusal"`;
+  const button = (way: 'less' | 'more') =>
+    html`<button type="button" id="${id}-${key}-${way}" data-step="${way === 'less' ? -1 : 1}" aria-label="${format(messages[way], { label })}"${refused}>${way === 'less' ? '−' : '+'}</button>`;
+  return html`<div class="stepper" ${dial(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
+}
+
+function dial(control: WhatIfControl): Markup {
+  const { key: name, steps, start, present, presentText } = control;
+  const data: Dial = { name, steps, start, present, presentText, shown: reading(control) };
+  return html`data-dial="${JSON.stringify(data)}"`;
+}
+
+/** Nodes that differ have no one value either, but a range. */
+function reading({ present, presentText }: WhatIfControl): string {
+  return present === null && !/\d/.test(presentText) ? '?' : presentText;
+}
