@@ -4,6 +4,7 @@
  * With `BASE=folder`, `start`, `check` and `key` also measure that built checkout and print the ratios.
  */
 
+import { measureSliders } from './sliders';
 import { measureAssist } from './assist';
 import { compareBuilds } from './builds';
 import { measureBusy } from './busy';
@@ -67,6 +68,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'simulation returns', run: async () => measureReturns() },
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
     { name: 'clicks', run: measureClicks },
+    { name: 'sliders', run: measureSliders },
     { name: 'writes', run: async () => measureWrites() },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },

@@ -1,4 +1,5 @@
 /** The extension as packed, in a real VS Code: `npm run package && npm run test:editor`. */
+import { whatIf } from './what-if';
 import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
@@ -36,6 +37,7 @@ async function main(): Promise<void> {
     await acts(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);
+    await whatIf(workbench, editor, tally);
     await design(workbench, editor, tally);
     await importClipboard(workbench, editor, tally);
     await clusterView(workbench, editor, tally);

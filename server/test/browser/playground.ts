@@ -1,4 +1,5 @@
 /** The playground, opened from the disk: it answers as one types, and reaches for nothing. */
+import { whatIf } from './what-if';
 import { strict as assert } from 'node:assert';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -112,6 +113,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
+  await whatIf(page, tally);
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');
     await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });

@@ -20,6 +20,28 @@ describe('the capacity in the report', () => {
     );
   });
 
+  const grown = (workload: string) => dataOf(workload).clusters[0]?.size?.curve ?? undefined;
+  const comparisons = [
+    ['growth: 10 GB/day', 'growth: 3 GB/day', 'hint dashed, information'],
+    ['growth: 10 GB/day', 'growth: 0 GB/day', 'hint dashed, information'],
+    ['qps: 100', 'growth: 10 GB/day', 'information'],
+  ];
+  for (const [before, after, lines] of comparisons) {
+    it(`draws a what-if from ${before} to ${after} on one axis of months`, () => {
+      const [old, curve] = [before, after].map((workload) => grown(`data: 1 TB, ${workload}`));
+      const series = curve && limitChart(curve, 'en', { before: old })?.series;
+      const drawn = series?.filter(({ look }) => !look.includes('band')) ?? [];
+      assert.equal(drawn.map(({ look }) => look).join(', '), lines);
+      assert.equal(Math.max(...drawn.flatMap(({ points }) => points.map(({ x }) => x))), 1);
+    });
+  }
+
+  it('has What if in an editor, and not in a saved page', () => {
+    const data = dataOf('data: 1 TB');
+    const hasControls = (page: string) => /data-(?:inputs|apply)/.test(page.slice(page.indexOf('<main')));
+    assert.deepEqual([reportPage(data), reportPage(data, { hrefOf: String })].map(hasControls), [true, false]);
+  });
+
   it('draws no curve without growth', () => {
     const { curve } = dataOf('data: 1 TB').clusters[0]?.size ?? {};
     assert.ok(curve);

@@ -1,0 +1,39 @@
+import { strict as assert } from 'node:assert';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** From a slider in the report to a change plan, in a folder without git. */
+export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
+  const answered = (hasText: RegExp) =>
+    workbench.webview().locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText });
+
+  await tally.step('What if answers a slider and a plus beside the editor', async () => {
+    cpSync('samples/three-zones/topology.yaml', join(editor.workspace, 'trial/stock.yaml'));
+    cpSync('samples/three-zones/topology.plan.yaml', join(editor.workspace, 'trial/stock.plan.yaml'));
+    await workbench.closeAll();
+    await workbench.openFile('trial/stock.yaml');
+    await workbench.runCommand('Regionwise: Show Report');
+    await workbench.clickUntil(workbench.webview().getByRole('tab', { name: 'Capacity' }), answered(/Move a/));
+    const data = workbench.webview().getByRole('slider', { name: 'Data' });
+    await workbench.repeatUntil(() => data.press('PageUp'), answered(/2\.4 → /));
+    await workbench.clickUntil(button('Increase: TiKV'), answered(/9 → 12.*What if: 12 TiKV/s));
+    await workbench.screenshot('what-if');
+  });
+
+  await tally.step('Apply opens the change plan, and one Undo takes back both files', async () => {
+    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+    await workbench.screenshot('what-if-applied');
+    await workbench.tab('Change plan').click({ button: 'middle' });
+    await answered(/^(?!.*Storage: 2\.4 TB).*TiKV−12\+.*Move a/s).waitFor();
+    await page.locator('.notification-toast').getByRole('button', { name: 'Undo' }).click();
+    await answered(/Storage: 2\.4 TB.*TiKV−9\+/s).waitFor();
+    await workbench.save();
+    assert.doesNotMatch(editor.log(), /\[error\]/i);
+  });
+}

@@ -1,0 +1,75 @@
+/** *What if* in the playground, by keyboard and pointer. */
+import { strict as assert } from 'node:assert';
+import type { Page } from 'playwright-core';
+import type { Tally } from '../../../tools/ci/tally';
+import { audit, coloursOnly, everyRule } from './audit';
+
+/** Begins with the sample `three-zones`, and leaves it changed. */
+export async function whatIf(page: Page, tally: Tally): Promise<void> {
+  const report = page.frameLocator('#frames iframe');
+  const answered = (hasText: RegExp) =>
+    report.locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText }).waitFor();
+  const button = (name: string) => report.getByRole('button', { name, exact: true });
+  const data = report.getByRole('slider', { name: 'Data' });
+  const editor = page.locator('.editor:visible');
+
+  await tally.step('the keys move a slider and add stores, and the pictures follow', async () => {
+    await page.locator('#samples').selectOption('three-zones');
+    await report.getByRole('tab', { name: 'Capacity' }).click();
+    await data.press('ArrowRight');
+    await button('Increase: TiKV').press('Enter');
+    await answered(/and 11 more.*9 → 12.*What if: 12 TiKV.*The files: 9 TiKV/s);
+    assert.match((await data.getAttribute('aria-valuetext')) ?? '', /^[\d.]+ TB, was 2\.4 TB$/);
+    assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Increase: TiKV');
+    const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
+    assert.ok(frame);
+    assert.deepEqual(await audit(frame, everyRule), []);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    assert.deepEqual(await audit(frame, coloursOnly), []);
+    await page.emulateMedia({ colorScheme: 'light' });
+  });
+  await tally.step('pictures come during a drag, the last value wins, and the slider holds still', async () => {
+    const place = await data.boundingBox();
+    const seen = await data.evaluate(drag);
+    assert.ok(seen.length > 1, 'pictures before the end');
+    const last = (await data.getAttribute('aria-valuetext'))?.split(',')[0];
+    await answered(new RegExp(`Storage: ${last} ×`));
+    assert.ok(Math.abs(((await data.boundingBox())?.y ?? 0) - (place?.y ?? 0)) <= 2);
+  });
+  await tally.step('the values outlast a broken file and an edit, and Reset takes them back', async () => {
+    await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
+    await editor.getByText('20000').dblclick();
+    await page.keyboard.insertText('"');
+    await report.locator('.notice', { hasText: 'topology.plan.yaml' }).waitFor();
+    await page.keyboard.press('Backspace');
+    await page.keyboard.insertText('700');
+    await answered(/QPS700.*9 → 12/s);
+    await button('Reset').click();
+    await answered(/Storage: 2\.4 TB.*Move a slider/s);
+  });
+  await tally.step('Apply edits both files and opens the change plan, and one Undo takes it back', async () => {
+    await data.press('ArrowLeft');
+    await button('Increase: TiKV').click();
+    await button('Apply').click();
+    await page.frameLocator('#change iframe').getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+    await page.getByRole('button', { name: 'Close' }).click();
+    await answered(/TiKV−12\+.*Move a slider/s);
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await answered(/Storage: 2\.4 TB.*TiKV−9\+/s);
+  });
+}
+
+/** Runs in the frame. It moves a slider a hundred times, and on until two pictures have come. Returns their bars. */
+async function drag(slider: HTMLInputElement): Promise<string[]> {
+  const bars = slider.closest('.what-if')?.querySelector('.bars');
+  const first = bars?.textContent;
+  const seen = new Set<string>();
+  slider.focus();
+  for (let move = 0; move < 100 || (seen.size < 2 && move < 3000); move++) {
+    slider.value = String(move % Number(slider.max));
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    await new Promise((resolve) => setTimeout(resolve));
+    if (bars?.textContent !== first) seen.add(bars?.textContent ?? '');
+  }
+  return [...seen];
+}

@@ -1,0 +1,101 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { CancellationTokenSource, type WorkspaceEdit } from 'vscode-languageserver';
+import type { ReportActionAnswer } from '#server/protocol/report-action';
+import type { ChangeAnswer } from '#server/protocol/requests';
+import type { WantedValues, WhatIfAnswer } from '#server/protocol/what-if';
+import { textOf, topologyText } from '../../report/fixture';
+import { LanguageClient } from '../language-client';
+
+const planText = `workload: { data: 2 TB, growth: 50 %/year, qps: 5000 } # from the forecast
+hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
+prices: { node: 1 USD/h }
+`;
+
+describe('language server: What if', () => {
+  let client: LanguageClient;
+  before(async () => {
+    client = await LanguageClient.ready();
+  });
+  after(async () => {
+    assert.deepEqual(client.logged, []);
+    assert.equal(await client.stop(), 0);
+  });
+  let opened = 0;
+  /** Six stores in three zones. */
+  const open = () => {
+    const folder = `file:///what-if-${++opened}`;
+    const plan = client.openAt(`${folder}/topology.plan.yaml`, planText);
+    return { plan, uri: client.openAt(`${folder}/topology.yaml`, topologyText(3, 2)) };
+  };
+  const shown = async (uri: string, wanted: object) => {
+    const answer = await client.request<WhatIfAnswer>('regionwise/whatIf', { uri, wanted });
+    return 'html' in answer ? textOf(answer.html) : answer.problem;
+  };
+  const apply = (uri: string, wanted: WantedValues) =>
+    client.request<ReportActionAnswer>('regionwise/reportAction', { uri, action: { kind: 'what-if', wanted } });
+
+  const rows: readonly [wanted: object, expected: RegExp][] = [
+    [{}, /today Data .*Data 2 TB.*TiKV − 6 \+.*Survives any one zone Enough until.*Move a slider/],
+    [{ tikv: 9 }, /and 8 more · today What if.*as before.* was .*\+2,190.*What if: 9 TiKV.*The files: 6 TiKV/],
+    [{ data: '8000000000000' }, /Storage: 8 TB.*✕ not enough now was .*✕ ?Add \d+ TiKV now/],
+    [{ growth: 0 }, /What if: 6 TiKV.*The files: 6 TiKV/],
+    [{ tiflash: 2 }, /Data 2 TB.*✕ ?The cluster has no value “tiflash”\.$/],
+    [{ colour: 1 }, /^`colour` cannot be changed/],
+    [{ data: 'lots' }, /^The value of `data` must be a number/],
+    [{ qps: -1 }, /^The value of `qps` must be a number/],
+  ];
+  for (const [wanted, expected] of rows)
+    it(`answers ${JSON.stringify(wanted)}`, async () => assert.match(await shown(open().uri, wanted), expected));
+
+  it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
+    const { uri, plan } = open();
+    assert.match(await shown(uri, { tikv: 9 }), /Storage: 2 TB/);
+    client.edit(plan, '2 TB', '[3 TB');
+    assert.match(await shown(uri, { tikv: 9 }), /^topology\.plan\.yaml has a syntax error/);
+    assert.match(JSON.stringify(await apply(uri, { tikv: 9 })), /"message":"topology\.plan\.yaml has a syntax/);
+    client.edit(plan, '[3 TB', '3 TB');
+    assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
+  });
+
+  it('gives up a request that is cancelled', async () => {
+    const { uri } = open();
+    const source = new CancellationTokenSource();
+    const answer = client.request('regionwise/whatIf', { uri, wanted: { tikv: 9 } }, source.token);
+    source.cancel();
+    assert.equal(await answer.catch(() => null), null);
+  });
+
+  it('applies one edit to both files, and plans the change from the text before, without git', async () => {
+    const { uri, plan } = open();
+    const answer = await apply(uri, { tikv: 9, data: 3e12 });
+    assert.ok('edit' in answer, JSON.stringify(answer));
+    client.apply(answer.edit as WorkspaceEdit);
+    assert.match(client.text(plan), /data: 3 TB.*# from the forecast/);
+    const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
+    assert.match('html' in change ? textOf(change.html) : change.problem, /before Apply →.*1\. Add 3 TiKV/);
+    assert.deepEqual(await apply(uri, { tikv: 9 }), { message: 'The files have these values already.' });
+  });
+
+  const notes: readonly [wanted: WantedValues, note: RegExp][] = [
+    [{ qps: 9000, growth: 0.1 }, /Only the workload .* nothing to roll out/],
+    [{ disk: 2e12 }, /The machines must get the new hardware/],
+  ];
+  for (const [wanted, note] of notes) {
+    it(`has no change plan for ${Object.keys(wanted)}`, async () => {
+      const answer = await apply(open().uri, wanted);
+      assert.ok('edit' in answer && answer.rollout === undefined, JSON.stringify(answer));
+      assert.match(answer.words.note ?? '', note);
+    });
+  }
+
+  it('plans the change of a TidbCluster whose plan is created by the same edit', async () => {
+    const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
+    const uri = client.openAt('file:///what-if-k8s/tidb-cluster.yaml', text);
+    assert.match(await shown(uri, {}), /Data \? QPS \? Growth \?/);
+    const answer = await apply(uri, { tidb: 6, data: 1e11 });
+    assert.ok('edit' in answer, JSON.stringify(answer));
+    const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
+    assert.match('html' in change ? textOf(change.html) : change.problem, /1\. .*TiDB.*kubectl/);
+  });
+});

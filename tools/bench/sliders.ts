@@ -1,0 +1,63 @@
+import type { FrameLocator, Locator } from 'playwright-core';
+import { rackedText } from '../../server/test/report/fixture';
+import type { Figure } from './figures';
+import { inPlayground } from './playground';
+
+const planOf = (stores: number) => `workload: { data: ${stores} TB, growth: 30 %/year, qps: ${stores * 1000} }
+objectives: { survive: zone }
+hardware: { default: { cpu: 64, memory: 256 GiB, disk: 4 TB } }
+prices: { node: 1 USD/h }
+`;
+
+/** From a key on a control of *What if* to the new picture. Each press gives a value that was not tried before. */
+export function measureSliders(): Promise<Figure[]> {
+  return inPlayground(async (open) => {
+    const figures: Figure[] = [];
+    for (const [stores, aim] of [
+      [30, 150],
+      [150, 300],
+    ] as const) {
+      const report = await open([
+        { name: 'topology.yaml', text: rackedText(stores / 30) },
+        { name: 'topology.plan.yaml', text: planOf(stores) },
+      ]);
+      await report.getByRole('tab', { name: 'Capacity' }).click();
+      const measure = async (what: string, control: Locator, key: string) => {
+        const values = await pressTimes(report, control, key);
+        figures.push({ name: `${what} at ${stores} stores, to the new picture`, unit: 'ms', aim, values });
+        await report.getByRole('button', { name: 'Reset' }).click();
+      };
+      await measure('the slider of the data', report.getByRole('slider', { name: 'Data' }), 'ArrowRight');
+      await measure('+ for TiKV', report.getByRole('button', { name: 'Increase: TiKV' }), 'Enter');
+    }
+    return figures;
+  });
+}
+
+/** The first press only warms up. */
+async function pressTimes(report: FrameLocator, control: Locator, key: string): Promise<number[]> {
+  const values: number[] = [];
+  while (values.length < 6) {
+    const timer = await report.locator('[data-kept=""]:not(:has([aria-busy]))').evaluateHandle(timeNextKey);
+    await control.press(key);
+    values.push(await timer.evaluate(({ elapsed }) => elapsed));
+  }
+  return values.slice(1);
+}
+
+/** Runs in the frame. The time is in ms, from the key until the answer is painted. */
+function timeNextKey(form: Element): { elapsed: Promise<number> } {
+  const elapsed = new Promise<number>((resolve) =>
+    addEventListener(
+      'keydown',
+      ({ timeStamp: fromMs }) =>
+        new MutationObserver((_, observer) => {
+          if (form.querySelector('[aria-busy]') !== null) return;
+          observer.disconnect();
+          requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs)));
+        }).observe(form, { subtree: true, attributeFilter: ['aria-busy'] }),
+      { once: true },
+    ),
+  );
+  return { elapsed };
+}
