@@ -42,7 +42,7 @@ export const whatIfStyle = `
 .stepper button:hover { border-color: var(--link); }
 .stepper button[aria-disabled=true] { border-color: var(--line); color: var(--faint); opacity: .5; cursor: default; }
 .what-if .outlook { min-height: 76px; margin-top: 8px; }
-.what-if .tiles { grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 8px; margin: 0; }
+.what-if .tiles { grid-template-columns: minmax(0, 1.4fr) repeat(2, minmax(0, 1fr)); gap: 8px; margin: 0; }
 .what-if .tiles > div { min-height: 76px; padding: 7px 14px; }
 .tiles .after { display: flex; gap: 6px; color: var(--fg); font-size: 16px; font-weight: 650; line-height: 1.3; }
 .tiles .after span::first-letter { text-transform: uppercase; }
@@ -50,15 +50,16 @@ export const whatIfStyle = `
 .tiles .better { --trend: var(--green); }
 .tiles .worse { --trend: var(--yellow); }
 .tiles .worse:has(.failed) { --trend: var(--red); }
-.tiles .other { --trend: var(--link); }
+.tiles .other, .tiles .cost.worse { --trend: var(--link); }
 .tiles :is(.better, .worse, .other) { border-color: var(--trend); background: color-mix(in srgb, var(--trend) 6%, var(--bg)); }
 .what-if [role=status] { min-height: 22px; margin-top: 8px; font-size: 13px; }
 .what-if [role=status] > * + * { margin-top: 3px; }
+.what-if [role=status] .note { font-size: 12px; line-height: 1.35; }
 .what-if .line { display: flex; gap: 8px; align-items: baseline; }
 .what-if .line .sign { font-size: 11px; }
 .what-if .below > h4:first-child { float: left; margin: 8px 20px 0 0; }
-.what-if .below > .legend { min-width: 300px; padding-top: 9px; }
-.what-if .below > .chart { clear: both; margin-top: 12px; }
+.what-if .below > .legend { float: left; margin: 0; padding-top: 9px; }
+.what-if .below > .chart { clear: both; top: 12px; margin-top: 0; margin-bottom: 66px; }
 .tag { margin-left: 8px; padding: 0 7px; border-radius: 9px; background: color-mix(in srgb, var(--link) 10%, var(--bg)); color: color-mix(in srgb, var(--link) 80%, var(--fg));
   font-size: 11.5px; font-weight: 600; white-space: nowrap; }
 .capacity:not(:has(.what-if .tag)) .of-files { display: none; }

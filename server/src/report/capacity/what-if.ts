@@ -1,6 +1,6 @@
 /** *What if* in the tab *Capacity*. A report has only its frame; `regionwise/whatIf` fills it once the tab is open. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, punctuation, type Template } from '#core/base';
 import type { WhatIfResult, WhatIfTile } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
 import { type OutcomeStatus, statusMarks } from '#core/model';
@@ -19,7 +19,7 @@ const messages = {
   },
   error: { en: 'New error: {message}', 'zh-cn': '新增错误：{message}' },
   warning: { en: 'New warning: {message}', 'zh-cn': '新增警告：{message}' },
-  more: { en: 'Further new errors and warnings: {count}', 'zh-cn': '其他新增的错误与警告：{count} 个' },
+  more: { en: 'Further new errors and warnings: {count}.', 'zh-cn': '另有 {count} 个新增的错误或警告。' },
 } satisfies Record<string, Template>;
 
 /** More new findings than this would push the curve out of sight. */
@@ -89,7 +89,7 @@ function tile({ key, label, value, status, change, trend, detail }: WhatIfTile, 
   const title = detail && html` title="${detail}"`;
   const lacksPrices = key === 'cost' && status === 'unknown' && trend === 'same';
   const note = lacksPrices ? detail : isChanged ? change : undefined;
-  return html`<div class="tile ${trend}"${title}><dt>${label}</dt><dd class="after">${mark}<span>${value}</span></dd><dd>${note}</dd></div>`;
+  return html`<div class="${key} ${trend}"${title}><dt>${label}</dt><dd class="after">${mark}<span>${value}</span></dd><dd>${note}</dd></div>`;
 }
 
 /** What the change would break, and what else it would write. */
@@ -104,7 +104,7 @@ function remarks({ findings, notes }: WhatIfResult, language: Language): Markup 
     );
   const count = findings.length - shown.length;
   const texts = [...(count > 0 ? [format(messages.more, { count })] : []), ...notes];
-  return html`${shown}${texts.map((text) => html`<p class="note">${prose(text)}</p>`)}`;
+  return html`${shown}${texts.length === 0 ? undefined : html`<p class="note">${prose(texts.join(punctuation[language].sentence))}</p>`}`;
 }
 
 function line(status: OutcomeStatus, text: string, tag?: Markup): Markup {
