@@ -1,24 +1,16 @@
-import { execFileSync } from 'node:child_process';
-import { pathToFileURL } from 'node:url';
-import type { Browser } from 'playwright-core';
+import type { FrameLocator } from 'playwright-core';
 import { rackedText } from '../../server/test/report/fixture';
-import { pack } from '../playground/page/packed-text';
 import type { Figure } from './figures';
+import { inPlayground } from './playground';
 
 /** Each click makes a set of parts that was not simulated before. The first only warms up. */
 const parts = ['zone z1', ...[1, 2, 3, 4, 5].map((host) => `host h2-${host}`)];
 
-/** From a click in the playground's drawing to the new picture. It needs the Chromium of tools/ci/setup-editor.sh. */
-export async function measureClicks(): Promise<Figure[]> {
-  const { launchChromium } = await import('../ci/chromium');
-  const browser = await launchChromium().catch(
-    (error: unknown) => void console.error(`the clicks are not measured: ${error}`),
-  );
-  if (browser === undefined) return [];
-  try {
-    execFileSync('npx', ['tsx', 'tools/playground/main.ts'], { stdio: 'ignore' });
+/** From a click in the playground's drawing to the new picture. */
+export function measureClicks(): Promise<Figure[]> {
+  return inPlayground(async (open) => {
     const figure = async (stores: number, aim: number): Promise<Figure> => {
-      const values = await clickTimes(browser, rackedText(stores / 30));
+      const values = await clickTimes(await open([{ name: 'topology.yaml', text: rackedText(stores / 30) }]));
       return {
         name: `a click in the drawing of ${stores} stores, to the new picture`,
         unit: 'ms',
@@ -27,16 +19,10 @@ export async function measureClicks(): Promise<Figure[]> {
       };
     };
     return [await figure(30, 150), await figure(150, 300)];
-  } finally {
-    await browser.close();
-  }
+  });
 }
 
-async function clickTimes(browser: Browser, text: string): Promise<number[]> {
-  const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
-  const files = await pack(JSON.stringify({ name: 'racks', files: [{ name: 'topology.yaml', text }] }));
-  await page.goto(`${pathToFileURL('out/playground.html').href}#files=${files}`);
-  const report = page.frameLocator('#frames iframe');
+async function clickTimes(report: FrameLocator): Promise<number[]> {
   const values: number[] = [];
   for (const title of parts) {
     const button = report.locator(`.panel.open [title="${title}"][aria-pressed=false]`);
@@ -45,7 +31,6 @@ async function clickTimes(browser: Browser, text: string): Promise<number[]> {
     await button.click();
     values.push(await timer.evaluate(({ elapsed }) => elapsed));
   }
-  await page.close();
   return values.slice(1);
 }
 

@@ -4,7 +4,6 @@
  * With `BASE=folder`, `start`, `check` and `key` also measure that built checkout and print the ratios.
  */
 
-import { measureSliders } from './sliders';
 import { measureAssist } from './assist';
 import { compareBuilds } from './builds';
 import { measureBusy } from './busy';
@@ -26,6 +25,7 @@ import { measureRaft } from './raft';
 import { measureRival } from './rival';
 import { measureReturns, measureScenarios, measureWarmFailures, measureZoneFailure } from './simulation';
 import { measureLenses } from './sizing';
+import { measureSliders } from './sliders';
 import { measureSteady } from './steady';
 import { measureMatrix } from './survival';
 import { measureWrites } from './writes';

@@ -1,5 +1,5 @@
 /** The extension as packed, in a real VS Code: `npm run package && npm run test:editor`. */
-import { whatIf } from './what-if';
+
 import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
@@ -14,6 +14,7 @@ import { journey } from './journey';
 import { outcomes } from './outcomes';
 import { palette } from './palette';
 import { scenarios } from './scenarios';
+import { whatIf } from './what-if';
 import { Workbench } from './workbench';
 
 const screenshots = 'out/screenshots';

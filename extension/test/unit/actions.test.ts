@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { ReportActionAnswer } from '../../../server/src/protocol/report-action';
+import type { Rollout } from '../../../server/src/protocol/what-if';
 import { type ActionHost, Actions } from '../../webview/acts/actions';
 import { askEach } from '../../webview/acts/questions';
 
@@ -10,12 +11,14 @@ const question = { id: 'a', title: 'A?', choices: [], suggested: '', step: 1, st
 const click = { type: 'act', action: { kind: 'ask' } } as const;
 
 /** A host whose server asks one question, and whose edits end as `outcomes` say. */
-function hosted(outcomes: readonly Outcome[], typed: string | undefined) {
+function hosted(outcomes: readonly Outcome[], typed: string | undefined, rollout?: Rollout) {
   const log: string[] = [];
   const left = [...outcomes];
   const actions = new Actions({
     request: async ({ answers }): Promise<ReportActionAnswer> =>
-      answers?.a === undefined ? { question } : { edit: { documentChanges: [] }, words },
+      answers?.a === undefined
+        ? { question }
+        : { edit: { documentChanges: [] }, words, ...(rollout && { rollout }) },
     askAll: (next) =>
       askEach(next, async ({ title }) => {
         log.push(title);
@@ -26,6 +29,7 @@ function hosted(outcomes: readonly Outcome[], typed: string | undefined) {
       return left.shift() ?? 'refused';
     },
     show: (message) => log.push(message),
+    showChangePlan: async () => void log.push('change plan'),
   });
   return { actions, log };
 }
@@ -48,5 +52,15 @@ describe('the host of a report’s buttons', () => {
       const { actions, log } = hosted(outcomes, typed);
       const done = await Promise.all([actions.run('a', click), actions.run('a', click)]);
       assert.deepEqual([log.join(' '), done], [expected, [outcomes.includes('done'), false]]);
+    });
+
+  for (const [outcome, expected] of [
+    ['done', 'A? apply change plan'],
+    ['refused', 'A? apply refused'],
+  ] as const)
+    it(`opens a change plan only for an edit that is made: ${outcome}`, async () => {
+      const { actions, log } = hosted([outcome], '1', { cluster: 'a', edited: [] });
+      await actions.run('a', click);
+      assert.equal(log.join(' '), expected);
     });
 });

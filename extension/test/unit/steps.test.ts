@@ -10,7 +10,13 @@ function disk(present: number | null, shown: string): Dial {
 }
 
 describe('a control of What if', () => {
-  const rows: readonly [what: string, dial: Dial, chosen: number | undefined, steps: string, before: string][] = [
+  const rows: readonly [
+    what: string,
+    dial: Dial,
+    chosen: number | undefined,
+    steps: string,
+    before: string,
+  ][] = [
     ['stands at the value of the files', disk(2, '2 TB'), undefined, '0.5 1 [2] 4', '2 TB'],
     ['has no value where the files have none', disk(null, '?'), undefined, '0.5 1 (2) 4', '?'],
     ['names a unit once', disk(2, '2 TB'), 4, '0.5 1 2 [4]', '2'],

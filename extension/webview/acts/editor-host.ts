@@ -13,7 +13,11 @@ import type { ChangePanels } from '../change-panels';
 import type { ActionHost, FileChange } from './actions';
 
 /** `drafts` keeps what was typed for each question, as in `askAll`. */
-export function editorHost(session: Session, changes: ChangePanels, drafts?: Map<string, string>): ActionHost {
+export function editorHost(
+  session: Session,
+  changes: ChangePanels,
+  drafts?: Map<string, string>,
+): ActionHost {
   return {
     request: async (params) => {
       // The server answers for open documents only; a report may outlive its editor.

@@ -23,7 +23,10 @@ export function standing({ name, steps, start, present, shown }: Dial, chosen: C
     steps: [...lower, step, ...steps.filter(({ value }) => value > step.value)],
     at: lower.length,
     isSet: true,
-    before: unit !== undefined && shown.endsWith(unit) && /^[\d.,]+$/.test(shown.slice(0, -unit.length)) ? shown.slice(0, -unit.length) : shown,
+    before:
+      unit !== undefined && shown.endsWith(unit) && /^[\d.,]+$/.test(shown.slice(0, -unit.length))
+        ? shown.slice(0, -unit.length)
+        : shown,
   };
 }
 

@@ -1,5 +1,5 @@
 /** The playground, opened from the disk: it answers as one types, and reaches for nothing. */
-import { whatIf } from './what-if';
+
 import { strict as assert } from 'node:assert';
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -13,6 +13,7 @@ import { audit, everyRule } from './audit';
 import { designs } from './designs';
 import { samples } from './samples';
 import { swaps } from './swaps';
+import { whatIf } from './what-if';
 
 const bytesMost = 3_000_000;
 const patienceMs = 30_000;

@@ -28,14 +28,17 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     assert.deepEqual(await audit(frame, coloursOnly), []);
     await page.emulateMedia({ colorScheme: 'light' });
   });
-  await tally.step('pictures come during a drag, the last value wins, and the slider holds still', async () => {
-    const place = await data.boundingBox();
-    const seen = await data.evaluate(drag);
-    assert.ok(seen.length > 1, 'pictures before the end');
-    const last = (await data.getAttribute('aria-valuetext'))?.split(',')[0];
-    await answered(new RegExp(`Storage: ${last} ×`));
-    assert.ok(Math.abs(((await data.boundingBox())?.y ?? 0) - (place?.y ?? 0)) <= 2);
-  });
+  await tally.step(
+    'pictures come during a drag, the last value wins, and the slider holds still',
+    async () => {
+      const place = await data.boundingBox();
+      const seen = await data.evaluate(drag);
+      assert.ok(seen.length > 1, 'pictures before the end');
+      const last = (await data.getAttribute('aria-valuetext'))?.split(',')[0];
+      await answered(new RegExp(`Storage: ${last} ×`));
+      assert.ok(Math.abs(((await data.boundingBox())?.y ?? 0) - (place?.y ?? 0)) <= 2);
+    },
+  );
   await tally.step('the values outlast a broken file and an edit, and Reset takes them back', async () => {
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
     await editor.getByText('20000').dblclick();
@@ -47,16 +50,19 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     await button('Reset').click();
     await answered(/Storage: 2\.4 TB.*Move a slider/s);
   });
-  await tally.step('Apply edits both files and opens the change plan, and one Undo takes it back', async () => {
-    await data.press('ArrowLeft');
-    await button('Increase: TiKV').click();
-    await button('Apply').click();
-    await page.frameLocator('#change iframe').getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
-    await page.getByRole('button', { name: 'Close' }).click();
-    await answered(/TiKV−12\+.*Move a slider/s);
-    await page.getByRole('button', { name: 'Undo' }).click();
-    await answered(/Storage: 2\.4 TB.*TiKV−9\+/s);
-  });
+  await tally.step(
+    'Apply edits both files and opens the change plan, and one Undo takes it back',
+    async () => {
+      await data.press('ArrowLeft');
+      await button('Increase: TiKV').click();
+      await button('Apply').click();
+      await page.frameLocator('#change iframe').getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+      await page.getByRole('button', { name: 'Close' }).click();
+      await answered(/TiKV−12\+.*Move a slider/s);
+      await page.getByRole('button', { name: 'Undo' }).click();
+      await answered(/Storage: 2\.4 TB.*TiKV−9\+/s);
+    },
+  );
 }
 
 /** Runs in the frame. It moves a slider a hundred times, and on until two pictures have come. Returns their bars. */

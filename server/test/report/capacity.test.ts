@@ -39,7 +39,10 @@ describe('the capacity in the report', () => {
   it('has What if in an editor, and not in a saved page', () => {
     const data = dataOf('data: 1 TB');
     const hasControls = (page: string) => /data-(?:inputs|apply)/.test(page.slice(page.indexOf('<main')));
-    assert.deepEqual([reportPage(data), reportPage(data, { hrefOf: String })].map(hasControls), [true, false]);
+    assert.deepEqual([reportPage(data), reportPage(data, { hrefOf: String })].map(hasControls), [
+      true,
+      false,
+    ]);
   });
 
   it('draws no curve without growth', () => {

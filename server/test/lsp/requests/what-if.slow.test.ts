@@ -33,7 +33,10 @@ describe('language server: What if', () => {
     return 'html' in answer ? textOf(answer.html) : answer.problem;
   };
   const apply = (uri: string, wanted: WantedValues) =>
-    client.request<ReportActionAnswer>('regionwise/reportAction', { uri, action: { kind: 'what-if', wanted } });
+    client.request<ReportActionAnswer>('regionwise/reportAction', {
+      uri,
+      action: { kind: 'what-if', wanted },
+    });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
     [{}, /Data 2 TB.*TiKV − 6 \+.*Survives any one zone Enough until.*Move a slider/],
@@ -46,14 +49,18 @@ describe('language server: What if', () => {
     [{ qps: -1 }, /^The value of `qps` must be a number/],
   ];
   for (const [wanted, expected] of rows)
-    it(`answers ${JSON.stringify(wanted)}`, async () => assert.match(await shown(open().uri, wanted), expected));
+    it(`answers ${JSON.stringify(wanted)}`, async () =>
+      assert.match(await shown(open().uri, wanted), expected));
 
   it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
     const { uri, plan } = open();
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 2 TB/);
     client.edit(plan, '2 TB', '[3 TB');
     assert.match(await shown(uri, { tikv: 9 }), /^topology\.plan\.yaml has a syntax error/);
-    assert.match(JSON.stringify(await apply(uri, { tikv: 9 })), /"message":"topology\.plan\.yaml has a syntax/);
+    assert.match(
+      JSON.stringify(await apply(uri, { tikv: 9 })),
+      /"message":"topology\.plan\.yaml has a syntax/,
+    );
     client.edit(plan, '[3 TB', '3 TB');
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
   });
