@@ -19,8 +19,8 @@ import { unpricedMachines } from './machines';
 const regionsPublished = 5e7;
 
 const shownDown: Template = {
-  en: 'These nodes are down: {names}. The counts and the use are those of the cluster once they are back or replaced.',
-  'zh-cn': '以下节点已宕机：{names}。节点数量与使用率按这些节点恢复或替换后计算。',
+  en: 'These nodes are down: {names}. The needed counts and the use are those of the cluster once they are back or replaced.',
+  'zh-cn': '以下节点已宕机：{names}。所需节点数量与使用率按这些节点恢复或替换后计算。',
 };
 
 export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {

@@ -20,6 +20,7 @@ import { newNodesOf, withMore } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { type Counts, sitesOf } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
+import { withOutOfService } from './verdict/out-of-service';
 
 /** Formulas by which a plan sets a count itself. */
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
@@ -45,7 +46,7 @@ export function ordersOf(
     ...orders.map((order) => withDisk(order, disks)),
     ...pdOrder(cluster, demand, horizon),
     ...monitoringOrder(cluster, demand, horizon),
-  ];
+  ].map((order) => withOutOfService(order, cluster, demand, horizon));
 }
 
 /** Where no disk of a component is known, its nodes have the one that they need. */

@@ -19,6 +19,7 @@ import type { Need, NodeMachine, Use } from '../../model/results/size-result';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
 import { dateAfter, monthName } from './dates';
+import { replacement } from './verdict/out-of-service';
 
 /** A need without what only the answer of `size` shows. */
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;
@@ -37,7 +38,7 @@ const messages = {
     en: 'Nothing to order: {nodes} are enough for today’s workload. Give workload.growth to look ahead.',
     'zh-cn': '无需采购：{nodes} 可满足当前负载。填写 workload.growth 后可预测未来需求。',
   },
-  disks: { en: '{order}.', 'zh-cn': '{order}。' },
+  sentence: { en: '{order}.', 'zh-cn': '{order}。' },
   atLimit: {
     en: 'No machines to order. {limited} It uses {use} now.',
     'zh-cn': '无需采购机器。{limited}当前已用 {use}。',
@@ -126,9 +127,10 @@ export function orderSentence(needs: readonly Need[], context: OrderContext): st
     today,
   } = context;
   const format = formatIn(language);
+  const due = replacement(needs, language)?.sentence;
   const orders = [
     ...needs.flatMap((need) => orderMessages(need, context)),
-    ...disks.map((order) => message(messages.disks, { order })),
+    ...[...(due ? [due] : []), ...disks].map((order) => message(messages.sentence, { order })),
   ];
   if (orders.length > 0) return joinSentences(orders, language);
   const known = loaded(needs);

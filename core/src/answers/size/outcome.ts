@@ -19,6 +19,7 @@ import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { diskCheck } from './verdict/disks';
 import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline';
+import { stateChecks } from './verdict/out-of-service';
 
 const messages = {
   guessed: {
@@ -58,10 +59,6 @@ const messages = {
   measurement: {
     en: 'Cannot tell whether it is fast enough: measure the latency',
     'zh-cn': '无法判断延迟是否达标：请实测',
-  },
-  down: {
-    en: 'The nodes are enough once those that are down are back',
-    'zh-cn': '宕机节点恢复后，现有节点可满足需求',
   },
   enough: { en: 'The nodes are enough for {months} months', 'zh-cn': '现有节点可满足未来 {months} 个月' },
   enoughToday: { en: 'The nodes are enough for today’s workload', 'zh-cn': '现有节点可满足当前负载' },
@@ -126,9 +123,7 @@ export function sizeOutcome(
       horizon,
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
-    ...(cluster.nodes.some(({ isDown }) => isDown)
-      ? [{ what: 'states', trouble: trouble('warning', message(messages.down)) }]
-      : []),
+    ...stateChecks(cluster, needs, language),
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
   ];

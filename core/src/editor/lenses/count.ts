@@ -3,6 +3,7 @@
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { countsOf } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
+import { replacement } from '../../answers/size/verdict/out-of-service';
 import { message, render, type Template } from '../../base/messages/message';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
@@ -10,6 +11,7 @@ import type { Component } from '../../model/results/size-result';
 import type { LensContext, LensFigure } from './figure';
 
 const messages = {
+  outOfService: { en: '{needs} (+{count} out)', 'zh-cn': '{needs}（另 {count} 个离线）' },
   has: { en: 'Has {present}', 'zh-cn': '现有 {present}' },
   noLoad: { en: 'Has {present}, load unknown', 'zh-cn': '现有 {present}，负载未知' },
   noDisks: { en: 'Has {present}, disks unknown', 'zh-cn': '现有 {present}，磁盘容量未知' },
@@ -72,11 +74,12 @@ export function countFigure(
 
 function orderFigure(context: LensContext, order: Order): LensFigure {
   const { described, format, language } = context;
-  const { component, present, count, because, short, larger } = order;
+  const { component, present, count, because, short, larger, outOfService } = order;
   if (short === null && larger !== null)
     return { status: 'failed', titles: [format(messages.larger, larger), format(messages.cores, larger)] };
   const { guesses, uses } = countsOf(described);
   const args = { count: count.mid, present };
+  if (outOfService !== undefined) return servingFigure(context, order, outOfService);
   const explain = () => [needSentence(order, language, context.today)];
   // A shortage stands whatever else is guessed. "Enough" does not.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
@@ -104,6 +107,21 @@ function orderFigure(context: LensContext, order: Order): LensFigure {
     status: 'warning',
     titles: [format(messages.limited, { needs: plain, resource }), plain],
     explain: () => [format(messages.noHelp, { resource })],
+  };
+}
+
+/** Only the nodes in service count. */
+function servingFigure(
+  { format, language, today }: LensContext,
+  order: Order,
+  { count, month }: NonNullable<Order['outOfService']>,
+): LensFigure {
+  const needs = format(messages.needs, { count: order.count.mid, present: order.present - count });
+  const due = replacement([order], language);
+  return {
+    status: month === 0 ? 'failed' : 'warning',
+    titles: [format(messages.outOfService, { needs, count }), needs],
+    explain: () => [needSentence(order, language, today), ...(due ? [render(due.sentence, language)] : [])],
   };
 }
 

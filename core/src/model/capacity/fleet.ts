@@ -188,6 +188,24 @@ export function partOf(group: Group, start: number, count: number, processes = g
   return [{ ...group, count, kind, processes, machines: group.machines.slice(start, start + count) }];
 }
 
+/** The groups with only these nodes. */
+export function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
+  if (nodes.length === 0) return [];
+  const ids = new Set(nodes.map(({ id }) => id));
+  return groups.flatMap((group) => {
+    if (group.machines.every((own) => own.every(({ id }) => ids.has(id)))) return group;
+    const alike = groupBy(group.machines, (own) => own.map(({ id }) => ids.has(id)).join());
+    return [...alike.values()].flatMap((machines) =>
+      partOf(
+        { ...group, machines },
+        0,
+        machines.length,
+        group.processes.filter(({ index }) => ids.has(machines[0][index]?.id ?? '')),
+      ),
+    );
+  });
+}
+
 export function processesOf({ processes }: Group, component: Component): Process[] {
   return processes.filter((one) => one.component === component);
 }

@@ -1,6 +1,5 @@
 /** Today's load on the nodes that a given failure or operation leaves. */
 
-import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { isCompanion } from '../../base/facts/hardware';
 import { copyBytesOn, tiflashCopiesOf } from '../description/data';
@@ -11,7 +10,7 @@ import type { Component, Resource } from '../results/resource';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
-import { fleetOf, type Group, nodeCount, partOf } from './fleet';
+import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { judgeCapacity } from './judge';
 import { situationOf } from './shares';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
@@ -95,23 +94,6 @@ export function byScope({ component, resource, scope, use, mean }: Usage): Overl
   const role = roleOf(component);
   const busiest = { scope, resource, at: use };
   return scope === role ? [busiest] : [{ scope: role, resource, at: mean }, busiest];
-}
-
-function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Group[] {
-  if (nodes.length === 0) return [];
-  const ids = new Set(nodes.map(({ id }) => id));
-  return groups.flatMap((group) => {
-    if (group.machines.every((own) => own.every(({ id }) => ids.has(id)))) return group;
-    const alike = groupBy(group.machines, (own) => own.map(({ id }) => ids.has(id)).join());
-    return [...alike.values()].flatMap((machines) =>
-      partOf(
-        { ...group, machines },
-        0,
-        machines.length,
-        group.processes.filter(({ index }) => ids.has(machines[0][index]?.id ?? '')),
-      ),
-    );
-  });
 }
 
 /** Whether no file gives some cores, and usual machines would be overloaded after a failure. */

@@ -99,7 +99,10 @@ export interface NewNodes {
 
 export interface Need {
   readonly component: Component;
+  /** All that the files list, also those that are out of service. */
   readonly present: number;
+  /** Those of them that are down or leaving, and the month from which the others are too few; null if they never are. */
+  readonly outOfService?: { readonly count: number; readonly month: number | null };
   /** The total at the horizon, those that are there among them. */
   readonly count: Interval;
   readonly each: NodeMachine;

@@ -17,6 +17,7 @@ import { budgetSection, componentName, useCell } from './size-budgets';
 import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
+  outOfService: { en: '+{count} out', 'zh-cn': '另 {count} 个离线' },
   horizon: { en: 'for the next {months} months', 'zh-cn': '未来 {months} 个月' },
   profile: { en: 'profile {profile}', 'zh-cn': '口径 {profile}' },
   role: { en: 'Role', 'zh-cn': '组件' },
@@ -161,7 +162,7 @@ function needsTable(result: SizeResult, language: Language): Table {
         : [
             [
               format(messages.total),
-              counts(({ present }) => present),
+              counts(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
               counts(({ count }) => count.mid),
               '',
               '',
@@ -173,10 +174,16 @@ function needsTable(result: SizeResult, language: Language): Table {
   };
 }
 
-function countCells({ component, present, count, short }: Need, language: Language): Cell[] {
+function countCells({ component, present, outOfService, count, short }: Need, language: Language): Cell[] {
   return [
     componentName(component, language),
-    printNumber(present),
+    outOfService === undefined
+      ? printNumber(present)
+      : {
+          text: printNumber(present - outOfService.count),
+          status: outOfService.month === 0 ? 'failed' : 'warning',
+          note: formatIn(language)(messages.outOfService, { count: outOfService.count }),
+        },
     {
       text: printNumber(count.mid),
       status: short === null ? undefined : short.month === 0 ? 'failed' : 'warning',

@@ -1,0 +1,83 @@
+/** Whether the nodes that serve are enough without those that are down or leaving. */
+
+import { fewest } from '../../../base/collections/fewest';
+import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import { joinList } from '../../../base/messages/punctuation';
+import { fleetInService, outOfService } from '../../../model/capacity/in-service';
+import { lacksNodes } from '../../../model/capacity/judge';
+import { onStatedDisks } from '../../../model/capacity/stated-disks';
+import type { Description } from '../../../model/description/describe';
+import type { Need } from '../../../model/results/size-result';
+import { type Check, trouble } from '../../../model/results/verdict';
+import { componentNames, componentOf } from '../../../model/sizing/components';
+import type { Demand } from '../../../model/sizing/demand';
+import { monthName } from '../dates';
+
+const messages = {
+  now: {
+    en: 'Bring back or replace {nodes} now: those in service are too few',
+    'zh-cn': '请立即恢复或替换 {nodes}：在线节点已不够用',
+    short: { en: 'Bring back or replace {nodes} now', 'zh-cn': '请立即恢复或替换 {nodes}' },
+  },
+  later: { en: 'Bring back or replace {nodes} by {when}', 'zh-cn': '请在{when}前恢复或替换 {nodes}' },
+  spare: {
+    en: 'The nodes in service are enough. Down: {nodes}',
+    'zh-cn': '在线节点够用。已宕机：{nodes}',
+  },
+  down: { en: 'Down: {nodes}', 'zh-cn': '已宕机：{nodes}' },
+  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
+} satisfies Record<string, Template>;
+
+type Counted = Pick<Need, 'component' | 'present' | 'count' | 'because' | 'outOfService'>;
+
+/** The order with its nodes that are out of service, if it has any. */
+export function withOutOfService<Order extends Counted>(
+  order: Order,
+  cluster: Description,
+  demand: Demand,
+  horizon: number,
+): Order {
+  const { component, present } = order;
+  const count = outOfService(cluster).filter((node) => componentOf(node) === component).length;
+  if (count === 0) return order;
+  // The judge counts neither PD, whose quorum decides, nor monitoring, which takes no load.
+  const lacks = (month: number) =>
+    component === 'pd'
+      ? present - count < order.count.mid
+      : lacksNodes(fleetInService(cluster), onStatedDisks(demand), { month, end: 'mid' }, [component]);
+  return { ...order, outOfService: { count, month: fewest(lacks, 0, horizon) ?? null } };
+}
+
+/** The nodes that must return first, and by when. Undefined where the others are enough until the horizon. */
+export function replacement(
+  orders: readonly Counted[],
+  language: Language,
+): { month: number; sentence: Message } | undefined {
+  const month = Math.min(...orders.flatMap((order) => order.outOfService?.month ?? []));
+  const due = orders.filter((order) => order.outOfService?.month === month);
+  if (due.length === 0) return undefined;
+  const args = { nodes: nodesText(due, language), when: monthName({ month, date: null }) };
+  return { month, sentence: message(month === 0 ? messages.now : messages.later, args) };
+}
+
+/** The condition `states`. A store that only leaves is no trouble where the others are enough. */
+export function stateChecks({ nodes }: Description, orders: readonly Counted[], language: Language): Check[] {
+  const due = replacement(orders, language);
+  if (due !== undefined)
+    return [{ what: 'states', trouble: trouble(due.month === 0 ? 'failed' : 'warning', due.sentence) }];
+  const down = orders.filter(({ component }) =>
+    nodes.some((node) => node.isDown && componentOf(node) === component),
+  );
+  if (down.length === 0) return [];
+  const template = down.every(({ because }) => because !== null) ? messages.spare : messages.down;
+  return [
+    { what: 'states', trouble: trouble('warning', message(template, { nodes: nodesText(down, language) })) },
+  ];
+}
+
+function nodesText(orders: readonly Counted[], language: Language): string {
+  const texts = orders.map(({ component, outOfService: { count } = { count: 0 } }) =>
+    render(message(messages.nodes, { count, name: componentNames[component] }), language),
+  );
+  return joinList(texts, language);
+}

@@ -1,0 +1,50 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/commands/size';
+import { byZone, exampleTopology, grid } from '#core/rules/example';
+
+/** Four stores of 1 TB in each of three zones. One copy takes half of the data's size. */
+function sized(states: Readonly<Record<string, string>>, workload: string) {
+  const topology = exampleTopology({
+    levels: 'zone',
+    pdConfig: ['replication.isolation-level: zone'],
+    pd: ['10.0.9.1', '10.0.9.2', '10.0.9.3'],
+    tidb: ['10.0.8.1', '10.0.8.2', '10.0.8.3'],
+    tikv: grid(byZone, 3, 4),
+  }).replace(/host: (\S+)/g, (line, host) =>
+    host in states ? `${line} # regionwise: state=${states[host]}` : line,
+  );
+  const plan = `workload: { qps: 100, ${workload} }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }
+formulas: { compression_ratio: 0.5, space_amplification: 1 }\n`;
+  const files = [
+    { path: 'a.yaml', text: topology },
+    { path: 'a.plan.yaml', text: plan },
+  ];
+  const answer = size(files, { language: 'en' });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+describe('size with nodes that are out of service', () => {
+  const store = { '10.0.1.1': 'Down' };
+  const leaving = { '10.0.1.1': 'Offline' };
+  const tooFew = (nodes: string) =>
+    `failed: Bring back or replace ${nodes} now: those in service are too few`;
+  const rows = [
+    [{}, 'data: 4 TB', 'ok: The nodes are enough for today’s workload'],
+    [store, 'data: 4 TB', tooFew('1 TiKV')],
+    [leaving, 'data: 4 TB', tooFew('1 TiKV')],
+    [store, 'data: 2 TB', 'warning: The nodes in service are enough. Down: 1 TiKV'],
+    [leaving, 'data: 2 TB', 'ok: The nodes are enough for today’s workload'],
+    [store, 'data: 2 TB, growth: 100 %/year', 'warning: Bring back or replace 1 TiKV by month 8'],
+    [{ '10.0.8.1': 'Down' }, 'data: 2 TB', 'warning: The nodes in service are enough. Down: 1 TiDB'],
+    [{ '10.0.8.1': 'Down', '10.0.8.2': 'Down' }, 'data: 2 TB', tooFew('2 TiDB')],
+    [{ '10.0.9.1': 'Down' }, 'data: 2 TB', tooFew('1 PD')],
+  ] as const;
+  for (const [states, workload, expected] of rows)
+    it(`${JSON.stringify(states)}, ${workload}`, () => {
+      const { outcome, answer } = sized(states, workload);
+      assert.equal(`${outcome.status}: ${outcome.headline}`, expected);
+      assert.equal(answer.includes('Bring back'), expected.includes('Bring back'));
+    });
+});
