@@ -3,7 +3,7 @@
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Fleet, processesOf } from '../../model/capacity/fleet';
+import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
   judgeCapacity,
   judgedUsages,
@@ -188,7 +188,7 @@ export class Search {
 /** Sites with equal disks grow alike. */
 function hardwareKey({ component, tier, groups }: Site): string {
   const disks = groups.map((group) =>
-    sum(processesOf(group, 'tikv').map(({ diskWeight }) => diskWeight)).toPrecision(2),
+    sum(processesOf(group, 'tikv').map((one) => diskOf(group, one))).toPrecision(2),
   );
   return `${component} ${tier} ${component === 'tikv' ? [...new Set(disks)].sort() : ''}`;
 }

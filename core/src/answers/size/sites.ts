@@ -6,6 +6,7 @@ import { sum } from '../../base/collections/sum';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { rulesFor } from '../../model/capacity/copy-rules';
 import {
+  diskOf,
   type Fleet,
   type Group,
   type Labels,
@@ -93,7 +94,7 @@ function zoneReader(stores: readonly Group[]): (place: Labels) => string {
 
 /** The plan's machine for the component, else the median by disks and cores. */
 function usualMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
-  const disks = (group: Group) => sum(processesOf(group, component).map(({ diskWeight }) => diskWeight));
+  const disks = (group: Group) => sum(processesOf(group, component).map((one) => diskOf(group, one)));
   const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
   const standard = groups.filter(({ isSpecial }) => !isSpecial);
   const sorted = (standard.length > 0 ? standard : groups).toSorted(
@@ -110,6 +111,7 @@ function usualMachine(groups: readonly [Group, ...Group[]], component: Component
 function newMachine(model: Group, component: Component, place: Labels): Group {
   const processes = processesOf(model, component).map((one) => ({
     ...one,
+    diskWeight: diskOf(model, one),
     labels: new Map(
       [...one.labels].map(([key, value]) => [
         key,
@@ -119,7 +121,7 @@ function newMachine(model: Group, component: Component, place: Labels): Group {
   }));
   const isSame =
     processes.length === model.processes.length && model.pools.every(({ foreign }) => foreign === 0);
-  const pools = model.pools.map((pool) => ({ ...pool, foreign: 0 }));
+  const pools = model.pools.map((pool) => ({ ...pool, foreign: 0, growing: 0 }));
   return {
     count: 1,
     kind: isSame ? model.kind : `${model.kind} ${component}`,

@@ -21,17 +21,22 @@ export function usableBytes(cluster: Description, sheet: Sheet, share: number): 
 
 /** The same with one end of what a byte takes on disk. The middle needs no samples. */
 export function usableAt(cluster: Description, sheet: Sheet, share: number, end: End): number | undefined {
-  if (cluster.demand.subject.shapes.tikv.diskBytes === undefined) return undefined;
+  const { diskBytes } = cluster.demand.subject.shapes.tikv;
+  if (diskBytes === undefined) return undefined;
   const perByte = sheet.value('disk_per_byte')?.[end];
   // Data that takes no room fits without end: an override or a measurement that cannot be.
   if (perByte === undefined || perByte <= 0) return undefined;
   const stores = allUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
-    shares.flatMap(({ component, room }, at) =>
-      component === 'tikv' && room > 0 ? [{ room, disk: group.processes[at]?.diskWeight ?? 0 }] : [],
-    ),
+    shares.flatMap(({ component, index, room }) => {
+      const pool = group.pools.find(
+        ({ resource, users }) => resource === 'disk-space' && users.includes(index),
+      );
+      const disk = pool?.capacity ?? diskBytes;
+      return component === 'tikv' && room > 0 ? [{ room, free: disk * share - (pool?.foreign ?? 0) }] : [];
+    }),
   );
   if (stores.length === 0) return undefined;
   const log = sheet.value('raft_log')?.[end] ?? 0;
-  const onDisk = Math.min(...stores.map(({ disk, room }) => (disk * share - log) / room));
+  const onDisk = Math.min(...stores.map(({ free, room }) => (free - log) / room));
   return Math.max(0, onDisk / perByte - (sheet.value('mvcc_garbage')?.[end] ?? 0));
 }

@@ -6,6 +6,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import { type Fleet, fleetOf, type Group, type Labels, nodeCount, partOf, processesOf } from './fleet';
+import { withNeighbours } from './shared-disks';
 import { domainPath } from './tolerance';
 
 /** Clouds have at least three zones in a region, and three copies need as many. */
@@ -21,9 +22,9 @@ export interface PlacedFleet extends Fleet {
   readonly unplaced: readonly Node[];
 }
 
-/** The fleet with such machines spread evenly over the stores' domains, or over three where none is known. */
+/** The fleet that the judge sizes. Such machines are spread evenly over the stores' domains, or over three where none is known. */
 export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
-  const fleet = fleetOf(cluster);
+  const fleet = withNeighbours(fleetOf(cluster), cluster);
   const { keys } = fleet.tolerance;
   if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, unplaced: [] };
   const isPlaced = ({ place }: Group) => domainPath(place, keys) !== undefined;

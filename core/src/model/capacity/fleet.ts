@@ -33,7 +33,7 @@ export interface Process {
   readonly labels: Labels;
   /** The rules that may put copies on it, by index. */
   readonly rules: readonly number[];
-  /** Its disk, or the usual one where that is not known. Only the ratios between stores count. */
+  /** Its disk less what neighbours take, or the usual one where that is not known. Only the ratios between stores count. */
   readonly diskWeight: number;
 }
 
@@ -208,6 +208,12 @@ export function groupsWith(groups: readonly Group[], nodes: readonly Node[]): Gr
 
 export function processesOf({ processes }: Group, component: Component): Process[] {
   return processes.filter((one) => one.component === component);
+}
+
+/** Bytes of a store's disk, or of the usual one where that is not known. */
+export function diskOf({ pools }: Group, { index, diskWeight }: Process): number {
+  const own = pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index));
+  return own?.capacity ?? diskWeight;
 }
 
 export function nodeCount(groups: readonly Group[], component: Component): number {

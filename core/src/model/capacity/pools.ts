@@ -18,8 +18,10 @@ export interface Pool {
   readonly reserved: number;
   /** Of memory: what each process of the machine takes without any load, by its index. */
   readonly idle?: readonly number[];
-  /** Taken by other clusters and, of memory, by components that are not counted. A new machine has none of it. */
+  /** Taken by other clusters, and by components that are not counted on this resource. A new machine has none of it. */
   readonly foreign: number;
+  /** The part of `foreign` that grows with the queries. */
+  readonly growing?: number;
 }
 
 /** A node with its hardware. `diskBytes` is its part of the disk. */

@@ -57,6 +57,8 @@ export interface Load {
   readonly work: Work;
   readonly amount: number;
   readonly perNode: number;
+  /** Of the `growing` part of a pool, as a factor. */
+  readonly growth?: number | undefined;
 }
 
 /** The amounts of the works in a cluster of these machines. */
@@ -66,6 +68,7 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
     work,
     amount: work.amount(outlook, stores),
     perNode: work.perNode?.[outlook.end] ?? 0,
+    growth: work.growth?.(outlook.month, outlook.end),
   }));
 }
 
@@ -131,6 +134,7 @@ interface Drawer {
   readonly rows: readonly Row[];
   readonly drawn: (share: Share) => number;
   readonly mean: number;
+  readonly growth: number;
 }
 
 /** The same process on `count` machines, and its part of the smallest pool that it draws on. */
@@ -142,7 +146,11 @@ interface Sized {
   readonly isNear: boolean;
 }
 
-function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness: number): Drawer {
+function drawerOf(
+  { work, amount, perNode, growth = 1 }: Load,
+  all: readonly Row[],
+  fullness: number,
+): Drawer {
   const { component, resource, copied, copies, usual, place, costOn } = work;
   // A server with more memory gets no more connections, and one whose memory is unknown gets its part too.
   const isEven = resource === 'memory';
@@ -186,7 +194,7 @@ function drawerOf({ work, amount, perNode }: Load, all: readonly Row[], fullness
   };
   let total = 0;
   for (const { share, count } of users) total += count * drawn(share);
-  return { work, rows, drawn, mean: total / capacity };
+  return { work, rows, drawn, mean: total / capacity, growth };
 }
 
 /** The use of each of a drawer's rows, and the highest. */
@@ -210,7 +218,7 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
     const capacity = pool.capacity ?? usual;
     const isMemory = resource === 'memory';
     let apart = isMemory ? pool.foreign : 0;
-    let fixed = pool.reserved + pool.foreign - apart;
+    let fixed = pool.reserved + pool.foreign - apart + (pool.growing ?? 0) * (drawer.growth - 1);
     let variable = 0;
     for (const share of users) {
       const drawn = drawers.find((other) => other.work.component === share.component)?.drawn(share) ?? 0;

@@ -51,6 +51,8 @@ export interface Work {
   readonly place?: ReadonlyMap<string, string> | undefined;
   /** The amount is that on nodes of the `usual` size. On a node of another size, its part is so many times larger. */
   readonly costOn?: ((capacity: number) => number) | undefined;
+  /** The factor by which the queries have grown, and with them the `growing` part of a pool. */
+  readonly growth?: (month: number, end: End) => number;
   /** `usual` is a guess about hardware, and the use depends on it. */
   readonly isUsualAssumed?: boolean;
 }
@@ -156,7 +158,7 @@ function dataWorks(source: Source): Work[] {
   } as const;
   return [
     ...work(source, 'tikv', 'disk-space', sheet.value('stored_copies'), {
-      ...diskSpace(sheet, 'store_disk'),
+      ...diskSpace(source, 'store_disk'),
       perNode: sheet.value('raft_log') ?? exactly(0),
       copies: measured.usedBytes === undefined ? replicas : copies,
     }),
@@ -180,9 +182,10 @@ function restoreWorks(source: Source): Work[] {
   );
 }
 
-function diskSpace(sheet: Values, disk: string) {
+function diskSpace({ sheet, growing }: Source, disk: string) {
   const limit = sheet.value('usable_share')?.mid ?? busyShare;
-  return { grows: 'data', copied: 1, limit, usual: sheet.value(disk)?.mid, isUsualAssumed: true } as const;
+  const usual = sheet.value(disk)?.mid;
+  return { grows: 'data', copied: 1, limit, usual, isUsualAssumed: true, growth: growing.queries } as const;
 }
 
 function cpuWorks(source: Source): Work[] {
@@ -313,7 +316,7 @@ function tiflashWorks(source: Source): Work[] {
   const stored = component === 'tiflash' ? sheet.value('tiflash_storage') : undefined;
   return [
     ...work(source, component, 'disk-space', stored, {
-      ...diskSpace(sheet, 'tiflash_node_disk'),
+      ...diskSpace(source, 'tiflash_node_disk'),
       copies: tiflashCopies || 1,
     }),
     ...queries,

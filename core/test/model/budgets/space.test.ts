@@ -2,6 +2,8 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { sum } from '#core/base/collections/sum';
 import { analyse } from '#core/check/analyse';
+import { check } from '#core/check/check';
+import { size } from '#core/commands/size';
 import { spaceBudgetsOf } from '#core/model/budgets/disk/space';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
@@ -128,6 +130,26 @@ describe('the space budget of a store', () => {
     );
   });
 
+  it('takes the neighbours off the disk in the count of stores and in check', () => {
+    const answers = (tidb: readonly string[]) => {
+      const files = [
+        { path: 'a.yaml', text: exampleTopology({ tidb, pd: ['10.0.9.1'] }) },
+        {
+          path: 'a.plan.yaml',
+          text: `workload: { data: 1.2 TB }\nhardware: { default: { disk: 1 TB } }\n${measured}`,
+        },
+      ];
+      const answer = size(files, { language: 'en' });
+      assert.ok(answer.ok);
+      const findings = check(files, { language: 'en' }).files.flatMap((file) => file.findings);
+      const stores = answer.result.needs.find(({ component }) => component === 'tikv');
+      return [stores?.short !== null, findings.some(({ code }) => code === 'resources/low-space')];
+    };
+    // A store holds 731 of the usable 790 GB, and a TiDB 130 GB.
+    assert.deepEqual(answers(['10.0.8.1', '10.0.8.2']), [false, false]);
+    assert.deepEqual(answers(['10.0.1.1', '10.0.2.1']), [true, true]);
+  });
+
   it('has two files of Raft Engine, however little data there is', () => {
     const { sheet } = described(zones(1), 'workload: { data: 1 MB }').demand;
     assert.equal(sheet.value('raft_log')?.mid, 256 * 2 ** 20);
@@ -142,10 +164,12 @@ describe('the space budget of a store', () => {
       gigabytes: fc.integer({ min: 500, max: 6000 }),
       ownDisk: fc.constantFrom('500 GB', '1 TB', '3 TB'),
       month: fc.constantFrom(0, 12),
+      neighbour: fc.constantFrom('tidb', 'cdc', 'monitoring'),
+      neighbourHost: fc.constantFrom('10.1.0.1', '10.1.1.1', '10.2.0.1'),
     });
     const property = fc.property(
       drawn,
-      ({ machines, hasRacks, isolation, survive, gigabytes, ownDisk, month }) => {
+      ({ machines, hasRacks, isolation, survive, gigabytes, ownDisk, month, neighbour, neighbourHost }) => {
         const tikv = machines.flatMap((count, zone) =>
           Array.from({ length: count }, (_, at) =>
             serverAt(
@@ -155,9 +179,14 @@ describe('the space budget of a store', () => {
           ),
         );
         const cluster = described(
-          exampleTopology({ levels: hasRacks ? 'zone, rack' : 'zone', pdConfig: [isolation], tikv }),
-          `workload: { data: ${gigabytes} GB, growth: 40 %/year }\nobjectives: { survive: ${survive} }
-hardware: { tikv: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }`,
+          exampleTopology({
+            levels: hasRacks ? 'zone, rack' : 'zone',
+            pdConfig: [isolation],
+            tikv,
+            tidb: [],
+          }) + sections({ [neighbour]: [neighbourHost] }),
+          `workload: { data: ${gigabytes} GB, growth: 40 %/year, qps: 20k, qpsGrowth: 200 %/year }\nobjectives: { survive: ${survive} }
+hardware: { default: { disk: 1 TB } }\nhosts: { 10.1.0.1: { disk: ${ownDisk} } }`,
         );
         const budgets = spaceBudgetsOf(cluster, month).filter(({ components }) =>
           components.includes('tikv'),

@@ -1,0 +1,92 @@
+/** What an instance puts on its disk, other than copies of Regions. */
+
+import { cached } from '../../../base/collections/maps';
+import type { Template } from '../../../base/messages/message';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { parseReadableSize } from '../../../base/units/bytes';
+import { exactly } from '../../../base/units/quantity';
+import type { Sheet } from '../../../engines/formula/sheet';
+import type { Instance } from '../../../input/cluster/cluster';
+import { instanceSettings } from '../../../input/config/instance-settings';
+import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
+import type { Description } from '../../description/describe';
+import type { DiskPartName } from '../../results/budget';
+import { sources } from '../../sizing/assumptions';
+import { value } from '../../sizing/given';
+import { grownPart } from './copies';
+import { type DiskPart, type Factor, formulaPart } from './part';
+
+const cacheKey = 'storage.remote.cache.capacity';
+const sizeKey = 'storage_retention_size';
+const daySeconds = 86_400;
+
+/** Reads the parts in `month` that do not depend on where PD puts the copies. Not for TiKV, nor TiFlash without S3. */
+export function ownPartsReader(
+  { demand }: Description,
+  month: number,
+): (instance: Instance) => readonly DiskPart[] {
+  const { sheet, subject } = demand;
+  const tiflashSettings = instanceSettings(subject.cluster, 'tiflash');
+  const known = new Map<string, DiskPart[]>();
+  const once = (key: string, make: () => DiskPart[]) => cached(known, key, make);
+  return (instance) => {
+    const { role, tiflashMode, resources } = instance;
+    if (tiflashMode === 'compute') {
+      const bytes = tiflashSettings(instance).amount(cacheKey) ?? 0;
+      return once(`cache ${bytes}`, () => [settingPart('cache', sheet, cacheKey, bytes)]);
+    }
+    if (tiflashMode === 'write')
+      return once('write', () => [
+        ...grownPart('data', demand, month, 'write_node_pending', 'queries'),
+        ...formulaPart('raft-log', sheet, 'raft_engine_purge_threshold'),
+        ...formulaPart('temporary', sheet, 'write_node_temporary'),
+      ]);
+    switch (role) {
+      case 'tidb':
+        return once(role, () =>
+          formulaPart('temporary', sheet, subject.workload.knowsData ? 'tidb_temporary' : 'tidb_logs'),
+        );
+      case 'pd':
+        // A disk that is still to be chosen should have the advised size. One that is there need only hold the files.
+        return once(`pd ${resources.diskBytes === undefined}`, () => [
+          ...formulaPart('data', sheet, 'pd_files'),
+          ...(resources.diskBytes === undefined ? formulaPart('reserve', sheet, 'pd_reserve') : []),
+        ]);
+      case 'ticdc':
+        return once(role, () =>
+          grownPart('temporary', demand, month, 'changefeed_backlog', 'queries').filter(
+            ({ bytes }) => bytes.mid > 0,
+          ),
+        );
+      default:
+        return metricsParts(sheet, instance);
+    }
+  };
+}
+
+/** With a size to keep, TiUP gives Prometheus no time, and it grows to that size. */
+function metricsParts(sheet: Sheet, { node }: Instance): DiskPart[] {
+  const written = (key: string) => asScalar(find(asMap(node), key)?.value)?.text;
+  const size = parseReadableSize(retentionSize(written(sizeKey) ?? ''));
+  const time = written('storage_retention_time') ?? written('storage_retention');
+  const seconds = Number.parseInt(retentionTime(time ?? ''), 10) * daySeconds;
+  const retention = value(seconds, time === undefined ? tiupDefault : sources.topology);
+  const samples = size
+    ? [settingPart('metrics', sheet, sizeKey, size)]
+    : formulaPart('metrics', sheet.with([['metrics_retention', retention]]), 'prometheus_samples');
+  return [...samples, ...formulaPart('temporary', sheet, 'profiling_data')];
+}
+
+const tiupDefault: Template = { en: 'TiUP’s default', 'zh-cn': 'TiUP 默认值' };
+
+/** The part that a setting gives in bytes. */
+function settingPart(name: DiskPartName, sheet: Sheet, key: string, bytes: number): DiskPart {
+  const setting: Factor = {
+    name: key.replaceAll('.', '_'),
+    title: { en: key, 'zh-cn': key },
+    value: bytes,
+    unit: 'B',
+    source: sources.topology,
+  };
+  return { name, bytes: exactly(bytes), expression: setting.name, sheet, factors: [setting] };
+}
