@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
 import { check } from '#core/check/check';
+import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { InputFile } from '#core/workspace/files';
+import { runs } from '../../../tools/mocha/runs';
 
 interface Row {
   readonly title: string;
@@ -78,6 +81,34 @@ describe('room for the copies of a lost machine', () => {
       assert.equal(isFull, row.lacking > 0, 'as `survive` has it');
     });
   }
+
+  it('warns exactly where a space budget of size fails, and names the month of size', () => {
+    const drawn = fc.record({
+      zones: fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 3, maxLength: 4 }),
+      full: fc.integer({ min: 20, max: 85 }),
+      settings: fc.constantFrom('', 'replication.isolation-level: zone'),
+      survive: fc.constantFrom('none', 'host'),
+    });
+    const property = fc.property(drawn, ({ survive, ...row }) => {
+      const [topology, plan] = filesOf({ ...row, title: '', lacking: 0 });
+      assert.ok(topology && plan);
+      const more = `workload: { growth: 60 %/year }\nobjectives: { survive: ${survive} }\n`;
+      const files = [topology, { ...plan, text: plan.text + more }];
+      const findings = check(files, { language: 'en' }).files.flatMap((file) => file.findings);
+      const found = (name: string) => findings.find(({ code }) => code === `resources/${name}`)?.message;
+      const answer = size(files, { language: 'en' });
+      assert.ok(answer.ok);
+      const { budgetsToday, uses, growth } = answer.result;
+      assert.equal(
+        (found('no-room-after-loss') ?? found('low-space')) !== undefined,
+        budgetsToday.some(({ resource, status }) => resource === 'disk' && status === 'failed'),
+      );
+      const month = uses.find(({ resource }) => resource === 'disk-space')?.month || undefined;
+      assert.equal(/in about (\d+)\smonth/.exec(found('low-space-ahead') ?? '')?.[1], month?.toString());
+      if (month !== undefined) assert.equal(growth.find(({ limit }) => limit === 'lowSpace')?.month, month);
+    });
+    fc.assert(property, runs(25));
+  });
 
   it('is told by what PD counts, without a plan', () => {
     const [topology] = filesOf({ title: '', zones: [4], full: 0, lacking: 0 });

@@ -4,16 +4,17 @@ import { type Language, type Message, message, render, type Template } from '../
 import { printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
+import { lowSpaceShare, monthFilled } from '../../model/capacity/disk-fill';
 import type { Description } from '../../model/description/describe';
 import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result';
+import type { End } from '../../model/sizing/growing';
 import { dataAfter, monthsUntil } from '../../model/sizing/months';
 import type { Subject } from '../../model/sizing/subject';
 import { dateAfter, dateRemark } from './dates';
-import { usableAt, usableBytes } from './usable';
+import { usableBytes } from './usable';
 
 const messages = {
   already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
-  soon: { en: '{limit}: within a month', 'zh-cn': '{limit}：一个月内' },
   month: { en: '{limit}: in {month} months{date}', 'zh-cn': '{limit}：{month} 个月后{date}' },
   range: {
     en: '{limit}: in {month} months{date}, at the earliest in {earliest}',
@@ -39,23 +40,25 @@ export function growthOf(cluster: Description): GrowthRow[] {
   const data = sheet.value('data');
   if (growth === undefined || data === undefined) return [];
   return limitsOf(cluster)
-    .flatMap(({ limit, at, name }): GrowthRow[] => {
-      const mid = monthsUntil(data.mid, at.mid, growth, 'mid');
-      if (!Number.isFinite(mid)) return [];
+    .flatMap(({ limit, at, name, fill }): GrowthRow[] => {
+      const firstMonth = (end: End, room: End) => {
+        if (fill !== undefined) return monthFilled(cluster, fill, end);
+        const months = Math.ceil(monthsUntil(data[end], at[room], growth, end));
+        return Number.isFinite(months) ? months : undefined;
+      };
+      const month = firstMonth('mid', 'mid');
+      if (month === undefined) return [];
       // The least room and the fastest growth come first.
-      const low = monthsUntil(data.high, at.low, growth, 'high');
-      const high = monthsUntil(data.low, at.high, growth, 'low');
-      const month = Math.floor(mid);
-      const earliest = Math.floor(low);
+      const earliest = Math.min(month, firstMonth('high', 'low') ?? month);
       const later = earliest < month ? messages.range : messages.month;
-      const template = mid === 0 ? messages.already : month === 0 ? messages.soon : later;
+      const template = month === 0 ? messages.already : later;
       return [
         {
           limit,
           month,
-          reached: mid === 0,
+          reached: month === 0,
           low: earliest,
-          high: Number.isFinite(high) ? Math.floor(high) : null,
+          high: firstMonth('low', 'high') ?? null,
           bytes: Math.round(at.mid),
           lowBytes: Math.round(at.low),
           highBytes: Math.round(at.high),
@@ -64,16 +67,6 @@ export function growthOf(cluster: Description): GrowthRow[] {
       ];
     })
     .sort((a, b) => a.month - b.month);
-}
-
-/** Until the limit `lowSpace`, without the samples that a range needs. Infinite where it is not reached, or not known. */
-export function monthsUntilLowSpace(cluster: Description): number {
-  const { subject, sheet } = cluster.demand;
-  const growth = subject.plan?.workload.growth;
-  const data = sheet.value('data');
-  if (growth === undefined || data === undefined) return Number.POSITIVE_INFINITY;
-  const most = usableAt(cluster, sheet, lowSpaceShare(cluster), 'mid');
-  return most === undefined ? Number.POSITIVE_INFINITY : monthsUntil(data.mid, most, growth, 'mid');
 }
 
 /** A row as the result has it, with its date if `today` is known. */
@@ -115,40 +108,31 @@ interface Limit {
   /** Data with which it is reached. */
   readonly at: Interval;
   readonly name: Message;
-}
-
-/** The share of a disk that data may fill before PD places nothing more on it. */
-function lowSpaceShare({ demand: { subject, sheet } }: Description): number {
-  return subject.cluster.replication.lowSpaceRatio.value - (sheet.value('placeholder_share')?.mid ?? 0);
+  /** Of a limit of the disks, their share. The judge then gives its months. */
+  readonly fill?: number;
 }
 
 function limitsOf(cluster: Description): Limit[] {
   const { subject, sheet } = cluster.demand;
   const ratio = subject.cluster.replication.lowSpaceRatio.value;
-  const lowSpace = lowSpaceShare(cluster);
+  const lowSpace = lowSpaceShare(cluster.demand);
   const usable = sheet.value('usable_share')?.mid ?? lowSpace;
   const headroom = sheet.value('headroom')?.mid ?? 0;
   const limits: Limit[] = [];
-  const add = (limit: Limit['limit'], at: Interval | undefined, name: Message) => {
-    if (at !== undefined) limits.push({ limit, at, name });
+  const addDisks = (limit: Limit['limit'], fill: number, name: Message) => {
+    const at = usableBytes(cluster, sheet, fill);
+    if (at !== undefined) limits.push({ limit, at, name, fill });
   };
-  if (subject.shapes.tikv.diskBytes !== undefined) {
-    const atFill = (share: number) => usableBytes(cluster, sheet, share);
-    add('lowSpace', atFill(lowSpace), message(messages.lowSpace, { share: printShare(ratio) }));
-    // Where the headroom is PD's own line, one row says it.
-    if (Math.abs(usable - lowSpace) > 1e-9) {
-      add('headroom', atFill(usable), message(messages.headroom, { share: printShare(headroom) }));
-    }
-  }
+  addDisks('lowSpace', lowSpace, message(messages.lowSpace, { share: printShare(ratio) }));
+  // Where the headroom is PD's own line, one row says it.
+  if (Math.abs(usable - lowSpace) > 1e-9)
+    addDisks('headroom', usable, message(messages.headroom, { share: printShare(headroom) }));
   const peers = sheet.value('peers_comfortable')?.mid;
   if (peers !== undefined) {
     const bytes = (peers * subject.stores * subject.regionBytes) / subject.replicas;
     // Half-full Regions are twice as many.
-    add(
-      'regions',
-      { low: bytes / 2, mid: bytes, high: bytes },
-      message(messages.regions, { count: printNumber(peers) }),
-    );
+    const at = { low: bytes / 2, mid: bytes, high: bytes };
+    limits.push({ limit: 'regions', at, name: message(messages.regions, { count: printNumber(peers) }) });
   }
   return limits;
 }

@@ -2,7 +2,6 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
-import type { Node } from '../description/nodes';
 import { isAssumedValue } from './assumed-domains';
 import { type Fleet, type Group, partOf, pathOf } from './fleet';
 import { domainPath, isAt } from './tolerance';
@@ -32,7 +31,7 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
     return { domain: pathOf(place), survivors: groups.filter((group) => !lost.includes(group)) };
   });
   const narrow = oneOfEach(groups, kindOf).flatMap((group): SingleFailure[] => {
-    const others = [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
+    const others = withoutOne(groups, group);
     const nodes = group.machines[0] ?? [];
     if (unit === 'machine')
       return [{ domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others }];
@@ -55,11 +54,14 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
   return [...wide, ...narrow];
 }
 
-/** The machines by kind, each as its nodes. The failure of one stands for that of all others of its kind. */
-export function machinesByKind({ groups }: Fleet): (readonly Node[])[][] {
-  return [...groupBy(groups, kindsInDomain(groups)).values()].map((alike) =>
-    alike.flatMap(({ machines }) => machines),
-  );
+/** One group of each kind. The failure of one of its machines stands for that of all others of the kind. */
+export function firstOfEachKind(groups: readonly Group[]): Group[] {
+  return oneOfEach(groups, kindsInDomain(groups));
+}
+
+/** The groups without the first machine of one of them. */
+export function withoutOne(groups: readonly Group[], group: Group): Group[] {
+  return [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
 }
 
 function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {

@@ -193,7 +193,7 @@ export interface GrowthLimit {
    * store.
    */
   readonly limit: 'lowSpace' | 'headroom' | 'regions';
-  /** Whole months from now until it is reached; 0: it is reached already. */
+  /** The first month in which it is passed; 0: it is passed already. */
   readonly month: number;
   /** That month in the calendar, `2027-06`; null if it is not known. */
   readonly date: string | null;

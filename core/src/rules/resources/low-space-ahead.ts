@@ -1,6 +1,6 @@
-import { monthsUntilLowSpace } from '../../answers/size/growth';
 import { localized } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { isFilled, monthFilled } from '../../model/capacity/disk-fill';
 import { monthMs, printMonths } from '../../model/results/amounts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -32,10 +32,11 @@ data for hours or days.',
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     if (sized === undefined) return;
-    const { plan, described } = sized;
-    const months = monthsUntilLowSpace(described);
+    const { plan, described, fillMax } = sized;
     const growth = plan?.workload.growth?.at;
-    if (months === 0 || Math.floor(months) > monthsAhead || growth === undefined) return;
+    if (growth === undefined || !isFilled(described, fillMax, { month: monthsAhead, end: 'mid' })) return;
+    const month = monthFilled(described, fillMax, 'mid');
+    if (month === undefined || month === 0) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
       template: {
@@ -43,7 +44,7 @@ data for hours or days.',
         'zh-cn': '磁盘使用率约在 {time}后达到 {share}，届时 PD 将停止向其放置副本。',
       },
       args: {
-        time: localized((language) => printMonths(Math.max(1, Math.floor(months)) * monthMs, language)),
+        time: localized((language) => printMonths(month * monthMs, language)),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
       related: [related(growth, { en: 'The planned growth.', 'zh-cn': '计划的增长。' })],

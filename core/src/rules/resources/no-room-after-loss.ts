@@ -1,9 +1,10 @@
 import { printNumber, printShare } from '../../base/units/print';
-import { describeCluster } from '../../model/description/describe';
-import { SureRoom } from '../../simulator/pd/sure-room';
+import { labelValue } from '../../engines/placement/store/label';
+import { worstShortage } from '../../model/capacity/disk-fill';
+import { withUnknownDisks } from '../../model/capacity/stated-disks';
+import type { Description } from '../../model/description/describe';
 import type { Rule } from '../rule';
 import { planned, storageSources, storesIn } from './example';
-import { shortageOf } from './shortage';
 import { dataRelated, fits, sizedOf } from './sized';
 
 export const noRoomAfterLoss: Rule = {
@@ -16,13 +17,13 @@ export const noRoomAfterLoss: Rule = {
   why: {
     en: 'After `max-store-down-time` PD rebuilds the copies of a lost machine on the remaining stores, as \
 long as they stay below `low-space-ratio`. If that is not enough, some Regions are missing a copy until you \
-add disks, and the remaining disks are as full as PD allows.\n\nPD’s own checkers are simulated for it, as in \
-`regionwise survive`, with up to 200 TiKV. It is information where the amount on the disks follows from an \
+add disks, and the remaining disks are as full as PD allows.\n\nThe disks are filled as in the space budgets of \
+`regionwise size`. The rule is silent with `objectives.survive: none`. It is information where the amount on the disks follows from an \
 assumed compression, and a better one would leave room.',
     'zh-cn':
       '机器宕机超过 `max-store-down-time` 后，PD 会在剩余 store 上重建其副本，但不会使其超过 `low-space-ratio`。空间不够时，部分 \
-Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空间下限。\n\n结论来自对 PD checker 的模拟，与 `regionwise survive` 相同，\
-最多支持 200 个 TiKV。若磁盘占用由假定的压缩率推算，且压缩更好时空间足够，则为信息级别。',
+Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空间下限。\n\n磁盘占用的算法与 `regionwise size` 的空间预算相同。\
+设置 `objectives.survive: none` 后不检查。若磁盘占用由假定的压缩率推算，且压缩更好时空间足够，则为信息级别。',
   },
   sources: storageSources,
   liveCheck: 'pd-ctl store; pd-ctl region check miss-peer',
@@ -31,21 +32,19 @@ Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空�
     const sized = sizedOf(cluster, context);
     // Where the data do not even fit as it is, another finding says so.
     if (sized === undefined || !fits(sized)) return;
-    const described = describeCluster(cluster, context.plan);
-    const shortage = shortageOf(described);
-    if (shortage === undefined) return;
-    const { machine, share } = shortage;
-    const ids = new Set(machine.storeIndexes.map((place) => described.stores[place]?.node.id));
-    const store = context.tikv.find(({ id }) => ids.has(id));
-    if (store === undefined) return;
-    const used = sized.sheet.value('storage_per_store');
-    const least = used === undefined ? 1 : used.low / used.mid;
+    const { described, fillMax, plan } = sized;
+    if (plan?.objectives.survive?.unit === 'nothing' || !areKnown(described)) return;
+    const shortage = worstShortage(described, fillMax, 'mid');
+    const store = context.tikv.find(({ id }) => id === shortage?.store.id);
+    if (shortage === undefined || store === undefined) return;
+    const { share } = shortage;
+    // By what is known of compression and of the tables' sizes there may be room.
+    const isGuessed =
+      (described.areSharesAssumed && cluster.placement !== undefined) ||
+      worstShortage(described, fillMax, 'low') === undefined;
     yield {
       at: store.head,
-      // By what is known of compression there may be room.
-      ...(least < 1 && new SureRoom(described, least).isLeftBy(machine.storeIndexes)
-        ? { severity: 'information' as const }
-        : {}),
+      ...(isGuessed ? { severity: 'information' as const } : {}),
       template: {
         en: 'If {machine} is lost, about {regions} Regions ({share}) cannot be repaired: the other disks would pass \
 {ratio}. Add a machine or disks. For planned work, raise `max-store-down-time`.',
@@ -63,3 +62,16 @@ Region 会一直缺少一个副本，直到扩容；而剩余磁盘已处于空�
     };
   },
 };
+
+/** Whether each TiKV has a known disk and place. On Kubernetes the Nodes have the labels, and no file tells which Pod runs where. */
+function areKnown({ stores, levels, demand }: Description): boolean {
+  return (
+    !withUnknownDisks(demand.subject).includes('tikv') &&
+    stores.every(
+      ({ node, store }) =>
+        node.role !== 'tikv' ||
+        node.address !== undefined ||
+        levels.every((level) => labelValue(store, level) !== ''),
+    )
+  );
+}

@@ -6,9 +6,9 @@ import type { Sheet } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { isFilled, lowSpaceShare } from '../../model/capacity/disk-fill';
 import { usagesAllUp } from '../../model/capacity/judge';
-import { onStatedDisks } from '../../model/capacity/stated-disks';
-import { isBeyond, type Usage } from '../../model/capacity/usage';
+import type { Usage } from '../../model/capacity/usage';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Resource } from '../../model/results/resource';
 import type { Component } from '../../model/results/size-result';
@@ -45,7 +45,7 @@ export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefi
     subject,
     sheet,
     described,
-    fillMax: cluster.replication.lowSpaceRatio.value - (sheet.value('placeholder_share')?.mid ?? 0),
+    fillMax: lowSpaceShare(described.demand),
     print: (bytes) => printBytes(bytes, family),
   };
   known.set(cluster, made);
@@ -54,14 +54,7 @@ export function sizedOf(cluster: Cluster, { plan }: RuleContext): Sized | undefi
 
 /** Whether all data finds room with all nodes up, as the judge counts it. True where no disk is known. */
 export function fits({ described, fillMax }: Sized): boolean {
-  const today = usagesAllUp(placedFleetOf(described), onStatedDisks(described.demand), {
-    month: 0,
-    end: 'mid',
-  });
-  return !today.some(
-    ({ component, resource, use }) =>
-      component === 'tikv' && resource === 'disk-space' && isBeyond(use, fillMax),
-  );
+  return !isFilled(described, fillMax, { month: 0, end: 'mid' });
 }
 
 /** Where the plan says how much data there is; nowhere where PD has counted it. */

@@ -17,29 +17,24 @@ export class SureRoom {
   private readonly copies: number | undefined;
   private readonly unevenness: number;
 
-  /** `scale`: how much of the used bytes to reckon with, where they are a guess. */
-  constructor(
-    private readonly cluster: Description,
-    private readonly scale = 1,
-  ) {
-    this.disks = disksOf(cluster, scale);
+  constructor(private readonly cluster: Description) {
+    this.disks = disksOf(cluster);
     this.copies = plainCopies(cluster);
     this.unevenness = unevennessOf(cluster);
   }
 
   /** Whether it is sure that all copies of lost stores find room. Stores go by their places in the description. */
   isLeftBy(lost: readonly number[]): boolean {
-    const { cluster, scale, copies, unevenness } = this;
+    const { cluster, copies, unevenness } = this;
     const gone = new Set(lost.map((storeIndex) => cluster.stores[storeIndex]?.disk));
     const left = this.disks.filter(({ disk }) => !gone.has(disk));
     // A store has at most one copy of a Region: it never fills where all data find room on it.
-    const all = cluster.data.regions * cluster.data.copyBytes * scale * slack;
+    const all = cluster.data.regions * cluster.data.copyBytes * slack;
     if (left.every(({ room, used, stores, hasTiflash }) => !hasTiflash && all * stores - used < room)) {
       return true;
     }
     if (copies === undefined) return false;
-    const lostBytes =
-      lost.reduce((sum, storeIndex) => sum + usedBytes(cluster.stores[storeIndex]), 0) * scale;
+    const lostBytes = lost.reduce((sum, storeIndex) => sum + usedBytes(cluster.stores[storeIndex]), 0);
     const level = cluster.view.config.replication.isolationLevel;
     const [own, ...more] = new Set(lost.map((storeIndex) => placeValue(cluster.stores[storeIndex], level)));
     if (more.length > 0) return false;
@@ -48,19 +43,6 @@ export class SureRoom {
     // The others of an isolated place have no copy of its Regions; elsewhere a Region's other copies may stand on the emptiest.
     const sure = level === '' ? rooms.slice(0, Math.max(0, rooms.length - copies + 1)) : rooms;
     return lostBytes * (1 + unevenness) * slack < sure.reduce((sum, room) => sum + room, 0);
-  }
-
-  /** Without so many stores, or places of the isolation level, nothing is rebuilt however much room there is. */
-  hasPlacesWithout(lost: readonly number[]): boolean {
-    const { cluster, copies } = this;
-    if (copies === undefined) return true;
-    const gone = new Set(lost);
-    const left = cluster.stores.filter(
-      ({ node, state }, storeIndex) => node.role === 'tikv' && state === 'Up' && !gone.has(storeIndex),
-    );
-    const level = cluster.view.config.replication.isolationLevel;
-    if (level === '') return left.length >= copies;
-    return new Set(left.map((store) => placeValue(store, level))).size >= copies;
   }
 }
 
@@ -78,7 +60,7 @@ interface Disk {
   readonly room: number;
 }
 
-function disksOf({ stores, view }: Description, scale: number): readonly Disk[] {
+function disksOf({ stores, view }: Description): readonly Disk[] {
   const { lowSpaceRatio } = view.config.schedule;
   const onDisk = new Map<number, DescribedStore[]>();
   for (const store of stores) onDisk.set(store.disk, [...(onDisk.get(store.disk) ?? []), store]);
@@ -91,8 +73,8 @@ function disksOf({ stores, view }: Description, scale: number): readonly Disk[] 
       first,
       stores: all.length,
       hasTiflash: all.some(({ node }) => node.role === 'tiflash'),
-      used: all.reduce((sum, store) => sum + usedBytes(store), 0) * scale,
-      room: lowSpaceRatio * capacityBytes - (capacityBytes - availableBytes) * scale,
+      used: all.reduce((sum, store) => sum + usedBytes(store), 0),
+      room: lowSpaceRatio * capacityBytes - (capacityBytes - availableBytes),
     };
   });
 }

@@ -24,8 +24,8 @@ function sized(...args: Parameters<typeof filesOf>) {
 
 describe('the curve of the limit that decides', () => {
   for (const [workload, title, month] of [
-    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 7],
-    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 64],
+    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 6],
+    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 54],
     [
       'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year',
       'Use of CPU on the busiest TiDB after one machine is lost',
@@ -41,7 +41,7 @@ describe('the curve of the limit that decides', () => {
 
   it('names the date of the headline', () => {
     const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');
-    assert.match(`${outcome.headline} ${curve?.sentence}`, /by August 2027.+from August 2027\.$/);
+    assert.match(`${outcome.headline} ${curve?.sentence}`, /by July 2027.+from July 2027\.$/);
   });
 
   it('has only today where nothing grows, and is absent for disks of an unknown size', () => {

@@ -50,7 +50,7 @@ describe('room that is sure without a play', () => {
           const cluster = clusterOf(sizes, full, isolated, replicas);
           const room = new SureRoom(cluster);
           if (cluster.stores.length <= Math.max(...lost)) return;
-          if (!room.hasPlacesWithout(lost) || !room.isLeftBy(lost)) return;
+          if (!room.isLeftBy(lost)) return;
           sure++;
           const refill = new Refill(cluster, toEnd(layingOut(cluster, 256)));
           const { lacking, world } = refill.after(lost, new Set([0]));
