@@ -25,6 +25,7 @@ const settledBy: Readonly<Record<string, string>> = {
   'observed.tidbCpu': 'tidb_cores_needed',
   'workload.tables[].row': 'row_bytes',
   'workload.statements': 'rows_read',
+  'formulas.scan_bytes': 'scan_bytes',
   'formulas.cold_share': 'cold_share',
 };
 

@@ -91,7 +91,7 @@ describe('the bill of a design', () => {
       'reads of 10 % scans',
       'reads: 100 %, data: 100 GB, qps: 3k',
       'mean_load: 100 %, scans_of_reads: 10 %',
-      21.8,
+      4.1,
     ],
   ] as const)
     it(`charges ${mbps} MB/s for ${what}`, () => {

@@ -4,8 +4,7 @@ import { describeCluster } from '#core/model/description/describe';
 import { openWorkspace } from '#core/workspace/workspace';
 import { zoned } from '../../cluster-of';
 
-/** µs of a core for a query, on nodes of 16 cores. */
-function cost(role: 'tidb' | 'tikv', workload: string, more = ''): Interval {
+function sheetOf(workload: string, more = '') {
   const text = `workload: { qps: 10000, ${workload} }\nhardware: { default: { cpu: 16 } }\n${more}`;
   const { clusters, plans } = openWorkspace([
     { path: 'a.yaml', text: zoned(3, 2) },
@@ -13,7 +12,12 @@ function cost(role: 'tidb' | 'tikv', workload: string, more = ''): Interval {
   ]);
   const [cluster] = clusters;
   assert.ok(cluster);
-  const cores = describeCluster(cluster, plans.get(cluster)).demand.sheet.value(`${role}_cores_needed`);
+  return describeCluster(cluster, plans.get(cluster)).demand.sheet;
+}
+
+/** µs of a core for a query, on nodes of 16 cores. */
+function cost(role: 'tidb' | 'tikv', workload: string, more = ''): Interval {
+  const cores = sheetOf(workload, more).value(`${role}_cores_needed`);
   assert.ok(cores);
   const micros = (needed: number) => Math.round((needed * 0.8 * 1e6) / 10_000);
   return { low: micros(cores.low), mid: micros(cores.mid), high: micros(cores.high) };
@@ -46,4 +50,20 @@ describe('the CPU time of a query', () => {
       assert.equal(measured.low, measured.high);
     }
   });
+});
+
+describe('the bytes that a query returns', () => {
+  // TiProxy's performance test: 100 of sysbench's rows of 188 B are an answer of 15 kB, and one scan in four is a sum.
+  for (const [mix, row, bytes] of [
+    ['statements: { pointGet: 100 % }', '1 kB', 1000],
+    ['statements: { rangeScan: 100 % }', '188 B', 11_500],
+    ['statements: { rangeScan: 100 % }', '1 kB', 11_500],
+    ['statements: { rangeScan: 100 % }', '50 B', 5000],
+    ['statements: { rangeScan: 100 % }', '40 kB', 40_000],
+    ['reads: 100 %', '1 kB', 4000],
+  ] as const)
+    it(`${mix}, rows of ${row}: ${bytes} B`, () => {
+      const sheet = sheetOf(`${mix}, tables: [{ name: t, rows: 1e6, row: ${row} }]`);
+      assert.equal(Math.round(sheet.value('query_bytes')?.mid ?? 0), bytes);
+    });
 });

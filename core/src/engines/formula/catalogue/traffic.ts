@@ -76,10 +76,33 @@ export const traffic: readonly Formula[] = [
     source: 'sysbench: oltp_read_only',
   },
   {
+    name: 'scan_bytes',
+    unit: 'B',
+    expression: { low: '1.8 kB', mid: '11.5 kB', high: '140 kB' },
+    title: { en: 'Answer of a range scan', 'zh-cn': '一次范围扫描返回的字节数' },
+    explanation: {
+      en: 'A scan returns less than it reads. Of the four by which the model of CPU is fitted, three return one column of 100 rows, 15 kB, and one returns a sum. The ends are answers of 10 and of 1,000 such rows.',
+      'zh-cn':
+        '扫描返回的数据少于读取的数据。CPU 模型所依据的四种扫描中，三种返回 100 行的一列（15 kB），一种只返回求和结果。上下限分别对应返回 10 行和 1,000 行。',
+    },
+    source: 'sysbench: oltp_read_only; TiDB documentation: tiproxy-performance-test',
+  },
+  {
+    name: 'scan_rows',
+    unit: 'factor',
+    expression: 'min(max(scan_bytes / row_bytes, 1), 100)',
+    title: { en: 'The same in whole rows', 'zh-cn': '折合的整行数' },
+    explanation: {
+      en: 'At least one row, and at most the hundred that it reads.',
+      'zh-cn': '至少一行，至多为其读取的一百行。',
+    },
+    source: derived,
+  },
+  {
     name: 'rows_read',
     unit: 'factor',
-    expression: { low: '1', mid: '1 + 99 * scans_of_reads', high: '100' },
-    title: { en: 'Rows of a read of unknown kind', 'zh-cn': '未细分的读语句返回的行数' },
+    expression: { low: '1', mid: '1 + (scan_rows - 1) * scans_of_reads', high: 'scan_rows' },
+    title: { en: 'Rows that a read of unknown kind returns', 'zh-cn': '未细分的读语句返回的行数' },
     explanation: {
       en: 'Between a point get and a scan. The plan’s statements narrow it.',
       'zh-cn': '介于点查与范围扫描之间。可用规划文件的 statements 细化。',
@@ -89,9 +112,9 @@ export const traffic: readonly Formula[] = [
   {
     name: 'query_bytes',
     unit: 'B',
-    expression: 'row_bytes * (point_share + write_share + 100 * range_share + rows_read * read_share)',
+    expression: 'row_bytes * (point_share + write_share + scan_rows * range_share + rows_read * read_share)',
     title: { en: 'Bytes that a query moves', 'zh-cn': '每查询传输的字节数' },
-    explanation: { en: 'A row, or a hundred for a scan.', 'zh-cn': '一行；范围扫描按一百行计。' },
+    explanation: { en: 'A row, or the answer of a scan.', 'zh-cn': '一行，或一次扫描的返回结果。' },
     source: derived,
   },
   {

@@ -108,8 +108,8 @@ const ranges: readonly Range[] = [
     names: ['rows_read'],
     print: (rows) => printNumber(Math.round(rows)),
     template: {
-      en: 'A read takes {mid} rows ({key}). With {high}, {effect}.',
-      'zh-cn': '每次读取按 {mid} 行计（{key}）。若为 {high} 行，{effect}。',
+      en: 'A read returns {mid} rows ({key}). With {high}, {effect}.',
+      'zh-cn': '每次读取按返回 {mid} 行计（{key}）。若为 {high} 行，{effect}。',
     },
   },
   {
