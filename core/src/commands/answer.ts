@@ -5,8 +5,10 @@ import type { Result } from '../base/result';
 import type { OnStep } from '../base/steps';
 import { withErrors } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
+import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
 import type { Warned } from '../model/results/results';
+import { syntaxRefusal } from '../workspace/broken-text';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { brokenDump, unreadParts } from '../workspace/unread';
@@ -44,7 +46,10 @@ export function answerOn<T extends Warned>(
   const problem = brokenDump(workspace);
   if (problem !== undefined) return { ok: false, problem };
   const answer = ask(cluster, workspace.plans.get(cluster));
-  if (!answer.ok) return answer;
+  if (!answer.ok) {
+    const own = workspace.files.filter(({ path }) => filesOf(cluster).includes(path));
+    return { ok: false, problem: syntaxRefusal(own) ?? answer.problem };
+  }
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   const result = withErrors(answer.result, cluster, workspace, language);
   return { ok: true, result: warnings.length === 0 ? result : { ...result, warnings } };

@@ -7,7 +7,6 @@ import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift'
 import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
 import type { Side, Sides } from '../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
-import { syntaxFinding } from '../base/findings/syntax';
 import { type Language, type Message, message, render, type Template } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
@@ -23,6 +22,7 @@ import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
+import { firstSyntaxError } from '../workspace/broken-text';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';
@@ -74,9 +74,6 @@ const judgedByPlan = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)
 
 /** Warnings of these families say that a step may not do what is meant. */
 const aboutSettings = /^(?:config|tikv|policies|placement-rules)\//;
-
-/** Slips of typing after which all of the text is still read. */
-const respelled = ['yaml/tab', 'yaml/full-width'];
 
 export interface ChangeFiles {
   /** Each with what belongs to it, as for any other command. Dumps describe today, on whichever side they are. */
@@ -170,17 +167,10 @@ function open(files: readonly InputFile[], options: AnswerOptions): Result<Opene
   const chosen = chooseCluster(workspace, options.cluster);
   if (!chosen.ok) return chosen;
   const cluster = chosen.result;
-  const [error] = workspace.files
-    .filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json')
-    .flatMap(({ parsed }) =>
-      parsed.problems.filter(({ code }) => !respelled.includes(code)).map(syntaxFinding),
-    )
-    .filter(({ severity }) => severity === 'error');
-  const line = error && linesOf(workspace)(error.at);
-  const problem =
-    error && line
-      ? message(messages.broken, { path: line.path, line: line.line + 1, problem: error.message })
-      : brokenDump(workspace);
+  const error = firstSyntaxError(
+    workspace.files.filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json'),
+  );
+  const problem = error ? message(messages.broken, error) : brokenDump(workspace);
   return problem === undefined
     ? { ok: true, result: { workspace, cluster, plan: workspace.plans.get(cluster) } }
     : { ok: false, problem };

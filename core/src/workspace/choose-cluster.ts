@@ -2,6 +2,7 @@ import { type Message, message } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { insteadOf } from '../input/import/instead';
+import { emptyRefusal, syntaxRefusal } from './broken-text';
 import { withoutLaterStates } from './joining';
 import { unanswerable } from './unanswerable';
 import { unread } from './unread';
@@ -41,11 +42,15 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
   const [part] = askedFor(workspace);
   if (clusters.length === 0 && part !== undefined) {
     const args = { path: part.path, missing: part.missing.join(', ') };
-    return refuse(unanswerable(part, workspace) ?? message(messages.fragment, args));
+    const own = workspace.files.filter(({ path }) => path === part.path);
+    return refuse(unanswerable(part, workspace) ?? syntaxRefusal(own) ?? message(messages.fragment, args));
   }
   if (clusters.length === 0) {
     const [instead] = workspace.files.flatMap(({ path, parsed }) => insteadOf(path, parsed.text) ?? []);
-    return refuse(unread(workspace) ?? instead ?? message(messages.none));
+    const given = workspace.files.filter(({ companion }) => !companion);
+    return refuse(
+      unread(workspace) ?? instead ?? syntaxRefusal(given) ?? emptyRefusal(given) ?? message(messages.none),
+    );
   }
   const fitting = withoutLaterStates(
     clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),

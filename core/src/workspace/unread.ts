@@ -8,6 +8,7 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { dumpCode } from '../input/formats/pd/messages';
+import { firstSyntaxError } from './broken-text';
 import { isMisnamedPlan } from './misnamed-plans';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';
@@ -21,6 +22,14 @@ const messages = {
     en: '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows \
 the error.',
     'zh-cn': '{path} 第 {line} 行有错误。本结果仅依据可读取的部分：运行 `regionwise check` 查看该错误。',
+  },
+  syntax: {
+    en: '{path} has an error on line {line}, and this answer uses only the rest. {problem}',
+    'zh-cn': '{path} 第 {line} 行有错误，本结果仅依据可读取的部分。{problem}',
+  },
+  syntaxFirst: {
+    en: '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. {problem}',
+    'zh-cn': '{path} 有 {count} 处错误，第一处在第 {line} 行，本结果仅依据可读取的部分。{problem}',
   },
   several: {
     en: '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. \
@@ -93,7 +102,8 @@ export function unreadParts(cluster: Cluster, { files, findings, clusters }: Wor
   ];
 }
 
-function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding[]): Message[] {
+function errorsOf(file: AnalysedFile, others: readonly Finding[]): Message[] {
+  const { path, parsed, read } = file;
   const lines = () => new LineIndex(parsed.text, parsed.whole);
   // A manifest that an earlier release imported has no volumes, and silences that. Nothing of it is left unread.
   const isExcused = (finding: Finding) =>
@@ -105,6 +115,10 @@ function errorsOf({ path, parsed, read }: AnalysedFile, others: readonly Finding
   ].filter(({ severity }) => severity === 'error');
   const [first] = errors.map(({ at }) => absolute(at).from).sort((a, b) => a - b);
   if (first === undefined) return [];
+  // The other errors may only follow from one of syntax.
+  const syntax = firstSyntaxError([file]);
+  if (syntax !== undefined)
+    return [message(errors.length === 1 ? messages.syntax : messages.syntaxFirst, { ...syntax, count: errors.length })];
   const args = {
     path,
     count: errors.length,

@@ -1,0 +1,47 @@
+/** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
+
+import { syntaxFinding } from '../base/findings/syntax';
+import { type Message, message, type Template } from '../base/messages/message';
+import { LineIndex } from '../base/text/tree/lines';
+import { absolute } from '../base/text/tree/place';
+import type { AnalysedFile } from './workspace';
+
+const messages = {
+  syntax: {
+    en: '{path}, line {line}: {problem} Correct this first.',
+    'zh-cn': '{path} 第 {line} 行：{problem}请先修正此错误。',
+  },
+  empty: {
+    en: '{path} is empty. Write a topology into it, or make one with `regionwise new`.',
+    'zh-cn': '{path} 是空文件。请写入拓扑，或运行 `regionwise new` 生成。',
+  },
+} satisfies Record<string, Template>;
+
+/** Slips of typing after which all of the text is still read. */
+const respelled = ['yaml/tab', 'yaml/full-width'];
+
+/** The first error of syntax that keeps a part of these files from being read. Lines count from 1. */
+export function firstSyntaxError(files: readonly AnalysedFile[]) {
+  for (const { path, parsed } of files) {
+    const error = parsed.problems
+      .filter(({ code }) => !respelled.includes(code))
+      .map(syntaxFinding)
+      .find(({ severity }) => severity === 'error');
+    if (error === undefined) continue;
+    const { line } = new LineIndex(parsed.text).position(absolute(error.at).from);
+    return { path, line: line + 1, problem: error.message };
+  }
+  return undefined;
+}
+
+/** That error as the reason of a refusal. */
+export function syntaxRefusal(files: readonly AnalysedFile[]): Message | undefined {
+  const error = firstSyntaxError(files);
+  return error && message(messages.syntax, error);
+}
+
+/** Names the first file that has nothing but comments and white space. */
+export function emptyRefusal(files: readonly AnalysedFile[]): Message | undefined {
+  const empty = files.find(({ parsed }) => !/^[ \t]*(?!---\s*$)[^#\s]/m.test(parsed.text));
+  return empty && message(messages.empty, { path: empty.path });
+}
