@@ -118,7 +118,12 @@ function errorsOf(file: AnalysedFile, others: readonly Finding[]): Message[] {
   // The other errors may only follow from one of syntax.
   const syntax = firstSyntaxError([file]);
   if (syntax !== undefined)
-    return [message(errors.length === 1 ? messages.syntax : messages.syntaxFirst, { ...syntax, count: errors.length })];
+    return [
+      message(errors.length === 1 ? messages.syntax : messages.syntaxFirst, {
+        ...syntax,
+        count: errors.length,
+      }),
+    ];
   const args = {
     path,
     count: errors.length,

@@ -6,7 +6,7 @@ import { parseGoDuration } from '../../base/units/duration';
 import { engineKey } from '../../engines/placement/store/label';
 import { withSetting } from '../../model/description/with-setting';
 import { withoutSecrets } from '../../model/results/secrets';
-import { type Action, type ClusterState, withEntry } from './action';
+import { type Action, type ClusterState, toBeNoted, withEntry } from './action';
 import { pdChange } from './pd-ctl';
 import { secretVariable, shellWord } from './shell';
 
@@ -31,10 +31,6 @@ const messages = {
     en: 'With strictly-match-label, PD would refuse {store} at its next start: its labels are not the location labels.',
     'zh-cn':
       '开启 strictly-match-label 后，{store} 的标签与 location-labels 不一致，下次启动时会被 PD 拒绝。',
-  },
-  unknown: {
-    en: 'The old value of {key} is unknown. Note it first.',
-    'zh-cn': '{key} 的原值未知，请事先记录。',
   },
 } satisfies Record<string, Template>;
 
@@ -71,7 +67,12 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
     undo: ({ pdSettings }) => {
       const old = pdSettings.get(key);
       return old === undefined
-        ? { destroys: message(messages.unknown, { key }), isNoted: true }
+        ? toBeNoted(
+            key,
+            key.startsWith('controller.')
+              ? 'pd-ctl resource-manager config controller show'
+              : 'pd-ctl config show all',
+          )
         : [setPdSetting(key, old, `old ${key}`)];
     },
   };

@@ -2,17 +2,13 @@
 
 import { message, type Template } from '../../base/messages/message';
 import type { PolicyTarget } from '../../input/cluster/placement';
-import { type Action, withEntry } from './action';
+import { type Action, toBeNoted, withEntry } from './action';
 import { mysql, mysqlAsWritten } from './mysql';
 
 const messages = {
   inUse: {
     en: 'TiDB does not drop the policy {name} while {target} has it.',
     'zh-cn': '{target} 仍在使用放置策略 {name}，TiDB 不允许删除。',
-  },
-  unknown: {
-    en: 'The old value of {name} is unknown. Note it first.',
-    'zh-cn': '{name} 的原值未知，请事先记录。',
   },
 } satisfies Record<string, Template>;
 
@@ -34,9 +30,18 @@ function statement(
     apply: (state) => ({ state: { ...state, sql: withEntry(state.sql, name, value) } }),
     undo: ({ sql }) => {
       const back = undo(sql.get(name));
-      return back === undefined ? { destroys: message(messages.unknown, { name }), isNoted: true } : [back];
+      return back === undefined ? toBeNoted(name.replaceAll('`', ''), queryOf(name)) : [back];
     },
   };
+}
+
+/** The query that shows a setting, a variable or the TiFlash replicas. Other entries are always known. */
+function queryOf(entry: string): string {
+  const [kind, subject, key = ''] = entry.split(' ');
+  if (kind === 'GLOBAL') return `SELECT @@GLOBAL.${subject}`;
+  return kind === 'CONFIG'
+    ? `SHOW CONFIG WHERE name = '${key.replaceAll('`', '')}'`
+    : 'SELECT * FROM information_schema.tiflash_replica';
 }
 
 export function policyEntry(name: string): string {

@@ -17,6 +17,10 @@ const messages = {
   downtime: { en: '{verdict}, with downtime in step {n}', 'zh-cn': '{verdict}，第 {n} 步服务中断' },
   deletes: { en: '{verdict}; step {n} deletes data', 'zh-cn': '{verdict}；第 {n} 步会删除数据' },
   final: { en: '{verdict}; step {n} has no rollback', 'zh-cn': '{verdict}；第 {n} 步无法回退' },
+  noted: {
+    en: '{verdict}; note the old values before step {n}',
+    'zh-cn': '{verdict}；第 {n} 步之前请先记录原值',
+  },
   risks: { en: '{verdict}; read the risks first', 'zh-cn': '{verdict}；请先阅读风险' },
   unclassified: {
     en: '{verdict}, if {keys} can change like this: that is unknown',
@@ -50,10 +54,13 @@ export function changeOutcome(
           ? verdict
           : message(messages.online, { verdict });
   const final = steps.find(({ deletesData }) => deletesData) ?? steps.find(({ isFinal }) => isFinal);
+  const noted = drafts.findIndex((draft) => draft.noted.length > 0);
   const whole =
-    final === undefined
-      ? service
-      : message(final.deletesData ? messages.deletes : messages.final, { verdict: service, n: final.n });
+    final !== undefined
+      ? message(final.deletesData ? messages.deletes : messages.final, { verdict: service, n: final.n })
+      : noted >= 0
+        ? message(messages.noted, { verdict: service, n: noted + 1 })
+        : service;
   const headlines =
     risks.length === 0 ? [whole] : [whole, service].map((one) => message(messages.risks, { verdict: one }));
   const warning = (isTrue: boolean) => (isTrue ? trouble('warning', ...headlines, service) : undefined);
@@ -75,7 +82,7 @@ export function changeOutcome(
       trouble: isRoomOpen ? trouble('unknown', message(messages.room, { verdict })) : undefined,
       rests: shrinks ? roomAssumptions(today) : [],
     },
-    { what: 'rollback', trouble: warning(final !== undefined) },
+    { what: 'rollback', trouble: warning(final !== undefined || noted >= 0) },
     { what: 'risks', trouble: warning(risks.length > 0) },
   ];
   return verdictOf(checks, [service], language);

@@ -75,6 +75,8 @@ export interface WrittenStep extends Draft {
   readonly destroys: readonly Message[];
   /** Those of `destroys` that the user cannot bring back by hand either. */
   readonly lost: readonly Message[];
+  /** The others: values that the user reads before the step. */
+  readonly noted: readonly Message[];
   readonly deletesData: boolean;
 }
 
@@ -243,6 +245,7 @@ export class Runbook {
       rollback,
       destroys: losses.map(({ destroys }) => destroys),
       lost: losses.flatMap(({ destroys, isNoted }) => (isNoted ? [] : destroys)),
+      noted: losses.flatMap(({ destroys, isNoted }) => (isNoted ? destroys : [])),
       deletesData: losses.some(({ isData }) => isData),
     });
     this.states.push(this.state);

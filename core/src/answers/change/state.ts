@@ -33,6 +33,9 @@ export function startState(
     const text = valueInForce(cluster.version, change, 'before');
     if (text !== undefined) pdSettings.set(change.key, text);
   }
+  // The usual value stands in for one that an import did not see. No rollback may set it.
+  if (cluster.standings.replicas === 'unknown') pdSettings.delete('replication.max-replicas');
+  if (cluster.standings.locationLabels === 'unknown') pdSettings.delete('replication.location-labels');
   const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((one) =>
     isTombstone(before, one),
   );

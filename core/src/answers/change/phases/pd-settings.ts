@@ -80,7 +80,7 @@ export function setInPd(
   });
   if (commands.length === 0) return;
   const old = restored
-    .map(({ key }) => withoutSecrets(`${key} = ${book.state.pdSettings.get(key) || "''"}`))
+    .map(({ key }) => withoutSecrets(`${key} = ${(book.state.pdSettings.get(key) ?? '?') || "''"}`))
     .join(', ');
   book.add({
     kind,

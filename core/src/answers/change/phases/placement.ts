@@ -195,7 +195,8 @@ function setReplication(book: Runbook, name: string, text: string, old: string, 
   const commands = [setPdSetting(key, text)];
   // TiDB Operator copies the labels that PD asks for from the Nodes.
   if (name === 'location-labels' && book.cluster.isKubernetes) takeWantedLabels(book);
-  const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${old || "''"}` };
+  const was = book.state.pdSettings.has(key) ? old || "''" : '?';
+  const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${was}` };
   const at = book.difference.settings.filter((one) => one.key === key).map((one) => one.at);
   add(book, { kind: { ...pdSetting, before: [allHealthy] }, args, commands, at }, waits);
 }

@@ -44,7 +44,17 @@ export function rollbackResult({
   const numbered = rollback.map((one, at) => ({ ...one, n: at + 1, step: steps[at] })).reverse();
   return {
     rollback: numbered
-      .map(({ n, actions, step }) => ({ n, commands: step ? printedCommands(actions, step.access) : [] }))
+      .map(({ n, actions, step, refusal }) => ({
+        n,
+        commands:
+          step === undefined || refusal !== undefined
+            ? []
+            : // Without the comments, the commands would seem to be the whole rollback.
+              [
+                ...step.noted.map((one) => `# ${render(one, language)}`),
+                ...printedCommands(actions, step.access),
+              ],
+      }))
       .filter(({ commands }) => commands.length > 0),
     noRollback: numbered
       .filter(({ ends }) => ends.length > 0)
