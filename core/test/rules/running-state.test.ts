@@ -8,6 +8,12 @@ const health = (hosts: readonly string[], dead: string) =>
   beside({ 'state/health.json': healthDump(hosts, dead) });
 const flash = (text: string) => adding('tiflash_servers', 'host: 10.0.5.1', text);
 const strict = cluster({ 'replication.strictly-match-label': 'true' });
+const labelled = (version: string, config = '') =>
+  adding(
+    'tiflash_servers',
+    `{ host: 10.0.5.1, config: { ${config} }, learner_config: { server.labels: { zone: z1, host: f1 } } }`,
+    strict.replace('v8.5.1', version),
+  );
 const withoutTidb = flash(base).replace(/tidb_servers:\n(?: {2}- .*\n)+/, '');
 
 const rows: readonly (readonly [name: string, files: Files, code: string, count: number])[] = [
@@ -21,6 +27,10 @@ const rows: readonly (readonly [name: string, files: Files, code: string, count:
     'labels/strict-match',
     1,
   ],
+  ['TiFlash’s own label on v8.1.1', labelled('v8.1.1'), 'labels/strict-match', 1],
+  ['TiFlash’s own label on v8.1.2', labelled('v8.1.2'), 'labels/strict-match', 0],
+  ['TiFlash’s own label on v8.2.0', labelled('v8.2.0'), 'labels/strict-match', 1],
+  ['the role of a Write Node', labelled('v8.5.7', 'flash.disaggregated_mode: tiflash_write'), 'labels/strict-match', 1],
   ['TiFlash without labels', flash(base), 'labels/strict-match', 0],
   ['TiFlash without TiDB', withoutTidb, 'tiup/no-tidb', 1],
   ['TiFlash in an import that saw no TiDB', `# regionwise: unknown=tidb\n${withoutTidb}`, 'tiup/no-tidb', 0],

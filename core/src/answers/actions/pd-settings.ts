@@ -3,7 +3,7 @@
 import { type Message, message, type Template } from '../../base/messages/message';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseGoDuration } from '../../base/units/duration';
-import { engineKey } from '../../engines/placement/store/label';
+import { refusedLabelKeys } from '../../model/description/stores';
 import { withSetting } from '../../model/description/with-setting';
 import { withoutSecrets } from '../../model/results/secrets';
 import { type Action, type ClusterState, toBeNoted, withEntry } from './action';
@@ -95,10 +95,11 @@ function refusalOf({ cluster, topology }: ClusterState, key: string, text: strin
   if (least && most && parse && !(parse(text) >= parse(least) && parse(text) <= parse(most)))
     return message(messages.range, { key, least, most });
   if (key !== 'replication.strictly-match-label' || booleanOf(text) !== true) return undefined;
-  const odd = cluster.stores.find(({ node, store }) => {
-    const keys = store.labels.map((label) => label.key).filter((name) => name !== engineKey);
-    return topology.servers.has(node.id) && keys.toSorted().join() !== cluster.levels.toSorted().join();
-  });
+  const odd = cluster.stores.find(
+    ({ node, store }) =>
+      topology.servers.has(node.id) &&
+      refusedLabelKeys(node, store.labels, cluster.levels, cluster.version).length > 0,
+  );
   return odd && message(messages.strict, { store: odd.node.id });
 }
 

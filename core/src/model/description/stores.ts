@@ -5,6 +5,7 @@ import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
 import { disconnectedAfterMs, isDisconnected } from '../../engines/placement/store/state';
 import { shownStateOf } from '../../input/cluster/as-running';
+import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
@@ -69,6 +70,20 @@ export function storeLabels(instance: Instance, running?: RunningStore): readonl
   const plain = labels.map(({ key, value }) => ({ key, value }));
   const isMarked = plain.some(({ key }) => key === 'engine');
   return instance.role === 'tiflash' && !isMarked ? [{ key: 'engine', value: 'tiflash' }, ...plain] : plain;
+}
+
+/** The keys for which a PD of that version refuses a store with these labels, under `strictly-match-label`. */
+export function refusedLabelKeys(
+  { role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>,
+  labels: readonly StoreLabel[],
+  levels: readonly string[],
+  version: string,
+): string[] {
+  const own = [
+    ...(role === 'tiflash' ? [{ key: engineKey, value: 'tiflash' }] : []),
+    ...(tiflashMode === 'write' ? [{ key: engineRoleKey, value: 'write' }] : []),
+  ];
+  return [...new Set(strictMismatches([...labels, ...own], levels, version))];
 }
 
 /** The stores with nothing but their labels. None where a part of the cluster is missing, or a Pod gets its labels from a Node. */

@@ -3,9 +3,8 @@
 import type { Role } from '../../../base/facts/roles';
 import type { Arguments } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
-import { strictMismatches } from '../../../engines/placement/store/label';
 import type { Node } from '../../../model/description/nodes';
-import { holdsRegions } from '../../../model/description/stores';
+import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
 import type { Operation } from '../../../simulator/simulation/script/script';
 import type { ClusterState } from '../../actions/action';
 import type { Difference } from '../difference/difference';
@@ -154,7 +153,7 @@ export function obstacleTo(
   // A Pod gets its labels from its Node.
   const checked = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
   for (const { node, store } of cluster.stores) {
-    const keys = checked.includes(node) ? strictMismatches(store.labels, locationLabels) : [];
+    const keys = checked.includes(node) ? refusedLabelKeys(node, store.labels, locationLabels, cluster.version) : [];
     if (keys.length > 0) return { kind: refusals.strict, subject: node.id, args: { keys: keys.join(', ') } };
   }
   return undefined;

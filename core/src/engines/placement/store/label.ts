@@ -1,11 +1,14 @@
 /** Labels of a store as PD looks them up. Source: tikv/pd pkg/core/store.go and store_option.go. */
 
+import { broughtBy } from '../../../base/facts/versions';
 import { rememberedPair } from '../../../base/collections/remembered';
 import type { Location } from '../location';
 import type { Store, StoreLabel } from '../model/store';
 import type { Profile } from '../profile';
 
 export const engineKey = 'engine';
+/** A Write Node has it, with the value `write`. */
+export const engineRoleKey = 'engine_role';
 
 /** The value of the first label with the key, compared without case; empty where there is none. */
 export function labelValue(store: Store, key: string): string {
@@ -39,10 +42,25 @@ export function engineOf(store: Store, profile: Profile): Engine | undefined {
   return value === 'tiflash_compute' && profile.tiflashComputeEngine ? value : undefined;
 }
 
-/** The keys for which `strictly-match-label` refuses a store: levels without a value, and other labels. Source: `checkStoreLabels`. */
-export function strictMismatches(labels: readonly StoreLabel[], levels: readonly string[]): string[] {
+/**
+ * The releases from which `strictly-match-label` overlooks each of the labels that TiFlash gives itself.
+ * Source: tikv/pd, `checkStoreLabels` at each tag; pull requests 8486 and 9849.
+ */
+const overlookedSince: Readonly<Record<string, readonly string[]>> = {
+  [engineKey]: ['v6.5.11', 'v7.1.6', 'v7.5.4', 'v8.1.2', 'v8.3.0'],
+  [engineRoleKey]: ['v9.0.0'],
+};
+
+/** The keys for which `strictly-match-label` refuses a store: levels without a value, and other labels. */
+export function strictMismatches(
+  labels: readonly StoreLabel[],
+  levels: readonly string[],
+  version: string,
+): string[] {
+  const isOverlooked = (key: string) =>
+    Object.hasOwn(overlookedSince, key) && broughtBy(version, overlookedSince[key] ?? []) !== undefined;
   return [
     ...levels.filter((level) => labelValueIn(labels, level) === ''),
-    ...labels.flatMap(({ key }) => (key === engineKey || levels.includes(key) ? [] : key)),
+    ...labels.flatMap(({ key }) => (levels.includes(key) || isOverlooked(key) ? [] : key)),
   ];
 }
