@@ -2,7 +2,7 @@
 
 import { type Arguments, type Language, render, type Template } from '../../base/messages/message';
 import type { ConfigHelp } from '../../input/config/help';
-import { dependenceWords, directionWords, procedureWords } from '../../input/schemas/changes/words';
+import { dependenceWords, directionWords, doubtWords, procedureWords } from '../../input/schemas/changes/words';
 import type { ConfigComponent, ConfigDefault } from '../../input/schemas/config/catalogue';
 
 const words = {
@@ -76,6 +76,7 @@ function changeOf(
   const exception = change.except && directionWords[change.except];
   if (change.how === 'never') return sentences(dependenceWords[change.because], exception);
   if (change.how === 'procedure') return sentences(procedureWords[change.procedure], exception);
+  if (change.isDoubtful) return sentences(doubtWords, exception);
   return [format(persisted ? 'bootstrap' : change.how, { component: names[component] })];
 }
 

@@ -1,4 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { change } from '#core/commands/change';
+import { exampleTopology } from '#core/rules/example';
 import { configParagraphs } from '#core/editor/context/config-text';
 import { configHelp } from '#core/input/config/help';
 import { lookUp, type SettingClass } from '#core/input/schemas/changes/change-class';
@@ -101,6 +103,18 @@ describe('the class of one change', () => {
     ['pd', 'security.cert-path', '/a', '/b', 'restart'],
     ['tidb', 'security.cluster-ssl-ca', unset, '/a', 'tls'],
     ['tidb', 'security.ssl-ca', unset, '/a', 'restart'],
+    ['pd', 'quota-backend-bytes', unset, '16GiB', 'restart'],
+    ['pd', 'quota-backend-bytes', unset, '512MiB', 'unknown'],
+    ['tidb', 'performance.txn-entry-size-limit', unset, '12582912', 'restart'],
+    ['tidb', 'performance.txn-entry-size-limit', '12582912', unset, 'unknown'],
+    ['tidb', 'tikv-client.async-commit.safe-window', unset, '1s', 'unknown'],
+    ['tidb', 'proxy-protocol.networks', unset, '*', 'unknown'],
+    ['tiproxy', 'ha.virtual-ip', unset, '10.0.0.9/24', 'restart'],
+    ['tiproxy', 'ha.virtual-ip', '10.0.0.9/24', '10.0.0.8/24', 'unknown'],
+    ['ticdc', 'gc-ttl', unset, '172800', 'restart'],
+    ['ticdc', 'gc-ttl', unset, '3600', 'unknown'],
+    ['ticdc', 'tz', unset, 'UTC', 'unknown'],
+    ['tiflash', 'flash.use_autoscaler', unset, 'true', 'unknown'],
     ['tiflash', 'storage.s3.root', '/a', '/b', 'tiflash-bucket'],
     ['tiflash', 'storage.main.dir', '/a', '/a,/b', 'restart'],
     ['tiflash', 'storage.main.dir', '/a', '/ab', 'files'],
@@ -111,6 +125,23 @@ describe('the class of one change', () => {
       assert.equal(nameOf(classOfChange(component, key, { before, after }, 'v8.5.1')), expected));
 });
 
+describe('a field of TiCDC in TiUP', () => {
+  const rows = [
+    ['tz: UTC', 'unknown'],
+    ['gc-ttl: 3600', 'unknown'],
+    ['gc-ttl: 172800', undefined],
+  ] as const;
+  for (const [field, expected] of rows)
+    it(`${field}: ${expected ?? 'known'}`, () => {
+      const side = (more: string) => [
+        { path: 'a.yaml', text: `${exampleTopology()}cdc_servers: [{ host: 10.0.8.1, ${more} }]\n` },
+      ];
+      const answer = change({ today: side(''), wanted: side(field) }, { language: 'en' });
+      assert.ok(answer.ok && answer.result.ok);
+      assert.equal(answer.result.outcome.conditions.find(({ what }) => what === 'settings')?.status, expected);
+    });
+});
+
 describe('how a setting changes, in its hover', () => {
   const rows = [
     ['tikv', 'coprocessor.region-split-size', /can be made online/],
@@ -118,6 +149,7 @@ describe('how a setting changes, in its hover', () => {
     ['tikv', 'rocksdb.defaultcf.num-levels', /files depend on .* A restart can raise it/],
     ['tiflash', 'storage.s3.bucket', /stays at the old place/],
     ['tidb', 'new_collations_enabled_on_first_bootstrap', /only when a cluster is created/],
+    ['ticdc', 'gc-ttl', /may depend on .* A restart can raise it/],
     ['pd', 'schedule.leader-schedule-limit', /pd-ctl/],
   ] as const;
   for (const [component, key, expected] of rows)

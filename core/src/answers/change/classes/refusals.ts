@@ -70,5 +70,6 @@ export function unclassifiedKeys(difference: Difference): string[] {
   const isOpen = ({ way }: SettingChange) =>
     way === undefined || (way.how === 'procedure' && way.procedure === 'tiflash-bucket');
   const unknown = judgedSettings(difference).filter((one) => isOpen(one) && !isPersisted(one));
-  return [...new Set(unknown.map(({ key }) => key))];
+  const fields = difference.fields.filter(({ isDoubtful }) => isDoubtful);
+  return [...new Set([...unknown.map(({ key }) => key), ...fields.map(({ name }) => name)])];
 }

@@ -11,7 +11,7 @@ import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
 import { isEditable } from '../../../input/formats/tiup/immutable-fields';
 import { topologyOf } from '../../../input/formats/tiup/of-cluster';
 import { plain, plainMap, samePlain } from '../../../input/formats/tiup/values';
-import { type FieldClass, fieldClass } from '../../../input/schemas/changes/tiup-fields';
+import { type FieldClass, fieldClass, isDoubtfulField } from '../../../input/schemas/changes/tiup-fields';
 import type { MapSection } from '../../../input/schemas/tiup/field';
 import {
   componentSources,
@@ -31,6 +31,8 @@ export interface FieldChange {
   /** `tiup cluster edit-config` accepts the change. */
   readonly isEditable: boolean;
   readonly way: FieldClass | undefined;
+  /** Whether it does harm depends on what no file shows. */
+  readonly isDoubtful?: boolean;
   readonly at: Place | undefined;
 }
 
@@ -137,6 +139,7 @@ function changesOf(
         written: now && flowText(now.value),
         isEditable: isEditable(field, before, after),
         way: fieldClass(section.name, field),
+        isDoubtful: isDoubtfulField(section.name, name, { before: before || undefined, after: after || undefined }),
         at: now,
       },
     ];

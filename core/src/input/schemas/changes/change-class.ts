@@ -30,7 +30,12 @@ export type Direction = 'switched-on' | 'raised' | 'appended' | 'first-set' | 'r
 /** What must be there before a server starts with the new value. */
 export type Need = 'certificates' | 'common-names';
 
-export type SettingClass = ChangeClass & { readonly except?: Direction; readonly needs?: Need };
+export type SettingClass = ChangeClass & {
+  readonly except?: Direction;
+  readonly needs?: Need;
+  /** A restart applies it, but whether that does harm depends on what no file shows. Such a change gets no tick. */
+  readonly isDoubtful?: true;
+};
 
 /**
  * Keys, apart by white space, with their class. `*` stands for one part of a key, and `**` for one or more. The first row that fits
@@ -40,6 +45,10 @@ export type Rows<Class = SettingClass> = readonly (readonly [keys: string, Class
 
 export function restart(source: string, needs?: Need): SettingClass {
   return { how: 'restart', source, ...(needs && { needs }) };
+}
+
+export function doubtful(source: string, except?: Direction): SettingClass {
+  return { how: 'restart', source, isDoubtful: true, ...(except && { except }) };
 }
 
 export function procedure(name: Procedure, source: string, except?: Direction): SettingClass {

@@ -1,6 +1,6 @@
 /** How the settings of PD, TiDB, TiProxy and TiCDC change. A section that no row names has no class. */
 
-import { clusterTls, deployed, never, procedure, type Rows, restart } from './change-class';
+import { clusterTls, deployed, doubtful, never, procedure, type Rows, restart } from './change-class';
 
 const betweenComponents = 'docs: enable-tls-between-components';
 const pdManual = 'docs: pd-configuration-file';
@@ -10,6 +10,8 @@ export const pdRows = (): Rows => [
   ['name client-urls peer-urls advertise-client-urls advertise-peer-urls', deployed('identity')],
   ['data-dir', deployed('files')],
   ['enable-local-tso', never('peers', 'PD: Config.EnableLocalTSO')],
+  // etcd takes no more writes once its database is larger.
+  ['quota-backend-bytes', doubtful(pdManual, 'raised')],
   ['security.cacert-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-cn', restart(betweenComponents, 'common-names')],
   ['dashboard.tidb-*-path', restart(pdManual, 'certificates')],
@@ -37,6 +39,19 @@ export const tidbRows = (): Rows => [
   ['keyspace-name', never('format', 'TiDB: Config.KeyspaceName')],
   // The owner of a schema change waits by its own lease for servers that go by theirs.
   ['lease', never('peers', tidbManual)],
+  // It waits in the same way for the async commits of the other servers.
+  [
+    'tikv-client.async-commit.safe-window tikv-client.async-commit.allowed-clock-drift',
+    doubtful('TiDB: delayForAsyncCommit'),
+  ],
+  // A stored row above the limit can no longer be updated.
+  ['performance.txn-entry-size-limit', doubtful(tidbManual, 'raised')],
+  // Old tables may hold characters of four bytes by now.
+  ['treat-old-version-utf8-as-utf8mb4', doubtful(tidbManual, 'switched-on')],
+  // The Compute Nodes must be found in the way in which they announce themselves.
+  ['use-autoscaler', doubtful('TiFlash: TiFlashProxyConfig')],
+  // A proxy in front must start or stop sending the header at the same moment.
+  ['proxy-protocol.networks proxy-protocol.fallbackable', doubtful(tidbManual)],
   ['store path advertise-address port status.status-port', deployed('identity')],
   ['security.cluster-ssl-*', clusterTls()],
   ['security.cluster-verify-cn', restart(betweenComponents, 'common-names')],
@@ -61,6 +76,12 @@ export const tiproxyRows = (): Rows => [
     never('identity', 'TiUP: TiProxyInstance.checkConfig', 'taken-out'),
   ],
   ['security.cluster-tls.ca security.cluster-tls.cert security.cluster-tls.key', clusterTls()],
+  // The clients connect to this address.
+  ['ha.virtual-ip', doubtful(tiproxyManual, 'first-set')],
+  // Connections fail unless TiDB expects the header, or has a certificate.
+  ['proxy.proxy-protocol *.require-backend-tls', doubtful(tiproxyManual)],
+  // Captured traffic is encrypted with it.
+  ['security.encryption-key-path', doubtful(tiproxyManual, 'first-set')],
   ['security.*.ca security.*.cert security.*.key', restart(tiproxyManual, 'certificates')],
   [
     `* proxy.* proxy.*-keepalive.* api.* log.* log.log-file.* balance.* balance.*.* ha.* security.* security.*-tls.*
@@ -71,7 +92,16 @@ export const tiproxyRows = (): Rows => [
 
 const ticdcManual = 'docs: ticdc-server-config';
 
+/** TiUP has both as fields too. */
+export const changefeedRows = (): Rows => [
+  // It must be the time zone of each changefeed's sink, or TIMESTAMP values arrive shifted.
+  ['tz', doubtful(ticdcManual)],
+  // A changefeed that has been stopped for longer cannot resume.
+  ['gc-ttl', doubtful(ticdcManual, 'raised')],
+];
+
 export const ticdcRows = (): Rows => [
+  ...changefeedRows(),
   // The changefeeds are stored under the id, and the two architectures cannot share them.
   ['cluster-id', never('peers', ticdcManual)],
   ['newarch', never('peers', 'docs: ticdc-architecture')],

@@ -1,5 +1,6 @@
 /** The class of a setting, and of one change of its value. */
 
+import { parseReadableSize } from '../../../base/units/bytes';
 import { type ConfigComponent, type ConfigKey, configKey } from '../config/catalogue';
 import { type Direction, lookUp, type Rows, restart, type SettingClass } from './change-class';
 import { pdRows, ticdcRows, tidbRows, tiproxyRows } from './server-settings';
@@ -46,11 +47,25 @@ export function classOfChange(
   version: string,
 ): SettingClass | undefined {
   const found = settingClass(component, path);
-  if (found?.except === undefined) return found;
   const usual = configKey(component, path)?.fallback(version)?.toString();
+  return found && classInDirection(found, written, usual);
+}
+
+/** The class that holds for these two values. Undefined where it is doubtful, or where an unknown `usual` value decides. */
+export function classInDirection(
+  found: SettingClass,
+  written: Values,
+  usual: string | undefined,
+): SettingClass | undefined {
   const inForce = { before: written.before ?? usual, after: written.after ?? usual };
-  const isFree = goes(found.except, found.except === 'taken-out' ? written : inForce);
-  return isFree === undefined ? undefined : isFree ? restart(found.source, found.needs) : found;
+  const { except, isDoubtful } = found;
+  const isFree = except !== undefined && goes(except, except === 'taken-out' ? written : inForce);
+  if (isFree) return restart(found.source, found.needs);
+  return isFree === undefined || isDoubtful ? undefined : found;
+}
+
+function amountOf(text: string): number {
+  return parseReadableSize(text) ?? Number(text);
 }
 
 function goes(direction: Direction, { before, after }: Values): boolean | undefined {
@@ -60,7 +75,7 @@ function goes(direction: Direction, { before, after }: Values): boolean | undefi
     case 'switched-on':
       return before?.toLowerCase() === 'false' || after?.toLowerCase() !== 'false';
     case 'raised':
-      return isKnown ? Number(after) >= Number(before) : undefined;
+      return isKnown ? amountOf(after) >= amountOf(before) : undefined;
     case 'appended':
       return isKnown ? `${after},`.startsWith(`${before},`) : undefined;
     case 'first-set':

@@ -1,6 +1,6 @@
 /** How the settings of TiKV, TiFlash and TiFlash's proxy change. A section that no row names has no class. */
 
-import { clusterTls, deployed, never, procedure, type Rows, restart } from './change-class';
+import { clusterTls, deployed, doubtful, never, procedure, type Rows, restart } from './change-class';
 
 const critical = 'TiKV: TikvConfig::check_critical_cfg_with';
 
@@ -71,6 +71,10 @@ export const tiflashRows = (): Rows => [
     'flash.service_addr flash.proxy.addr flash.proxy.advertise-addr flash.proxy.engine-addr raft.pd_addr',
     never('identity', tiflashManual),
   ],
+  // That file names the proxy's directories and its keys for encryption.
+  ['flash.proxy.config', doubtful(tiflashManual)],
+  // With it a Compute Node does not register in PD, where TiDB looks for it.
+  ['flash.use_autoscaler', doubtful('TiFlash: TiFlashProxyConfig')],
   ['security.ca_path security.cert_path security.key_path', clusterTls()],
   ['security.cert_allowed_cn', restart('docs: enable-tls-between-components', 'common-names')],
   [

@@ -1,5 +1,9 @@
 /** How the fields of a TiUP topology change. */
 
+import { newestLts } from '../../../base/facts/versions';
+import { configKey } from '../config/catalogue';
+import { changefeedRows } from './server-settings';
+import { classInDirection, type Values } from './settings';
 import type { Field } from '../tiup/field';
 import { type ChangeClass, lookUp, never, procedure, type Rows, restart } from './change-class';
 
@@ -23,6 +27,13 @@ const editableRows = (): Rows<FieldClass> => [
     restart('TiUP: InitConfig writes the scripts and units anew at a reload'),
   ],
 ];
+
+/** Whether a restart applies this change of a field, and it is still unknown whether it does harm. */
+export function isDoubtfulField(section: string, name: string, values: Values): boolean {
+  const found = section === 'cdc_servers' ? lookUp(changefeedRows(), name) : undefined;
+  const usual = found && configKey('ticdc', name)?.fallback(newestLts)?.toString();
+  return found !== undefined && classInDirection(found, values, usual) === undefined;
+}
 
 /** `section`: `global`, `monitored` or a list such as `tikv_servers`. Undefined for an editable field that no row has. */
 export function fieldClass(section: string, { name, mutability }: Field): FieldClass | undefined {

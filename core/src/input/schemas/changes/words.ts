@@ -54,3 +54,8 @@ export const directionWords: Readonly<Record<Direction, Template>> = {
   replaced: { en: 'A restart can replace one file by another.', 'zh-cn': '更换文件只需重启。' },
   'taken-out': { en: 'It can be taken out of the file.', 'zh-cn': '可以从文件中删除该项。' },
 };
+
+export const doubtWords: Template = {
+  en: 'Stored data, clients or other nodes may depend on {subject}, so a change of it gets no tick.',
+  'zh-cn': '已有数据、客户端或其他节点可能依赖 {subject}，因此无法确认修改是否安全。',
+};
