@@ -7,6 +7,7 @@ import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/un
 import type { ByteFamily } from '../../base/units/unit';
 import type { Budget, BudgetPart } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
+import { partNames } from '../../model/results/part-names';
 import type { Component } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
@@ -15,26 +16,6 @@ import type { Cell, Section } from '../summary';
 import { left, right } from './parts';
 
 type PartName = BudgetPart['name'];
-
-/** In the order in which they are shown. */
-const partNames: Readonly<Record<PartName, Template>> = {
-  'block-cache': { en: 'block cache', 'zh-cn': 'block cache' },
-  memtables: { en: 'memtables', 'zh-cn': 'memtable' },
-  raft: { en: 'Raft', 'zh-cn': 'Raft' },
-  caches: { en: 'other caches', 'zh-cn': '其他缓存' },
-  queries: { en: 'queries', 'zh-cn': '查询' },
-  connections: { en: 'connections', 'zh-cn': '连接' },
-  regions: { en: 'Regions', 'zh-cn': 'Region 元数据' },
-  system: { en: 'system', 'zh-cn': '操作系统' },
-  data: { en: 'data', 'zh-cn': '数据' },
-  'old-versions': { en: 'old versions', 'zh-cn': '历史版本' },
-  'raft-log': { en: 'Raft log', 'zh-cn': 'Raft 日志' },
-  cache: { en: 'cache', 'zh-cn': '缓存' },
-  temporary: { en: 'temporary files', 'zh-cn': '临时文件' },
-  metrics: { en: 'metrics', 'zh-cn': '监控数据' },
-  repair: { en: 'repair', 'zh-cn': '补副本空间' },
-  reserve: { en: 'reserve', 'zh-cn': '预留空间' },
-};
 
 const messages = {
   of: { en: '{used} of {total}', 'zh-cn': '{used} / {total}' },

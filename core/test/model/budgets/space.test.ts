@@ -8,6 +8,7 @@ import { spaceBudgetsOf } from '#core/model/budgets/disk/space';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { describeCluster } from '#core/model/description/describe';
+import { namedParts, tightest } from '#core/present/summaries/size-budgets';
 import {
   byZone,
   exampleTopology,
@@ -239,4 +240,22 @@ observed: { ingest: 10 MB/s }\nhardware: { default: { disk: 200 GB } }\n${measur
   ] as const;
   for (const [scope, topology, expected] of rows)
     it(`${scope}: ${expected}`, () => assert.equal(budgetOf(scope, topology, plan), expected));
+});
+
+describe('the name of a part', () => {
+  for (const language of ['en', 'zh-cn'] as const)
+    it(`is the same in the bars and in the figures, in ${language}`, () => {
+      const plan = 'workload: { data: 1 TB }\nhardware: { tikv: { disk: 1 TB } }\n';
+      const files = [
+        { path: 'a.yaml', text: zones(4) },
+        { path: 'a.plan.yaml', text: plan },
+      ];
+      const answer = size(files, { language });
+      assert.ok(answer.ok);
+      const { budgets, figures } = answer.result;
+      const disk = tightest(budgets, 'disk', 'tikv') ?? assert.fail('no disk');
+      const titles = figures.map(({ derivation }) => derivation.title.toLowerCase());
+      const labels = namedParts(disk, language).map(({ label }) => label.toLowerCase());
+      assert.deepEqual([labels.length, labels.filter((label) => !titles.includes(label))], [5, []]);
+    });
 });

@@ -8,20 +8,9 @@ import { namesIn } from '../../../engines/formula/expression';
 import { derived } from '../../../engines/formula/formula';
 import { bytesBy, bytesIn, type DiskPart } from '../../../model/budgets/disk/part';
 import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
-import type { DiskPartName } from '../../../model/results/budget';
+import { partTitle } from '../../../model/results/part-names';
 import type { Figure } from '../../../model/results/size-result';
 import { computed, type FigureContext, figure } from './figure';
-
-const titles: Readonly<Record<DiskPartName, Template>> = {
-  data: { en: 'Data', 'zh-cn': '数据' },
-  'old-versions': { en: 'Old versions', 'zh-cn': '旧版本数据' },
-  'raft-log': { en: 'Raft log', 'zh-cn': 'Raft 日志' },
-  repair: { en: 'Room to repair a failure', 'zh-cn': '故障后补副本所需空间' },
-  reserve: { en: 'Headroom', 'zh-cn': '预留空间' },
-  cache: { en: 'Cache of data in S3', 'zh-cn': 'S3 数据的缓存' },
-  temporary: { en: 'Temporary files', 'zh-cn': '临时文件' },
-  metrics: { en: 'Metrics', 'zh-cn': '监控数据' },
-};
 
 const totals = {
   disk: { en: 'Space needed on the disk at the horizon', 'zh-cn': '规划期末所需磁盘空间' },
@@ -51,7 +40,7 @@ function budgetFigures(
     const bytes = bytesBy((end) => bytesIn(same, end));
     return {
       key,
-      derivation: own.length === 1 && own[0] ? own[0] : sumOf(context, key, titles[name], bytes, own),
+      derivation: own.length === 1 && own[0] ? own[0] : sumOf(context, key, partTitle(name), bytes, own),
     };
   });
   const title = totals[resource === 's3' ? 's3' : 'disk'];
@@ -93,7 +82,7 @@ function partDerivation(
   return computed(
     context,
     `space_${name.replace('-', '_')}`,
-    titles[name],
+    partTitle(name),
     bytes,
     'B',
     expression,
