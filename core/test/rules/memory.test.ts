@@ -107,3 +107,27 @@ describe('the default block cache of the partitioned engine is 30 %', () => {
     });
   }
 });
+
+describe('a Pod without a memory limit', () => {
+  const requests = 'requests: { memory: 16Gi }';
+  const ofQueries = (value: string) =>
+    `${requests}, config: { config: "profiles.default.max_memory_usage_for_all_queries = ${value}" }`;
+  const rows = [
+    ['tidb', requests, /spec\.tidb requests 16Gi and has no memory limit/],
+    ['tiflash', requests, /spec\.tiflash requests 16Gi/],
+    ['tiflash', ofQueries('0.5'), /spec\.tiflash requests 16Gi/],
+    ['tiflash', ofQueries('10000000000'), nothing],
+    ['tidb', `${requests}, limits: { memory: 16Gi }`, nothing],
+    ['tidb', `${requests}, nodeSelector: { dedicated: tidb }`, nothing],
+    ['tidb', 'config: {}', nothing],
+    ['tiproxy', requests, nothing],
+  ] as const;
+  for (const [component, fields, expected] of rows)
+    it(`${component} with ${fields}`, () => {
+      const files = manifest('limits: { memory: 32Gi }').map(({ path, text }) => ({
+        path,
+        text: `${text}  ${component}: { replicas: 2, ${fields} }\n`,
+      }));
+      assert.match(found(files, 'k8s/no-memory-limit'), expected);
+    });
+});
