@@ -5,6 +5,7 @@ import type { Finding } from '../base/findings/finding';
 import { parseFile } from '../base/text/parse';
 import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
+import { withPrometheus } from '../input/formats/operator/monitors';
 import { type Dump, readDump } from '../input/formats/pd/dump';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
@@ -121,7 +122,9 @@ export function openWorkspace(
     ),
   );
   const governed = new Map(analysed.map((file) => [file.path, file.governed]));
-  const versioned = joined.clusters.map((cluster) => {
+  const texts = analysed.map(({ parsed }) => parsed);
+  const watched = joined.clusters.map((cluster) => withPrometheus(cluster, texts));
+  const versioned = watched.map((cluster) => {
     const own = settled(governed.get(cluster.path) ?? [], settings, (set) => set.clusterVersion);
     return withVersion(
       withShownStates(

@@ -30,7 +30,12 @@ const rows: readonly (readonly [name: string, files: Files, code: string, count:
   ['TiFlash’s own label on v8.1.1', labelled('v8.1.1'), 'labels/strict-match', 1],
   ['TiFlash’s own label on v8.1.2', labelled('v8.1.2'), 'labels/strict-match', 0],
   ['TiFlash’s own label on v8.2.0', labelled('v8.2.0'), 'labels/strict-match', 1],
-  ['the role of a Write Node', labelled('v8.5.7', 'flash.disaggregated_mode: tiflash_write'), 'labels/strict-match', 1],
+  [
+    'the role of a Write Node',
+    labelled('v8.5.7', 'flash.disaggregated_mode: tiflash_write'),
+    'labels/strict-match',
+    1,
+  ],
   ['TiFlash without labels', flash(base), 'labels/strict-match', 0],
   ['TiFlash without TiDB', withoutTidb, 'tiup/no-tidb', 1],
   ['TiFlash in an import that saw no TiDB', `# regionwise: unknown=tidb\n${withoutTidb}`, 'tiup/no-tidb', 0],

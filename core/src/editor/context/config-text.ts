@@ -2,7 +2,12 @@
 
 import { type Arguments, type Language, render, type Template } from '../../base/messages/message';
 import type { ConfigHelp } from '../../input/config/help';
-import { dependenceWords, directionWords, doubtWords, procedureWords } from '../../input/schemas/changes/words';
+import {
+  dependenceWords,
+  directionWords,
+  doubtWords,
+  procedureWords,
+} from '../../input/schemas/changes/words';
 import type { ConfigComponent, ConfigDefault } from '../../input/schemas/config/catalogue';
 
 const words = {

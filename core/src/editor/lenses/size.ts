@@ -5,6 +5,7 @@ import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
+import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
@@ -35,9 +36,10 @@ export function sizeLenses(
     (resources.diskBytes ?? resources.memoryBytes) !== undefined;
   if (plan === undefined && cluster.running === undefined && !cluster.instances.some(hasHardware)) return [];
   const context = { described: describeCluster(cluster, plan), language, format: formatIn(language), today };
-  return cluster.sections
+  const sized = withMonitorPods(cluster);
+  return sized.sections
     .filter(({ role }) => roles.includes(role))
-    .flatMap((section) => rowsOf(context, section, nodesIn(cluster, section)));
+    .flatMap((section) => rowsOf(context, section, nodesIn(sized, section)));
 }
 
 /** The nodes that a section describes. Stores that only a dump knows count for the first section of their role. */

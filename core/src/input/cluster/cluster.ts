@@ -132,6 +132,13 @@ export interface KubernetesIdentity {
   readonly podSets: readonly PodSet[];
   /** Its TidbMonitors and their like. Only a change looks for them. */
   readonly monitors?: readonly MapNode[];
+  /** The Pods of its TidbMonitors. They are no nodes of the cluster, and only sizing counts them. */
+  readonly prometheus?: readonly MonitorPods[];
+}
+
+export interface MonitorPods {
+  readonly section: Section;
+  readonly instances: readonly Instance[];
 }
 
 /** Another manifest whose Pods were joined to the cluster. */

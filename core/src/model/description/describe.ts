@@ -15,6 +15,7 @@ import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, partsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
+import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { unlistedInstance } from '../../input/formats/pd/apply';
 import { memberOf } from '../../input/formats/pd/match';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -146,7 +147,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
 
   const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
   const subject = subjectOf(
-    cluster,
+    withMonitorPods(cluster),
     plan,
     {
       wanted: copiesOf(classes),

@@ -3,9 +3,9 @@
 import { type Message, message } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
+import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
 import { disconnectedAfterMs, isDisconnected } from '../../engines/placement/store/state';
 import { shownStateOf } from '../../input/cluster/as-running';
-import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';

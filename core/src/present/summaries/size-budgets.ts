@@ -7,7 +7,7 @@ import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/un
 import type { ByteFamily } from '../../base/units/unit';
 import type { Budget, BudgetPart } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
-import { partNames } from '../../model/results/part-names';
+import { partNames } from '../../model/budgets/part-names';
 import type { Component } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';

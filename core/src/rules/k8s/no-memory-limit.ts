@@ -85,7 +85,8 @@ const ownLimits = [
 /** By a limit, by a setting in bytes, or by Nodes that are picked for these Pods. */
 function isBounded(set: PodSet): boolean {
   // A share is one of the Node's memory again, and 0 is no limit.
-  const isBytes = (key: string) => /^[1-9][^%]+$/.test(asScalar(findPath(set.config, key)?.value)?.text ?? '');
+  const isBytes = (key: string) =>
+    /^[1-9][^%]+$/.test(asScalar(findPath(set.config, key)?.value)?.text ?? '');
   return (
     hasLimit(set) ||
     ownLimits.some(isBytes) ||

@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import { change } from '#core/commands/change';
-import { exampleTopology } from '#core/rules/example';
 import { configParagraphs } from '#core/editor/context/config-text';
 import { configHelp } from '#core/input/config/help';
 import { lookUp, type SettingClass } from '#core/input/schemas/changes/change-class';
@@ -16,6 +15,7 @@ import {
   monitored,
 } from '#core/input/schemas/tiup/map-sections';
 import { serverSections } from '#core/input/schemas/tiup/topology';
+import { exampleTopology } from '#core/rules/example';
 
 function nameOf(found: SettingClass | undefined): string {
   if (found?.how === 'never') return found.because;
@@ -138,7 +138,10 @@ describe('a field of TiCDC in TiUP', () => {
       ];
       const answer = change({ today: side(''), wanted: side(field) }, { language: 'en' });
       assert.ok(answer.ok && answer.result.ok);
-      assert.equal(answer.result.outcome.conditions.find(({ what }) => what === 'settings')?.status, expected);
+      assert.equal(
+        answer.result.outcome.conditions.find(({ what }) => what === 'settings')?.status,
+        expected,
+      );
     });
 });
 

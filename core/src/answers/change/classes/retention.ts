@@ -5,7 +5,7 @@ import { asMap } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
-import { textAt } from '../../../input/formats/operator/detect';
+import { daysOf, keptDays } from '../../../input/formats/operator/monitors';
 import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
 import type { Action } from '../../actions/action';
 import type { Edits } from '../deployer';
@@ -61,19 +61,6 @@ function ofServer(cluster: Cluster, id: string): Retention {
   return bytes ? { days: noLimit, bytes } : { days: daysOf(time), bytes: noLimit };
 }
 
-/** With 0, Prometheus keeps 15 days. Source: TiDB Operator v1.6, pkg/monitor/monitor/util.go. */
 function ofMonitor(monitor: Manifest | undefined): Retention {
-  const prometheus = asMap(findPath(monitor?.root, 'spec.prometheus')?.value);
-  const time = textAt(prometheus, 'retentionTime') ?? `${textAt(prometheus, 'reserveDays') ?? 0}d`;
-  return { days: daysOf(time) || 15, bytes: noLimit };
-}
-
-const unitDays: Readonly<Record<string, number>> = { y: 365, w: 7, d: 1, h: 1 / 24, m: 1 / 1440 };
-
-/** A duration of Prometheus, such as `1w3d`. */
-function daysOf(time: string): number {
-  return [...time.matchAll(/(\d+)(ms|[a-z])/g)].reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (unitDays[unit] ?? 0),
-    0,
-  );
+  return { days: keptDays(asMap(findPath(monitor?.root, 'spec.prometheus')?.value)), bytes: noLimit };
 }

@@ -139,7 +139,10 @@ function changesOf(
         written: now && flowText(now.value),
         isEditable: isEditable(field, before, after),
         way: fieldClass(section.name, field),
-        isDoubtful: isDoubtfulField(section.name, name, { before: before || undefined, after: after || undefined }),
+        isDoubtful: isDoubtfulField(section.name, name, {
+          before: before ? `${before}` : undefined,
+          after: after ? `${after}` : undefined,
+        }),
         at: now,
       },
     ];

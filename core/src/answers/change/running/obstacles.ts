@@ -153,7 +153,9 @@ export function obstacleTo(
   // A Pod gets its labels from its Node.
   const checked = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
   for (const { node, store } of cluster.stores) {
-    const keys = checked.includes(node) ? refusedLabelKeys(node, store.labels, locationLabels, cluster.version) : [];
+    const keys = checked.includes(node)
+      ? refusedLabelKeys(node, store.labels, locationLabels, cluster.version)
+      : [];
     if (keys.length > 0) return { kind: refusals.strict, subject: node.id, args: { keys: keys.join(', ') } };
   }
   return undefined;

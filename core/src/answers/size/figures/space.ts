@@ -8,7 +8,7 @@ import { namesIn } from '../../../engines/formula/expression';
 import { derived } from '../../../engines/formula/formula';
 import { bytesBy, bytesIn, type DiskPart } from '../../../model/budgets/disk/part';
 import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
-import { partTitle } from '../../../model/results/part-names';
+import { partTitle } from '../../../model/budgets/part-names';
 import type { Figure } from '../../../model/results/size-result';
 import { computed, type FigureContext, figure } from './figure';
 

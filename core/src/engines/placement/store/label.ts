@@ -1,7 +1,7 @@
 /** Labels of a store as PD looks them up. Source: tikv/pd pkg/core/store.go and store_option.go. */
 
-import { broughtBy } from '../../../base/facts/versions';
 import { rememberedPair } from '../../../base/collections/remembered';
+import { broughtBy } from '../../../base/facts/versions';
 import type { Location } from '../location';
 import type { Store, StoreLabel } from '../model/store';
 import type { Profile } from '../profile';

@@ -1,18 +1,51 @@
 /** Objects of TiDB Operator v1 that watch a TidbCluster, and are no part of it. */
-import type { ParsedFile } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
-import type { Cluster } from '../../cluster/cluster';
+import { remembered } from '../../../base/collections/remembered';
+import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import type { Cluster, Instance, MonitorPods } from '../../cluster/cluster';
+import { byDefault } from '../../cluster/source';
 import { textAt } from './detect';
 import { kindOf, objectsOf } from './kind';
+import { podNames } from './pod-names';
+import { podCount } from './pods';
+import { quantityAt, readPodResources } from './resources';
 import { itemsOf } from './validate/component';
 
 const kinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
 
 /** The cluster with those objects of the files that name it in `spec.clusters`. */
 export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
-  const { kubernetes, name } = cluster;
-  if (kubernetes === undefined) return cluster;
-  const monitors = files
+  const { kubernetes } = cluster;
+  const monitors = monitorsOf(cluster, files);
+  return kubernetes && monitors.length > 0
+    ? { ...cluster, kubernetes: { ...kubernetes, monitors } }
+    : cluster;
+}
+
+/** The cluster with the Prometheus of its TidbMonitors. One with shards is left out, since no file says what each scrapes. */
+export function withPrometheus(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
+  const { kubernetes } = cluster;
+  const prometheus = monitorsOf(cluster, files).flatMap(prometheusOf);
+  return kubernetes && prometheus.length > 0
+    ? { ...cluster, kubernetes: { ...kubernetes, prometheus } }
+    : cluster;
+}
+
+/** The cluster as sizing sees it: with those Pods among its instances. */
+export const withMonitorPods = remembered((cluster: Cluster): Cluster => {
+  const all = cluster.kubernetes?.prometheus;
+  if (all === undefined) return cluster;
+  return {
+    ...cluster,
+    instances: [...cluster.instances, ...all.flatMap(({ instances }) => instances)],
+    sections: [...cluster.sections, ...all.map(({ section }) => section)],
+  };
+});
+
+function monitorsOf({ kubernetes, name }: Cluster, files: readonly ParsedFile[]): MapNode[] {
+  if (kubernetes === undefined) return [];
+  return files
     .flatMap(({ documents }) => documents.flatMap(({ root }) => objectsOf(root)))
     .filter((root) => kinds.includes(kindOf(root)))
     .filter((root) =>
@@ -22,5 +55,40 @@ export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cl
         return textAt(map, 'name') === name && (!namespace || [namespace, ''].includes(kubernetes.namespace));
       }),
     );
-  return monitors.length === 0 ? cluster : { ...cluster, kubernetes: { ...kubernetes, monitors } };
+}
+
+function prometheusOf(root: MapNode): MonitorPods[] {
+  const spec = asMap(find(root, 'spec')?.value);
+  const pair = find(spec, 'prometheus');
+  if (kindOf(root) !== 'TidbMonitor' || pair === undefined || Number(textAt(spec, 'shards')) > 1) return [];
+  const name = textAt(asMap(find(root, 'metadata')?.value), 'name') ?? '';
+  const replicas = asScalar(find(spec, 'replicas')?.value);
+  const node = asMap(pair.value);
+  // Without `persistent`, the metrics lie on the Node's own disk.
+  const isPersistent = booleanOf(textAt(spec, 'persistent'), 'kubernetes') === true;
+  const diskBytes = isPersistent ? quantityAt(spec, 'storage') : undefined;
+  const section = { role: 'monitoring', name: `TidbMonitor ${name}`, key: pair.key, place: pair } as const;
+  const instances = podNames(name, 'monitor', replicas === undefined ? 1 : podCount(replicas), undefined).map(
+    (id): Instance => ({
+      ...{ role: 'monitoring', section: section.name, id, host: undefined, port: byDefault(9090) },
+      ...{ labels: [], misplacedLabels: [], place: pair, head: pair.key, node, config: undefined },
+      resources: { ...readPodResources(node, 'monitoring'), ...(diskBytes && { diskBytes }) },
+    }),
+  );
+  return [{ section, instances }];
+}
+
+/** How long a TidbMonitor's `prometheus` keeps metrics. With 0 that is 15 days. Source: TiDB Operator v1.6, pkg/monitor/monitor/util.go. */
+export function keptDays(prometheus: MapNode | undefined): number {
+  return daysOf(textAt(prometheus, 'retentionTime') ?? `${textAt(prometheus, 'reserveDays') ?? 0}d`) || 15;
+}
+
+const unitDays: Readonly<Record<string, number>> = { y: 365, w: 7, d: 1, h: 1 / 24, m: 1 / 1440 };
+
+/** A duration of Prometheus, such as `1w3d`. */
+export function daysOf(time: string): number {
+  return [...time.matchAll(/(\d+)(ms|[a-z])/g)].reduce(
+    (sum, [, count, unit = '']) => sum + Number(count) * (unitDays[unit] ?? 0),
+    0,
+  );
 }

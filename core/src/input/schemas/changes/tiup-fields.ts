@@ -2,10 +2,10 @@
 
 import { newestLts } from '../../../base/facts/versions';
 import { configKey } from '../config/catalogue';
-import { changefeedRows } from './server-settings';
-import { classInDirection, type Values } from './settings';
 import type { Field } from '../tiup/field';
 import { type ChangeClass, lookUp, never, procedure, type Rows, restart } from './change-class';
+import { changefeedRows } from './server-settings';
+import { classInDirection, type Values } from './settings';
 
 /** `upgrade`: only `tiup cluster upgrade` fetches other programs. `redeploy`: the instance is scaled in and out. */
 export type FieldClass = ChangeClass | { readonly how: 'upgrade' | 'redeploy'; readonly source: string };

@@ -8,6 +8,7 @@ import { exactly } from '../../../base/units/quantity';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
+import { keptDays } from '../../../input/formats/operator/monitors';
 import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
 import type { Description } from '../../description/describe';
 import type { DiskPartName } from '../../results/budget';
@@ -59,7 +60,7 @@ export function ownPartsReader(
           ),
         );
       default:
-        return metricsParts(sheet, instance);
+        return instance.host === undefined ? monitorParts(sheet, instance) : metricsParts(sheet, instance);
     }
   };
 }
@@ -75,6 +76,12 @@ function metricsParts(sheet: Sheet, { node }: Instance): DiskPart[] {
     ? [settingPart('metrics', sheet, sizeKey, size)]
     : formulaPart('metrics', sheet.with([['metrics_retention', retention]]), 'prometheus_samples');
   return [...samples, ...formulaPart('temporary', sheet, 'profiling_data')];
+}
+
+/** A TidbMonitor has no NgMonitoring. */
+function monitorParts(sheet: Sheet, { node }: Instance): DiskPart[] {
+  const retention = value(keptDays(asMap(node)) * daySeconds, sources.topology);
+  return formulaPart('metrics', sheet.with([['metrics_retention', retention]]), 'prometheus_samples');
 }
 
 const tiupDefault: Template = { en: 'TiUP’s default', 'zh-cn': 'TiUP 默认值' };

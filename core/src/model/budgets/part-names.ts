@@ -1,7 +1,7 @@
 /** The parts of the budgets in words. */
 
 import type { Template } from '../../base/messages/message';
-import type { BudgetPart } from './budget';
+import type { BudgetPart } from '../results/budget';
 
 /** In the order in which they are shown. */
 export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
