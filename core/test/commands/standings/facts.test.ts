@@ -1,94 +1,25 @@
 import { strict as assert } from 'node:assert';
-import { wholeFiles } from '#core/commands/library/pasted';
-import { importFiles } from '#core/generate/import/import';
-import { check, type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
-import { describeCluster } from '#core/model/description/describe';
+import { type InputFile, simulate, survive, why } from '#core/index';
 import type { Standings } from '#core/model/description/facts';
 import { surviveSummary } from '#core/present/summaries/survive';
-import { openWorkspace } from '#core/workspace/workspace';
-
-const file = (path: string, text: string | object): InputFile => ({
-  path,
-  text: typeof text === 'string' ? text : JSON.stringify(text, undefined, 2),
-});
-const inState = (one: InputFile): InputFile => ({ ...one, path: `state/${one.path}`, state: true });
-const hosts = ['10.1.0.1', '10.1.0.2', '10.1.0.3'];
-const ports = { pd: [2379, 2380], tidb: [4000, 10_080], tikv: [20_160, 20_180] };
-
-/** Three machines with a PD, a TiDB and a TiKV each. `states` are those of the last machine, by component. */
-function display(states: Record<string, string> = {}): InputFile {
-  const instances = Object.entries(ports).flatMap(([role, own]) =>
-    hosts.map((host, at) => {
-      const status = (at === 2 && states[role]) || 'Up';
-      return { id: `${host}:${own[0]}`, role, host, ports: own.join('/'), status };
-    }),
-  );
-  return file('display.json', {
-    cluster_meta: { cluster_name: 'shop', cluster_version: 'v8.5.0' },
-    instances,
-  });
-}
-
-interface StoreRow {
-  readonly state?: string;
-  readonly labels?: Record<string, string>;
-  readonly regions?: number;
-  readonly leaders?: number;
-}
-
-function stores(rows: readonly StoreRow[], path = 'stores.json'): InputFile {
-  const listed = rows.map(({ state = 'Up', labels = {}, regions = 0, leaders = 0 }, at) => ({
-    store: {
-      id: at + 1,
-      address: `10.1.0.${at + 1}:${labels.engine ? 3930 : 20_160}`,
-      state_name: state,
-      labels: Object.entries(labels).map(([key, value]) => ({ key, value })),
-    },
-    status: { region_count: regions, leader_count: leaders },
-  }));
-  return file(path, { count: listed.length, stores: listed });
-}
-
-const topology = file(
-  'topology.yaml',
-  Object.keys(ports)
-    .map((role) => `${role}_servers:\n${hosts.map((host) => `  - host: ${host}\n`).join('')}`)
-    .join(''),
-);
-const replication = file('replication.json', { 'max-replicas': 1, 'location-labels': '' });
-const schedule = file('schedule.json', { 'max-store-down-time': '2h0m0s', 'leader-schedule-limit': 4 });
-const zoned = stores(
-  ['a', 'a', 'b', 'b', 'c', 'c'].map((zone, at) => ({ labels: { host: `h${at}`, zone, disk: 'ssd' } })),
-);
-const withTiflash = stores([{}, {}, {}, { labels: { engine: 'tiflash' }, regions: 40 }]);
-
-function resultOf<T>(answer: Outcome<T>): T {
-  assert.ok(answer.ok, answer.ok ? '' : answer.problem);
-  return answer.result;
-}
-
-function importOf(...files: InputFile[]) {
-  const answer = importFiles(files, { language: 'en' });
-  assert.ok(answer.ok);
-  return answer.result;
-}
-
-/** The files that an import writes. */
-const written = (...files: InputFile[]): InputFile[] =>
-  wholeFiles(importOf(...files)).map((one) =>
-    one.path.startsWith('state/') ? { ...one, state: true } : one,
-  );
-
-function described(files: readonly InputFile[]) {
-  const { clusters, plans } = openWorkspace(files);
-  assert.ok(clusters[0]);
-  return describeCluster(clusters[0], plans.get(clusters[0]));
-}
-
-const codesIn = (files: readonly InputFile[]) =>
-  resultOf(check(files)).files.flatMap(({ findings }) => findings.map(({ code }) => code));
-const edited = (files: readonly InputFile[], edit: (text: string) => string) =>
-  files.map((one) => (one.path === 'topology.yaml' ? { ...one, text: edit(one.text) } : one));
+import {
+  file,
+  inState,
+  hosts,
+  display,
+  stores,
+  topology,
+  replication,
+  schedule,
+  zoned,
+  withTiflash,
+  resultOf,
+  importOf,
+  written,
+  described,
+  codesIn,
+  edited,
+} from './imports';
 
 describe('the standing of facts, in the files that an import has written', () => {
   const defaultRule = { group_id: 'pd', id: 'default', start_key: '', end_key: '', role: 'voter', count: 5 };
@@ -229,88 +160,6 @@ describe('two parts of PD’s settings', () => {
 
   it('a section that no file has is not written', () => {
     assert.doesNotMatch(written(display(), schedule)[0]?.text ?? '', /max-replicas: /);
-  });
-});
-
-describe('a node that a file shows as down', () => {
-  const up = stores([{}, {}, {}], 'up.json');
-  const silent = stores([{}, {}, { state: 'Disconnected' }]);
-  const pods = file(
-    'pods.txt',
-    [
-      'NAME            READY   STATUS             RESTARTS   AGE',
-      ...['pd-0', 'tidb-0', 'tikv-0', 'tikv-1'].map(
-        (pod) => `${`shop-${pod}`.padEnd(16)}1/1     Running            0          9d`,
-      ),
-      'shop-tikv-2     0/1     CrashLoopBackOff   7          9d',
-      '',
-    ].join('\n'),
-  );
-  const rows: [string, InputFile[], string[]][] = [
-    ['none', [display(), up], []],
-    ['a store that TiUP could not ask', [display({ tikv: 'N/A' })], []],
-    ['a store that leaves', [display({ tikv: 'Pending Offline' })], []],
-    [
-      'a machine',
-      [display({ pd: 'Down', tidb: 'Down', tikv: 'Disconnected' })],
-      ['10.1.0.3:2379', '10.1.0.3:4000', '10.1.0.3:20160'],
-    ],
-    ['a store that PD’s dump has as up', [display({ tikv: 'Down' }), up], ['10.1.0.3:20160']],
-    ['a store that only the dump has as down', [display({ tikv: 'N/A' }), silent], ['10.1.0.3:20160']],
-    ['a store in one of two dumps', [up, silent], ['10.1.0.3:20160']],
-    ['a Pod', [pods], ['shop-tikv-2']],
-  ];
-  for (const [what, files, wanted] of rows) {
-    it(`${what}, whichever file comes first`, () => {
-      for (const ordered of [files, files.toReversed()]) {
-        const imported = written(...ordered);
-        assert.deepEqual(
-          described(imported).nodes.flatMap(({ id, isDown }) => (isDown ? id : [])),
-          wanted,
-        );
-        const found = codesIn(imported).filter((code) => /^state\/(?:node-down|store-not-up)/.test(code));
-        if (wanted.length > 0) assert.equal(found.length, wanted.length);
-      }
-    });
-  }
-
-  it('makes the loss of another machine unsafe, with or without a topology', () => {
-    const answer = (...files: InputFile[]) => resultOf(survive(files, { require: 'machine' })).safety?.answer;
-    assert.equal(answer(topology, display()), 'safe');
-    for (const role of ['pd', 'tikv']) {
-      assert.equal(answer(display({ [role]: 'Down' })), 'unsafe');
-      assert.equal(answer(topology, display({ [role]: 'Down' })), 'unsafe');
-    }
-    assert.equal(answer(topology, silent), 'unsafe');
-  });
-
-  it('is down in a simulation, and is named by size', () => {
-    const files = [display({ tikv: 'Down' })];
-    assert.equal(resultOf(simulate(files, { fail: 'store=10.1.0.1:20160' })).verdict.ok, false);
-    assert.match(resultOf(size(files)).assumptions.join('\n'), /down: 10\.1\.0\.3:20160/);
-  });
-
-  it('stops PD’s scheduling, if most members are', () => {
-    const files = edited([topology], (text) =>
-      text.replace(/(10\.1\.0\.[12])\n/g, '$1 # regionwise: state=Down\n'),
-    );
-    assert.match(resultOf(why(files)).outcome.headline, /PD has no majority/);
-    const { sentence = '' } = resultOf(survive(files, { require: 'machine' })).safety ?? {};
-    assert.match(sentence, /Already down: pd-.*:4000.*:20160/);
-  });
-
-  it('is up again once its comment is deleted', () => {
-    const files = edited(written(display({ tikv: 'Down' })), (text) =>
-      text.replace('# regionwise: state=Down', ''),
-    );
-    assert.ok(described(files).nodes.every(({ isDown }) => !isDown));
-  });
-
-  it('a store that cannot leave has a next step', () => {
-    for (const options of [{}, { store: '10.1.0.3:20160' }]) {
-      const { next } = resultOf(why([display({ tikv: 'Pending Offline' })], options));
-      assert.match(next.map(({ title }) => title).join(' '), /Add a store.*cancel its removal/);
-    }
   });
 });
 
