@@ -8,7 +8,7 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
 import type { Warned } from '../model/results/results';
-import { syntaxRefusal } from '../workspace/broken-text';
+import { syntaxRefusal } from '../base/findings/broken-text';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { brokenDump, unreadParts } from '../workspace/unread';

@@ -22,7 +22,7 @@ import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
-import { firstSyntaxError } from '../workspace/broken-text';
+import { firstSyntaxError } from '../base/findings/broken-text';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';

@@ -8,7 +8,7 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { dumpCode } from '../input/formats/pd/messages';
-import { firstSyntaxError } from './broken-text';
+import { firstSyntaxError } from '../base/findings/broken-text';
 import { isMisnamedPlan } from './misnamed-plans';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';

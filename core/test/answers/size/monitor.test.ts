@@ -21,7 +21,7 @@ describe('a TidbMonitor in size and in the lenses', () => {
     `persistent: true, storage: ${storage}, prometheus: { reserveDays: ${days}, limits: { memory: ${memory} } }`;
   const rows = [
     ['enough of both', filesOf(pod('100Gi', '8Gi')), 'memory ok, disk ok', '✓'],
-    ['a small volume', filesOf(pod('5Gi', '8Gi')), 'memory ok, disk failed', '▲'],
+    ['a small volume', filesOf(pod('5Gi', '8Gi')), 'memory ok, disk failed', '✕'],
     ['that volume for three days', filesOf(pod('5Gi', '8Gi', 3)), 'memory ok, disk ok', '✓'],
     ['a low limit', filesOf(pod('100Gi', '512Mi')), 'memory failed, disk ok', '✕'],
     ['no sizes', filesOf('storage: 1Gi, prometheus: {}'), 'memory unknown, disk unknown', '✓'],

@@ -3,22 +3,22 @@ import { type InputFile, simulate, survive, why } from '#core/index';
 import type { Standings } from '#core/model/description/facts';
 import { surviveSummary } from '#core/present/summaries/survive';
 import {
-  file,
-  inState,
-  hosts,
+  codesIn,
+  described,
   display,
+  edited,
+  file,
+  hosts,
+  importOf,
+  inState,
+  replication,
+  resultOf,
+  schedule,
   stores,
   topology,
-  replication,
-  schedule,
-  zoned,
   withTiflash,
-  resultOf,
-  importOf,
   written,
-  described,
-  codesIn,
-  edited,
+  zoned,
 } from './imports';
 
 describe('the standing of facts, in the files that an import has written', () => {

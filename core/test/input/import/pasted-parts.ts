@@ -54,3 +54,15 @@ export const shownJson = JSON.stringify(
   undefined,
   2,
 );
+
+export const statement =
+  'CREATE TABLE `t` (\n  `id` bigint NOT NULL AUTO_INCREMENT COMMENT \'甲 | b; "c"\',\n  PRIMARY KEY (`id`),\n  KEY `k` (`id`)\n) ENGINE=InnoDB';
+export const created = [
+  ['Table', 'Create Table'],
+  ['t', statement],
+];
+export const info = [
+  ['instance', 'Type', 'version', 'status_address'],
+  ['a:4000', 'tidb', '5.7.99', 'a:10081'],
+  ['a:2379', 'pd', '8.5.2', 'a:2379'],
+];

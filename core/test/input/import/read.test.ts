@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { importFiles } from '../../../src/generate/import/import';
-import {
+import { created, info, statement,
   briefly,
   dumpsOf,
   nodesOf,
@@ -89,18 +89,6 @@ describe('pasted pd-ctl', () => {
     });
   }
 });
-
-const statement =
-  'CREATE TABLE `t` (\n  `id` bigint NOT NULL AUTO_INCREMENT COMMENT \'甲 | b; "c"\',\n  PRIMARY KEY (`id`),\n  KEY `k` (`id`)\n) ENGINE=InnoDB';
-const created = [
-  ['Table', 'Create Table'],
-  ['t', statement],
-];
-const info = [
-  ['instance', 'Type', 'version', 'status_address'],
-  ['a:4000', 'tidb', '5.7.99', 'a:10081'],
-  ['a:2379', 'pd', '8.5.2', 'a:2379'],
-];
 
 for (const [name, wrap] of Object.entries(wrappings)) {
   describe(`pasted query results: ${name}`, () => {

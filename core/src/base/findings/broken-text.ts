@@ -1,10 +1,15 @@
 /** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
 
-import { syntaxFinding } from '../base/findings/syntax';
-import { type Message, message, type Template } from '../base/messages/message';
-import { LineIndex } from '../base/text/tree/lines';
-import { absolute } from '../base/text/tree/place';
-import type { AnalysedFile } from './workspace';
+import { syntaxFinding } from './syntax';
+import { type Message, message, type Template } from '../messages/message';
+import { LineIndex } from '../text/tree/lines';
+import { absolute } from '../text/tree/place';
+import type { ParsedFile } from '../text/tree/node';
+
+interface ReadFile {
+  readonly path: string;
+  readonly parsed: ParsedFile;
+}
 
 const messages = {
   syntax: {
@@ -21,7 +26,7 @@ const messages = {
 const respelled = ['yaml/tab', 'yaml/full-width'];
 
 /** The first error of syntax that keeps a part of these files from being read. Lines count from 1. */
-export function firstSyntaxError(files: readonly AnalysedFile[]) {
+export function firstSyntaxError(files: readonly ReadFile[]) {
   for (const { path, parsed } of files) {
     const error = parsed.problems
       .filter(({ code }) => !respelled.includes(code))
@@ -35,13 +40,13 @@ export function firstSyntaxError(files: readonly AnalysedFile[]) {
 }
 
 /** That error as the reason of a refusal. */
-export function syntaxRefusal(files: readonly AnalysedFile[]): Message | undefined {
+export function syntaxRefusal(files: readonly ReadFile[]): Message | undefined {
   const error = firstSyntaxError(files);
   return error && message(messages.syntax, error);
 }
 
 /** Names the first file that has nothing but comments and white space. */
-export function emptyRefusal(files: readonly AnalysedFile[]): Message | undefined {
+export function emptyRefusal(files: readonly ReadFile[]): Message | undefined {
   const empty = files.find(({ parsed }) => !/^[ \t]*(?!---\s*$)[^#\s]/m.test(parsed.text));
   return empty && message(messages.empty, { path: empty.path });
 }
