@@ -1,5 +1,6 @@
 /** The way from files to what a command says of one cluster. */
 
+import { syntaxRefusal } from '../base/findings/broken-text';
 import { type Language, render } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { OnStep } from '../base/steps';
@@ -8,7 +9,6 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
 import type { Warned } from '../model/results/results';
-import { syntaxRefusal } from '../base/findings/broken-text';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { brokenDump, unreadParts } from '../workspace/unread';

@@ -7,6 +7,7 @@ import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift'
 import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
 import type { Side, Sides } from '../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
+import { firstSyntaxError } from '../base/findings/broken-text';
 import { type Language, type Message, message, render, type Template } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
@@ -22,7 +23,6 @@ import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
-import { firstSyntaxError } from '../base/findings/broken-text';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';

@@ -1,8 +1,8 @@
+import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
 import { type Message, message } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { insteadOf } from '../input/import/instead';
-import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
 import { withoutLaterStates } from './joining';
 import { unanswerable } from './unanswerable';
 import { unread } from './unread';

@@ -1,5 +1,6 @@
 /** What is said before an answer on a cluster whose files could not be read whole. */
 
+import { firstSyntaxError } from '../base/findings/broken-text';
 import type { Finding } from '../base/findings/finding';
 import { syntaxFinding } from '../base/findings/syntax';
 import { type Message, message } from '../base/messages/message';
@@ -8,7 +9,6 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { dumpCode } from '../input/formats/pd/messages';
-import { firstSyntaxError } from '../base/findings/broken-text';
 import { isMisnamedPlan } from './misnamed-plans';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';

@@ -20,7 +20,7 @@ export function usableBytes(cluster: Description, sheet: Sheet, share: number): 
 }
 
 /** The same with one end of what a byte takes on disk. The middle needs no samples. */
-export function usableAt(cluster: Description, sheet: Sheet, share: number, end: End): number | undefined {
+function usableAt(cluster: Description, sheet: Sheet, share: number, end: End): number | undefined {
   const { diskBytes } = cluster.demand.subject.shapes.tikv;
   if (diskBytes === undefined) return undefined;
   const perByte = sheet.value('disk_per_byte')?.[end];

@@ -1,10 +1,10 @@
 /** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
 
-import { syntaxFinding } from './syntax';
 import { type Message, message, type Template } from '../messages/message';
 import { LineIndex } from '../text/tree/lines';
-import { absolute } from '../text/tree/place';
 import type { ParsedFile } from '../text/tree/node';
+import { absolute } from '../text/tree/place';
+import { syntaxFinding } from './syntax';
 
 interface ReadFile {
   readonly path: string;

@@ -2,7 +2,17 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { render } from '../../../src/base/messages/message';
 import { looksPasted, readPasted } from '../../../src/input/import/read';
-import { created, info, statement, nodesOf, shown, shownJson, upTo, warningsOf, without } from './pasted-parts';
+import {
+  created,
+  info,
+  nodesOf,
+  shown,
+  shownJson,
+  statement,
+  upTo,
+  warningsOf,
+  without,
+} from './pasted-parts';
 import { box, pods, stores, tsv, vertical, wrappings } from './pasted-texts';
 
 describe('pasted output with a fault', () => {

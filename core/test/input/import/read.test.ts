@@ -1,8 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { importFiles } from '../../../src/generate/import/import';
-import { created, info, statement,
+import {
   briefly,
+  created,
   dumpsOf,
+  info,
   nodesOf,
   partsOf,
   shown,
