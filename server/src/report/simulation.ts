@@ -80,7 +80,7 @@ function orderTick(
   return [{ x: positionOf(stops, month * monthMs), label: printMonths(month * monthMs, language), event }];
 }
 
-/** It opens at the worst moment, also where no script runs. */
+/** It opens on the worst lasting state, also where no script runs. */
 function timeline(
   result: SimulateResult,
   stops: readonly number[],

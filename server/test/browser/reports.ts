@@ -72,11 +72,16 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     }
   });
   await tally.step(
-    'the slider opens at the worst moment, and goes through every event by keyboard',
+    'the slider opens on the lasting state, and goes through every event by keyboard',
     async () => {
       await open(page, threeZones);
       const [result] = threeZones.clusters[0]?.simulations ?? [];
       const slider = page.getByRole('slider');
+      assert.match(
+        (await slider.getAttribute('aria-valuetext')) ?? '',
+        /Waiting or failed requests 0 %.*missing a copy 100 %/,
+      );
+      await slider.press('Home');
       const seen: string[] = [];
       for (let left = Number(await slider.getAttribute('max')); left >= 0; left--) {
         seen.push((await slider.getAttribute('aria-valuetext')) ?? '');
