@@ -1,7 +1,7 @@
 /** A budget as a bar: its parts from the left, what is kept for others at the right, and the free room between. */
 
 import { formatIn, type Language, punctuation, type Template } from '#core/base';
-import type { Budget, SizeResult } from '#core/model';
+import type { Budget, SizeGlance } from '#core/model';
 import {
   atHorizon,
   budgetScope,
@@ -52,7 +52,7 @@ const growthLeast = 0.02;
 
 /** Today's bar, a thin one for the horizon where it grows, and every part in words. `notes` are whole sentences. */
 export function budgetBar(
-  size: SizeResult,
+  size: SizeGlance,
   budget: Budget,
   notes: readonly string[],
   language: Language,

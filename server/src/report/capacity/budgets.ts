@@ -1,7 +1,7 @@
 /** Which budgets get a bar, and where. */
 
 import { formatIn, type Language, type Template } from '#core/base';
-import type { Budget, SizeResult } from '#core/model';
+import type { Budget, SizeGlance } from '#core/model';
 import { isSized, type SummaryFigure, sizeLines, tightest } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
@@ -26,7 +26,7 @@ export interface Bars {
 }
 
 /** `tag` stands beside each title. */
-export function budgetBars(size: SizeResult, { id, language }: View, tag?: Markup): Bars {
+export function budgetBars(size: SizeGlance, { id, language }: View, tag?: Markup): Bars {
   const notes = notesOf(size, language);
   const bar = (budget: Budget) => budgetBar(size, budget, notes.get(budget) ?? [], language, tag);
   const isTight = ({ status }: Budget) => status === 'failed' || status === 'warning';
@@ -46,7 +46,7 @@ export function budgetBars(size: SizeResult, { id, language }: View, tag?: Marku
 }
 
 /** The budgets that are always in view, with what the terminal says of them below its table. */
-function notesOf(size: SizeResult, language: Language): Map<Budget | undefined, string[]> {
+function notesOf(size: SizeGlance, language: Language): Map<Budget | undefined, string[]> {
   const format = formatIn(language);
   const { budgetsToday } = size;
   const { storage, memory, hot } = sizeLines(size, language);

@@ -2,7 +2,7 @@
 
 import { monthName } from '#core/answers';
 import { formatIn, type Language, render, type Template } from '#core/base';
-import { componentNames, type LimitCurve, percent, type SizeResult } from '#core/model';
+import { componentNames, type LimitCurve, percent, type SizeGlance } from '#core/model';
 import { type Chart, lineChart, type Series } from '../chart';
 import { html, type Markup } from '../markup';
 
@@ -26,7 +26,7 @@ const looks = {
 };
 
 /** The chart with its title and its key; nothing where nothing grows. */
-export function limitPicture(size: SizeResult, language: Language): Markup | undefined {
+export function limitPicture(size: SizeGlance, language: Language): Markup | undefined {
   const { curve } = size;
   if (curve === null) return undefined;
   return picture(curve, limitChart(curve, language), [
@@ -38,8 +38,8 @@ export function limitPicture(size: SizeResult, language: Language): Markup | und
 
 /** The curve of a what-if, with that of the files behind it. Another resource may decide in the files. */
 export function comparedPicture(
-  before: SizeResult | null,
-  after: SizeResult,
+  before: SizeGlance | null,
+  after: SizeGlance,
   language: Language,
 ): Markup | undefined {
   const format = formatIn(language);
@@ -68,7 +68,7 @@ function picture(
   return chart && html`<h4>${title}</h4><ul class="legend">${items}</ul>${lineChart(chart)}`;
 }
 
-function nodesOf({ curve, needs }: SizeResult, which: 'present' | 'needed', language: Language): string {
+function nodesOf({ curve, needs }: SizeGlance, which: 'present' | 'needed', language: Language): string {
   const need = needs.find(({ component }) => component === curve?.component);
   const count = (which === 'present' ? need?.present : need?.count.mid) ?? 0;
   return formatIn(language)(messages.nodes, { count, name: curve ? componentNames[curve.component] : '' });
