@@ -69,12 +69,22 @@ const unfitSyntax = /(?<=[\d)] )[a-z(]/;
 
 function compiled(tree: MathNode, operands: Expression['operands']): Expression {
   const code = bySample(tree).compile();
+  // The next sheet mostly differs in a few inputs, so most formulas get the very same samples again.
+  let last: { readonly scope: ReadonlyMap<string, Column>; readonly result: Column } | undefined;
   const evaluate: Expression['evaluate'] = (columnOf) => {
     const scope = new Map<string, Column>();
     for (const [symbol, operand] of operands) scope.set(symbol, resolved(operand, columnOf));
-    return code.evaluate(scope);
+    if (last !== undefined && isSameScope(scope, last.scope)) return last.result;
+    const result: Column = code.evaluate(scope);
+    if (typeof result !== 'number') last = { scope, result };
+    return result;
   };
   return { operands, tree, evaluate };
+}
+
+function isSameScope(one: ReadonlyMap<string, Column>, other: ReadonlyMap<string, Column>): boolean {
+  for (const [symbol, column] of one) if (!Object.is(column, other.get(symbol))) return false;
+  return true;
 }
 
 function resolved(operand: Operand, columnOf: (name: string) => Column): Column {

@@ -1,5 +1,6 @@
 /** Ranges as seeded samples, and samples as ranges. A range is the 10th, 50th and 90th percentile. */
 import quickselect from 'quickselect';
+import { remembered } from '../../base/collections/remembered';
 import { randomStream } from '../../base/random';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, sampleOf } from './columns';
@@ -82,18 +83,23 @@ function kept(name: string, { samples, seed }: Sampling, make: () => Float64Arra
 /** The range that holds 80 % of the samples that have a value, and `mid`. */
 export function rangeOf(column: Column, mid: number): Interval {
   if (typeof column === 'number') return exactly(mid);
+  const [low = mid, high = mid] = percentilesOf(column).map((value) =>
+    Math.abs(value - mid) <= 1e-12 * Math.abs(mid) ? mid : Number(value.toPrecision(13)),
+  );
+  return { low: Math.min(mid, low), mid, high: Math.max(mid, high) };
+}
+
+/** The 10th and the 90th, of the samples that have a value. */
+const percentilesOf = remembered((column: Float64Array): number[] => {
   const known: number[] = [];
   for (let i = 0; i < column.length; i++) {
     const value = column[i] ?? 0;
     if (Number.isFinite(value)) known.push(value);
   }
   const last = known.length - 1;
-  if (last < 0) return exactly(mid);
-  const at = (share: number) => {
-    const rank = Math.round(last * share);
-    quickselect(known, rank);
-    const value = known[rank] ?? mid;
-    return Math.abs(value - mid) <= 1e-12 * Math.abs(mid) ? mid : Number(value.toPrecision(13));
-  };
-  return { low: Math.min(mid, at(tail)), mid, high: Math.max(mid, at(1 - tail)) };
-}
+  if (last < 0) return [];
+  const [low, high] = [Math.round(last * tail), Math.round(last * (1 - tail))];
+  quickselect(known, low);
+  if (high > low) quickselect(known, high, low + 1);
+  return [known[low] ?? 0, known[high] ?? 0];
+});

@@ -57,6 +57,8 @@ export class Sheet {
   private readonly entries = new Map<string, Entry>();
   private readonly values = new Map<string, Value | undefined>();
   private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
+  /** The trees that were not cut. Most figures share their branches. */
+  private readonly derivations = new Map<string, { readonly tree: Derivation; readonly nodes: number }>();
 
   constructor(
     private readonly formulas: readonly Formula[],
@@ -120,6 +122,19 @@ export class Sheet {
   }
 
   private derive(name: string, language: Language, left: { nodes: number }): Derivation | undefined {
+    const key = `${language} ${name}`;
+    const known = this.derivations.get(key);
+    if (known !== undefined && known.nodes <= left.nodes) {
+      left.nodes -= known.nodes;
+      return known.tree;
+    }
+    const before = left.nodes;
+    const tree = this.deriveAnew(name, language, left);
+    if (tree !== undefined && left.nodes > 0) this.derivations.set(key, { tree, nodes: before - left.nodes });
+    return tree;
+  }
+
+  private deriveAnew(name: string, language: Language, left: { nodes: number }): Derivation | undefined {
     const value = this.value(name);
     if (value === undefined || left.nodes === 0) return undefined;
     left.nodes--;
