@@ -31,7 +31,7 @@ export function addNodes(
       ? [...addServers(cluster, machines), ...addHosts(plan?.root, machines)]
       : addReplicas(cluster, machines);
   if (parts.some((edits) => edits.length === 0)) return undefined;
-  const models = machines.flatMap(({ processes }) => processes.flatMap(({ like }) => like ?? []));
+  const models = machines.map(({ processes }) => processes.flatMap(({ like }) => like ?? []));
   return [...parts.flat(), ...rescaleObserved(description, models, 1)];
 }
 

@@ -13,9 +13,14 @@ import { coresOf } from '../../model/sizing/core-pools';
 
 /**
  * What the plan observed is a mean over the nodes. The same total on more nodes is a lower mean. `changed` are the models
- * of the new nodes, or with a `sign` of -1 the nodes that leave.
+ * of the new nodes, or with a `sign` of -1 the nodes that leave. Each new machine has a list of its own, since nodes of one
+ * list share the cores of their host.
  */
-export function rescaleObserved({ demand }: Description, changed: readonly Instance[], sign: 1 | -1): Edit[] {
+export function rescaleObserved(
+  { demand }: Description,
+  changed: readonly (readonly Instance[])[],
+  sign: 1 | -1,
+): Edit[] {
   const { cluster, plan } = demand.subject;
   const tiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
   const keys = [
@@ -31,7 +36,8 @@ export function rescaleObserved({ demand }: Description, changed: readonly Insta
     const weight = (nodes: readonly Instance[]) =>
       key.endsWith('Cpu') ? sum(coresOf(nodes).map((cores) => cores ?? usual)) : nodes.length;
     const before = weight(instancesOf(cluster, component));
-    const added = sign * weight(changed.filter((node) => componentOf(node) === component));
+    const added =
+      sign * sum(changed.map((nodes) => weight(nodes.filter((node) => componentOf(node) === component))));
     return added === 0 ? [] : scaleObserved(plan, key, before / (before + added));
   });
 }

@@ -16,7 +16,11 @@ export function removeNodes(draft: Draft, ids: ReadonlySet<string>): Edit[] | un
   const gone = cluster.instances.filter(({ id }) => ids.has(id));
   const edits = cluster.kubernetes === undefined ? removeServers(draft, gone) : removePods(draft, ids);
   if (edits.length === 0) return undefined;
-  return [...edits, ...removeHosts(draft, ids), ...rescaleObserved(describeCluster(cluster, plan), gone, -1)];
+  return [
+    ...edits,
+    ...removeHosts(draft, ids),
+    ...rescaleObserved(describeCluster(cluster, plan), [gone], -1),
+  ];
 }
 
 function removeServers({ cluster, files }: Draft, gone: readonly Instance[]): Edit[] {

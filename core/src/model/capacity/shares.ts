@@ -37,10 +37,10 @@ export function situationOf(
   const stores = [...up, ...storesIn(away)];
   const spread = (byDisk: boolean, isCrowded: boolean) =>
     spreadCopies(stores, rules, { byDisk, isRepair, isCrowded }).slice(0, up.length);
-  const tikv = stores.filter(({ process: one }) => one.component === 'tikv');
-  const hasEqualDisks = tikv.every(({ process: one }) => one.diskWeight === tikv[0]?.process.diskWeight);
+  const disks = new Set<number>();
+  for (const { process: one } of stores) if (one.component === 'tikv') disks.add(one.diskWeight);
   const whenFull = spread(true, false);
-  const whenEmpty = hasEqualDisks ? whenFull : spread(false, false);
+  const whenEmpty = disks.size > 1 ? spread(false, false) : whenFull;
   const room = isRepair ? spread(true, true) : whenFull;
   const leaders = spreadLeaders(up, whenEmpty, rules);
   let [serial, store] = [0, 0];
