@@ -12,6 +12,8 @@ const messages = {
   monthLonger: { en: 'lasts 1 month longer', 'zh-cn': '可多用 1 个月' },
   shorter: { en: 'lasts {months} months less', 'zh-cn': '少用 {months} 个月' },
   monthShorter: { en: 'lasts 1 month less', 'zh-cn': '少用 1 个月' },
+  tight: { en: 'not enough capacity', 'zh-cn': '容量不足' },
+  enough: { en: 'enough capacity', 'zh-cn': '容量足够' },
   lasts: { en: 'lasts {text}', 'zh-cn': '可用 {text}' },
   months: { en: 'lasts {months} months', 'zh-cn': '可用 {months} 个月' },
   month: { en: 'lasts 1 month', 'zh-cn': '可用 1 个月' },
@@ -37,7 +39,8 @@ function lastingWords(was: Lasting, now: Lasting, language: Language): string[] 
   const { month, text } = now;
   if (month === was.month) return [];
   // Without growth nothing has a date, but nodes can still become enough, or too few.
-  if (month === 0 || (was.month === 0 && month === undefined && now.status === undefined)) return [text];
+  if (month === 0) return [format(messages.tight)];
+  if (was.month === 0 && month === undefined && now.status === undefined) return [format(messages.enough)];
   if (month === undefined || was.month === undefined) return [];
   if (month === Number.POSITIVE_INFINITY) return [format(messages.lasts, { text })];
   const counted = (months: number, one: Template, many: Template) => [

@@ -84,7 +84,7 @@ describe('language server: the deployed version', () => {
 
   for (const [name, lenses] of [
     ['add-stores', ['- Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
-    ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
+    ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD, not enough capacity']],
     ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
     ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
   ] as const) {
@@ -118,10 +118,13 @@ describe('language server: the deployed version', () => {
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }
 prices: { node: 1 USD/h }`;
     desk.write({ 'priced/topology.yaml': text, 'priced/topology.plan.yaml': plan });
-    desk.git('add', '.');
+    desk.git('add', 'priced');
     desk.git('commit', '-m', 'Price');
     open(sample('add-stores'), 'priced/topology.yaml');
-    assert.deepEqual(await nextLenses(), []);
+    assert.deepEqual(await nextLenses(), [
+      '- Δ HEAD: adds 1 TiDB',
+      '- Δ HEAD: +3 TiKV; in all +2,920 USD a month, lasts 9 months longer',
+    ]);
   });
 
   it('has all manifests of its cluster', async () => {
