@@ -26,7 +26,7 @@ export async function following(workbench: Workbench, tally: Tally): Promise<voi
     await workbench.goTo(1, 1);
     await workbench.type('@');
     const notice = report.locator('main[data-stale] .notice');
-    await notice.getByText(/topology\.plan\.yaml has a syntax error in line 1/).waitFor();
+    await notice.getByText(/topology\.plan\.yaml.* line 1:/).waitFor();
     await workbench.screenshot('report-broken');
     await workbench.page.keyboard.press('Backspace');
     await report.locator('body.first main:not([data-stale]) .panel.open .capacity').waitFor();

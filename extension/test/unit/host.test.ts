@@ -4,7 +4,7 @@ import type { Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
 import { type Answer, ReportHost } from '../../webview/host';
 
-const broken = { sentence: 'line 3', path: 'a', line: 2, character: 0 };
+const broken = { sentence: 'line 3', path: 'a', line: 2 };
 
 /** Ends the host's wait for a pause in the typing. */
 let waiting: (() => void) | undefined;
@@ -38,7 +38,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
         [html, marks, clicks] = [page, [], 0];
       },
       post: (update) => {
-        if (update.clicks !== clicks) return;
+        if (!('clicks' in update) || update.clicks !== clicks) return;
         html = update.html ?? html;
         marks = [update.stale && 'stale', update.tab, update.notice?.sentence].flatMap((mark) => mark ?? []);
       },

@@ -15,5 +15,4 @@ export interface BrokenFile {
   readonly path: string;
   /** From 0. */
   readonly line: number;
-  readonly character: number;
 }

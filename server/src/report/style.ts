@@ -43,7 +43,7 @@ export const palette = `
 /** The page's style sheet. Meaning never depends on colour alone. */
 export const pageStyle = `${palette}
 * { box-sizing: border-box; }
-html { scroll-padding-top: 80px; }
+html { scroll-padding-top: 130px; }
 [hidden] { display: none !important; }
 body { margin: 0; padding: 0; background: var(--bg); color: var(--fg); font: 14px/1.5 var(--sans); overflow-wrap: break-word; }
 main { max-width: 1120px; margin: 0 auto; padding: 0 28px 32px; }
@@ -172,6 +172,7 @@ ${whatIfStyle}
 @media screen and (scripting: enabled) {
   .cluster:not(.open), .panel:not(.open), .panel-title { display: none; }
   .cluster > header { position: sticky; top: 0; z-index: 2; }
+  .toolbar:has(.down) + .verdict { position: sticky; top: var(--below-header, 48px); z-index: 1; background: var(--bg); box-shadow: 0 0 0 5px var(--bg); }
 }
 @media print, (scripting: none) {
   .scripted { display: none !important; }
@@ -184,7 +185,7 @@ ${whatIfStyle}
   .verdict { font-size: 19px; }
 }
 @media (max-width: 540px) {
-  main { padding: 0 14px 24px; }
+  main { padding: 0 14px 24px; --below-header: 74px; }
   .cluster > header h2 { order: -1; flex: 1 1 100%; margin-bottom: -4px; }
   [role=tablist] { gap: 16px; font-size: 13px; }
   .verdict { font-size: 18px; line-height: 26px; }

@@ -35,6 +35,10 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       await current(answer);
       const after = await part(title).boundingBox();
       assert.ok(before && after && Math.abs(after.y - before.y) <= 1, `${title}: ${before?.y}, ${after?.y}`);
+      const verdict = await report
+        .locator('.simulation .verdict')
+        .evaluate((one) => one.getBoundingClientRect().top);
+      assert.ok(verdict >= 44, `the verdict is at ${verdict} px`);
     }
     assert.equal(await report.locator('body.first').count(), 1);
   });
@@ -60,7 +64,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       await fold.last().locator('summary').click();
       await append('x: "');
       await report.locator('main[data-stale=files]').waitFor();
-      await notice.filter({ hasText: /topology\.yaml has a syntax error in line \d+/ }).waitFor();
+      await notice.filter({ hasText: /topology\.yaml, line \d+/ }).waitFor();
       await part(`host ${markup}`).click();
       await append('"');
       await current(/Down:\s+zone z1(?!\s+<img)/);

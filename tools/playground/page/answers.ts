@@ -56,10 +56,10 @@ export class Answers implements ReportEditor {
   }
 
   async request<Answer>(method: string, params: object, signal: AbortSignal): Promise<Answer | null> {
+    this.elements.region.ariaBusy = String(!this.isEmpty());
     if (this.isEmpty()) return null;
     this.client.sync();
     signal.addEventListener('abort', () => this.client.cancelRequest(params));
-    this.elements.region.ariaBusy = 'true';
     return this.client.request<object, Answer | null>(method, params).finally(() => {
       if (!signal.aborted) this.elements.region.ariaBusy = 'false';
     });

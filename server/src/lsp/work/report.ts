@@ -1,4 +1,4 @@
-import { type Language, remembered } from '#core/base';
+import { firstSyntaxError, type Language, remembered, render, syntaxRefusal } from '#core/base';
 import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
@@ -14,7 +14,6 @@ import { version } from '../../version';
 import { toRange } from '../convert';
 import { messages } from '../messages';
 import type { Asked } from './asked';
-import { brokenFile } from './broken-file';
 import { Lately } from './lately';
 
 export interface ReportAsked extends Asked {
@@ -62,11 +61,8 @@ export function* report(
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
   );
-  const about = {
-    title,
-    paths: shownClusters.flatMap((one) => filesAbout(one, analysis)),
-    broken: brokenFile(data),
-  };
+  const paths = shownClusters.flatMap((one) => filesAbout(one, analysis));
+  const about = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
   if (played === undefined) return { ...about, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(played);
   const cluster = analysis.clusters.find((one) => clusterId(one) === simulatedIn && one.path === result.path);
@@ -84,6 +80,16 @@ export function* report(
     html: reportPage({ ...data, clusters }, { ...options, down }, shown),
     failure: { sentence, ok, lines: linesOf(analysis, cluster, result, language) },
   };
+}
+
+function brokenFile(
+  { files }: Analysis,
+  paths: readonly string[],
+  language: Language,
+): BrokenFile | undefined {
+  const own = files.filter(({ path }) => paths.includes(path));
+  const [error, refusal] = [firstSyntaxError(own), syntaxRefusal(own)];
+  return error && refusal && { sentence: render(refusal, language), path: error.path, line: error.line - 1 };
 }
 
 function downParts({ plans }: Analysis, cluster: Cluster, shown: Shown): DownPart[] {

@@ -63,7 +63,7 @@ describe('language server: a report', () => {
     assert.deepEqual([first.sources?.toSorted(), first.broken], [[plan, uri], undefined]);
     client.edit(plan, '1 TB', '"1 TB');
     const { broken, files: named } = await ask();
-    assert.match(broken?.sentence ?? '', /^topology\.plan\.yaml has a syntax error in line 2: /);
+    assert.match(broken?.sentence ?? '', /topology\.plan\.yaml, line 2: /);
     assert.deepEqual([named?.[broken?.path ?? ''], broken?.line], [plan, 1]);
     client.edit(plan, '"1 TB', '2 TB');
     assert.notEqual((await ask()).html, first.html);
