@@ -105,7 +105,7 @@ export function worstTime({ client, curve, absences, horizonMs }: SimulateResult
   const calmMs = client.errors.find(({ tMs, share }) => tMs > missingMs && share === 0)?.tMs ?? -1;
   const down = (tMs: number) => [...idsIn(absences, 'failed', tMs)].join();
   const times = [
-    lastingErrors(client)?.fromMs ?? -1,
+    lastingErrors(client.errors)?.fromMs ?? -1,
     calmMs <= horizonMs && down(calmMs) !== '' && down(calmMs) === down(Math.max(0, missingMs)) ? calmMs : -1,
     peak(client.errors),
     missingMs,

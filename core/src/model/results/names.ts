@@ -1,7 +1,5 @@
 /** Levels and domains as people call them. */
 
-import { domainOf, type Node } from '../description/nodes';
-
 /** `topology.kubernetes.io/zone` is a zone. */
 export function levelWord(level: string): string {
   return level.split('/').at(-1) ?? level;
@@ -15,11 +13,16 @@ export function levelName(level: string): string {
 /** Between two steps of a path. The keys of Kubernetes hold a slash, behind a prefix with a dot. */
 const betweenSteps = /(?<!(?:^|\/)[^/=]*\.[^/=]*)\/(?=(?:[^/=]*\.[^/=]*\/)?[^/=]+=)/;
 
+/** Where a node stands, by the levels in lower case. */
+interface Located {
+  readonly domains: ReadonlyMap<string, string>;
+}
+
 export interface Naming {
   /** Puts the level before a name that does not begin with it: `zone z1`, but `zone-a`. */
   readonly withLevel?: boolean;
   /** The nodes of the cluster. With them, the places around a part are named only where it has a namesake. */
-  readonly among?: readonly Node[];
+  readonly among?: readonly Located[];
 }
 
 /** A failure domain as people say it: `h1 (z1)` for `zone=z1/host=h1`. A number alone names nothing, so it is `rack 2`. */
@@ -57,7 +60,8 @@ function stepName({ level, value }: Step, withLevel: boolean): string {
 }
 
 /** Whether the name is in use in several domains of a coarser level. */
-function hasNamesake({ level, value }: Step, coarser: string, nodes: readonly Node[]): boolean {
-  const named = nodes.filter((node) => domainOf(node, level)?.toLowerCase() === value.toLowerCase());
-  return new Set(named.flatMap((node) => domainOf(node, coarser)?.toLowerCase() ?? [])).size > 1;
+function hasNamesake({ level, value }: Step, coarser: string, nodes: readonly Located[]): boolean {
+  const at = ({ domains }: Located, key: string) => domains.get(key.toLowerCase())?.toLowerCase();
+  const named = nodes.filter((node) => at(node, level) === value.toLowerCase());
+  return new Set(named.flatMap((node) => at(node, coarser) ?? [])).size > 1;
 }

@@ -226,7 +226,7 @@ function downtimeValue(
       note: format(messages.ifUp, { time: text, roles }),
     };
   }
-  const lasting = lastingErrors(client);
+  const lasting = lastingErrors(errors);
   const peak = lasting?.share ?? errors.reduce((most, { share }) => Math.max(most, share), 0);
   const [waiting, disturbed] =
     client.isPdLeaderAssumed && lasting === undefined

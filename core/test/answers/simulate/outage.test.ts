@@ -66,7 +66,7 @@ describe('the answer to a failure describes its worst lasting state', () => {
       const { result, outcome, explanation, figures } = simulated(events);
       assert.deepEqual([formatOutcome(outcome), explanation], wanted);
       const share = result.outage?.share ?? 0;
-      assert.ok(Math.abs((lastingErrors(result.client)?.share ?? 0) - share) < 0.001);
+      assert.ok(Math.abs((lastingErrors(result.client.errors)?.share ?? 0) - share) < 0.001);
       assert.ok(figures[0]?.note?.startsWith(`${Math.round(share * 100)} % of the requests`));
     });
 

@@ -1,7 +1,5 @@
 /** What lasts in a simulation. Its figures describe that, and not the seconds in which leaders are elected. */
 
-import type { ClientResult } from '../results';
-
 /** Elections and retries are over within this time. What takes longer is a state. */
 export const lastingMs = 60_000;
 
@@ -32,8 +30,8 @@ export function worstLasting<One extends Span>(spans: readonly One[]): One | und
     .reduce<One | undefined>((worst, one) => (worst && cost(worst) >= cost(one) ? worst : one), undefined);
 }
 
-/** The worst lasting share of requests that wait or fail. Undefined where all disturbances are short. */
-export function lastingErrors({ errors }: ClientResult): Span | undefined {
+/** Of `client.errors`: the worst lasting share of requests that wait or fail. Undefined where all disturbances are short. */
+export function lastingErrors(errors: readonly { readonly tMs: number; readonly share: number }[]): Span | undefined {
   return worstLasting(
     errors.map(({ tMs, share }, at) => ({ share, fromMs: tMs, toMs: errors[at + 1]?.tMs ?? null })),
   );
