@@ -31,7 +31,9 @@ export function worstLasting<One extends Span>(spans: readonly One[]): One | und
 }
 
 /** Of `client.errors`: the worst lasting share of requests that wait or fail. Undefined where all disturbances are short. */
-export function lastingErrors(errors: readonly { readonly tMs: number; readonly share: number }[]): Span | undefined {
+export function lastingErrors(
+  errors: readonly { readonly tMs: number; readonly share: number }[],
+): Span | undefined {
   return worstLasting(
     errors.map(({ tMs, share }, at) => ({ share, fromMs: tMs, toMs: errors[at + 1]?.tMs ?? null })),
   );
