@@ -22,7 +22,7 @@ export async function reportAction(
   const document = session.documents.get(uri);
   if (document === undefined) return { message: outdated[language] };
   const reading = await session.documents.settled(document);
-  // The report of a plan or a scenario shows a cluster of another file.
+  // The report of a scenario shows a cluster of another file.
   const clusters = [...reading.clusters, ...reading.analysis.clusters];
   const cluster = clusters.find((one) => id === undefined || clusterId(one) === id);
   const target: Target = { session, document, reading, cluster, language };
