@@ -11,6 +11,7 @@ const folders = [
   'extension/src/cluster-view',
   'extension/src/commands',
   'extension/webview',
+  'extension/webview/acts',
 ];
 const sources = folders.flatMap((folder) =>
   readdirSync(folder)

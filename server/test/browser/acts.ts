@@ -31,7 +31,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
   });
   await tally.step('a chip asks one question and creates the plan, which can be undone', async () => {
     const zones = async () => {
-      await button('zones of 1 PD').press('Enter');
+      await button('zone of 1 PD').press('Enter');
       await dialog.getByRole('button', { name: 'With the stores' }).press('Enter');
       await shown(/Survives the loss of any one zone/);
     };
@@ -46,6 +46,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     'a refused answer stays, and the order of the answers is added with a button',
     async () => {
       await report().getByRole('tab', { name: 'Capacity' }).click();
+    await report().locator('.panel.open .capacity').waitFor();
       await answer('data ?', '2 TX');
       await dialog.getByRole('alert').filter({ hasText: /\S/ }).waitFor();
       assert.equal(await dialog.getByRole('textbox').inputValue(), '2 TX');
@@ -54,7 +55,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await shown(/Each store needs a disk/);
       await answer('TiKV disk ?', '1 TB');
       await button('Add to topology').waitFor();
-      const frame = await (await page.locator('#frames iframe:not(.coming)').elementHandle())?.contentFrame();
+      const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
       assert.ok(frame);
       assert.deepEqual(await audit(frame, everyRule), []);
       await button('Add to topology').click();

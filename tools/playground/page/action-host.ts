@@ -47,14 +47,13 @@ function apply(editors: Editors, changes: readonly FileChange[], words: ActionEd
   const files = changes.map(({ uri, edits }) => {
     const before = editors.textOf(uri);
     editors.edit(uri, edits);
-    return { uri, before, after: editors.textOf(uri) };
+    return { uri, before };
   });
+  // The next edit takes the notice away, so Undo never drops what was typed since.
   showNotice([words.done, words.note].join(' ').trim(), {
     label: words.undo,
     run: () => {
-      if (files.some(({ uri, after }) => editors.textOf(uri) !== after)) return showNotice(words.notUndone);
       for (const { uri, before } of files) editors.restore(uri, before);
-      showNotice('');
     },
   });
 }

@@ -67,6 +67,7 @@ const editors = new Editors(client, byId('tabs'), byId('editors'), {
   onEdit: () => {
     if (byId('import-notes').childElementCount === 0) showImport('', []);
     offerPlan();
+    showNotice('');
     answers.changed('edited');
     keepSoon(() => editors.opened());
   },

@@ -29,6 +29,7 @@ const messages = {
     'zh-cn': 'PD 和 TiDB 的机器位于哪个 {level}？',
   },
   hostsChip: { en: '{level}s of {nodes} ?', 'zh-cn': '{nodes} 所在的 {level} ?' },
+  hostChip: { en: '{level} of {nodes} ?', 'zh-cn': '{nodes} 所在的 {level} ?' },
   nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
   sitesChip: { en: 'zones of the Nodes ?', 'zh-cn': 'Node 所在的可用区 ?' },
   zones: { en: '{count} zones', 'zh-cn': '{count} 个可用区' },
@@ -94,7 +95,7 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     suggested: guessed === '' ? 'each' : 'subnet',
     isOpen: true,
     chip: {
-      label: filled(messages.hostsChip, { level, nodes: nodesOn(cluster, new Map(hosts)) }),
+      label: filled(hosts.length === 1 ? messages.hostChip : messages.hostsChip, { level, nodes: nodesOn(cluster, new Map(hosts)) }),
       topics: isWidest ? ['failures', 'capacity'] : [],
     },
     entries: (answer) =>

@@ -1,0 +1,24 @@
+import { strict as assert } from 'node:assert';
+import { reportPage } from '#server/report/page';
+import { reportData, textOf, topologyText } from './fixture';
+
+describe('the chips and the buttons of a report', () => {
+  const topology = `global: { ssh_prot: 22 }\n${topologyText(3, 1)}`;
+  const plan = 'workload: { data: 500 GB, qps: 5k }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
+
+  it('begin with what the verdict lacks, and fold what is more than six', () => {
+    const page = reportPage(reportData(topologyText(3, 1), { plan }));
+    const capacity = page.slice(page.indexOf('id="cluster-1-capacity"'), page.indexOf('id="cluster-1-findings"'));
+    const rows = [...capacity.matchAll(/<p class="acts assumptions.*?<\/p>/g)].map(([row]) => textOf(row));
+    assert.equal(rows[0], 'For a firm answer: TiKV disk ? ✎');
+    assert.deepEqual(rows.map((row) => row.split('✎').length - 1), [1, 5, 4]);
+  });
+
+  it('are text in a saved page', () => {
+    const data = reportData(topology);
+    assert.match(reportPage(data), /data-act="[^"]*">[^<]*ssh_port/);
+    const saved = reportPage(data, { hrefOf: () => undefined });
+    assert.doesNotMatch(saved.slice(saved.indexOf('<main'), saved.indexOf('</main>')), /data-act|✎/);
+    assert.match(textOf(saved), /Fix: .*ssh_port/);
+  });
+});
