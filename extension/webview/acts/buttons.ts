@@ -20,7 +20,9 @@ export function connectActs(post: (message: ActMessage) => void): void {
     if (chip?.isConnected !== false) return;
     chip = undefined;
     if (document.hasFocus() && document.activeElement === document.body)
-      document.querySelector<HTMLElement>(`.cluster.open .panel.open ${chips}`)?.focus({ preventScroll: true });
+      document
+        .querySelector<HTMLElement>(`.cluster.open .panel.open ${chips}`)
+        ?.focus({ preventScroll: true });
   });
   document.addEventListener('keydown', (event) => {
     if (event.repeat && event.key === 'Enter' && buttonOf(event) !== null) event.preventDefault();

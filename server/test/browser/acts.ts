@@ -46,7 +46,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     'a refused answer stays, and the order of the answers is added with a button',
     async () => {
       await report().getByRole('tab', { name: 'Capacity' }).click();
-    await report().locator('.panel.open .capacity').waitFor();
+      await report().locator('.panel.open .capacity').waitFor();
       await answer('data ?', '2 TX');
       await dialog.getByRole('alert').filter({ hasText: /\S/ }).waitFor();
       assert.equal(await dialog.getByRole('textbox').inputValue(), '2 TX');

@@ -8,15 +8,21 @@ describe('the chips and the buttons of a report', () => {
 
   it('begin with what the verdict lacks, and fold what is more than six', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));
-    const capacity = page.slice(page.indexOf('id="cluster-1-capacity"'), page.indexOf('id="cluster-1-findings"'));
+    const capacity = page.slice(
+      page.indexOf('id="cluster-1-capacity"'),
+      page.indexOf('id="cluster-1-findings"'),
+    );
     const rows = [...capacity.matchAll(/<p class="acts assumptions.*?<\/p>/g)].map(([row]) => textOf(row));
     assert.equal(rows[0], 'For a firm answer: TiKV disk ? ✎');
-    assert.deepEqual(rows.map((row) => row.split('✎').length - 1), [1, 5, 4]);
+    assert.deepEqual(
+      rows.map((row) => row.split('✎').length - 1),
+      [1, 5, 4],
+    );
   });
 
   it('are text in a saved page', () => {
     const data = reportData(topology);
-    assert.match(reportPage(data), /data-act="[^"]*">[^<]*ssh_port/);
+    assert.match(reportPage(data), /data-act=[^>]*>[^<]*ssh_port/);
     const saved = reportPage(data, { hrefOf: () => undefined });
     assert.doesNotMatch(saved.slice(saved.indexOf('<main'), saved.indexOf('</main>')), /data-act|✎/);
     assert.match(textOf(saved), /Fix: .*ssh_port/);

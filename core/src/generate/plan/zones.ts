@@ -95,7 +95,10 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     suggested: guessed === '' ? 'each' : 'subnet',
     isOpen: true,
     chip: {
-      label: filled(hosts.length === 1 ? messages.hostChip : messages.hostsChip, { level, nodes: nodesOn(cluster, new Map(hosts)) }),
+      label: filled(hosts.length === 1 ? messages.hostChip : messages.hostsChip, {
+        level,
+        nodes: nodesOn(cluster, new Map(hosts)),
+      }),
       topics: isWidest ? ['failures', 'capacity'] : [],
     },
     entries: (answer) =>
