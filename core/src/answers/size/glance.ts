@@ -38,7 +38,7 @@ export function glanceAtSize(
   const steps = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);
-  const { outcome } = judgeOrders(described, orders, horizon, language, undefined, steps);
+  const { outcome, uses } = judgeOrders(described, orders, horizon, language, undefined, steps);
   const profile = demand.subject.plan?.profile?.value ?? 'physical';
   const other = profiles.find((name) => name !== profile) ?? profile;
   const context = figureContextOf(described, language);
@@ -46,6 +46,7 @@ export function glanceAtSize(
   const result: SizeGlance = {
     outcome,
     profile,
+    uses,
     needs: orders.map(({ component, present, count: { mid } }) => ({
       component,
       present,

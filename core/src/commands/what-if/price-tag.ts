@@ -4,7 +4,8 @@ import { formatIn, type Language, type Template } from '../../base/messages/mess
 import type { Steps } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import { capacityOf } from './prospects';
-import { type Lasting, lastingOf, signed } from './tiles';
+import { signed } from './tiles';
+import { type Lasting, lastingOf } from './lasting';
 
 const messages = {
   cost: { en: '{usd} USD a month', 'zh-cn': '每月 {usd} 美元' },
@@ -12,6 +13,7 @@ const messages = {
   monthLonger: { en: 'lasts 1 month longer', 'zh-cn': '可多用 1 个月' },
   shorter: { en: 'lasts {months} months less', 'zh-cn': '少用 {months} 个月' },
   monthShorter: { en: 'lasts 1 month less', 'zh-cn': '少用 1 个月' },
+  few: { en: 'too few nodes', 'zh-cn': '节点不足' },
   tight: { en: 'not enough capacity', 'zh-cn': '容量不足' },
   enough: { en: 'enough capacity', 'zh-cn': '容量足够' },
   lasts: { en: 'lasts {text}', 'zh-cn': '可用 {text}' },
@@ -39,7 +41,7 @@ function lastingWords(was: Lasting, now: Lasting, language: Language): string[] 
   const { month, text } = now;
   if (month === was.month) return [];
   // Without growth nothing has a date, but nodes can still become enough, or too few.
-  if (month === 0) return [format(messages.tight)];
+  if (month === 0) return [format(now.lacksNodes ? messages.few : messages.tight)];
   if (was.month === 0 && month === undefined && now.status === undefined) return [format(messages.enough)];
   if (month === undefined || was.month === undefined) return [];
   if (month === Number.POSITIVE_INFINITY) return [format(messages.lasts, { text })];

@@ -1,12 +1,11 @@
 /** Before and after, in words. */
 
-import { monthName } from '../../answers/size/dates';
-import { formatIn, type Language, render, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
-import { monthsMost } from '../../model/capacity/limit/deciding';
 import { formatShortOutcome, type OutcomeStatus } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
-import type { Capacity, Prospects } from './prospects';
+import { lastingOf } from './lasting';
+import type { Prospects } from './prospects';
 
 const messages = {
   survival: { en: 'Survival', 'zh-cn': '容灾' },
@@ -16,14 +15,7 @@ const messages = {
   was: { en: 'was {before}', 'zh-cn': '原为 {before}' },
   wasVerdict: { en: 'was: {before}', 'zh-cn': '原为：{before}' },
   unknown: { en: 'unknown', 'zh-cn': '未知' },
-  short: { en: 'not enough now', 'zh-cn': '当前已不足' },
-  today: { en: 'enough today', 'zh-cn': '当前够用' },
-  far: { en: 'over {years} years', 'zh-cn': '{years} 年以上' },
   noPrices: { en: 'The plan has no price for some machines.', 'zh-cn': '规划文件中缺少部分机器的价格。' },
-  noGrowth: {
-    en: 'The plan gives no growth, so nothing is known of later months.',
-    'zh-cn': '规划文件未给出增长，无法判断以后的情况。',
-  },
 } satisfies Record<string, Template>;
 
 /** One figure of a cluster after a change. */
@@ -41,42 +33,6 @@ export interface WhatIfTile {
   /** The whole sentence behind the value, or why it is unknown. */
   readonly detail?: string;
 }
-
-/** How long the nodes are enough. */
-export interface Lasting extends Pick<WhatIfTile, 'status' | 'detail'> {
-  /** The first month beyond a limit: 0 today, and Infinity if none is found. Undefined where it is unknown. */
-  readonly month: number | undefined;
-  readonly text: string;
-}
-
-/** The first limit, as the curve of `size` has it. A verdict that is worse than the curve outranks it. */
-export function lastingOf({ size, sizeProblem }: Capacity, language: Language): Lasting {
-  const format = formatIn(language);
-  const short = { month: 0, text: format(messages.short), status: 'failed' } as const;
-  if (size === null) return { ...short, ...(sizeProblem && { detail: sizeProblem }) };
-  const { curve, outcome } = size;
-  if (curve?.month === 0) return { ...short, detail: curve.sentence };
-  const troubleWith = (status: OutcomeStatus) =>
-    outcome.conditions.find((one) => one.status === status && ofCapacity.includes(one.what));
-  const failed = troubleWith('failed');
-  if (failed !== undefined) return { ...short, detail: failed.reason ?? outcome.headline };
-  const unknown = troubleWith('unknown');
-  if (curve === null || unknown !== undefined) {
-    const detail = unknown?.reason ?? outcome.headline;
-    return { month: undefined, text: format(messages.unknown), status: 'unknown', detail };
-  }
-  const { month, date, sentence: detail } = curve;
-  if (month !== null) {
-    const text = render(monthName({ month, date }), language).replace(/^([A-Z]..)\w*/, '$1');
-    return { month, text, detail };
-  }
-  return curve.points.length > 1
-    ? { month: Number.POSITIVE_INFINITY, text: format(messages.far, { years: monthsMost / 12 }), detail }
-    : { month: undefined, text: format(messages.today), detail: format(messages.noGrowth) };
-}
-
-/** The conditions of `size` that are about the nodes being enough. */
-const ofCapacity = ['nodes', 'machines', 'memory', 'disks'];
 
 /** Survival, the first limit and the cost. */
 export function tilesOf(before: Prospects, after: Prospects, language: Language): WhatIfTile[] {
@@ -102,12 +58,13 @@ function survivalTile({ survival: was }: Prospects, { survival }: Prospects, lan
 function limitTile(before: Prospects, after: Prospects, language: Language): WhatIfTile {
   const format = formatIn(language);
   const was = lastingOf(before, language);
-  const { month, text, ...rest } = lastingOf(after, language);
+  const { month, text, status, detail } = lastingOf(after, language);
   return {
     key: 'limit',
     label: format(messages.limit),
     value: text,
-    ...rest,
+    ...(status && { status }),
+    detail,
     change: text === was.text ? format(messages.same) : format(messages.was, { before: was.text }),
     trend: text === was.text ? 'same' : trendOf(was.month, month),
   };

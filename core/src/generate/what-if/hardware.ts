@@ -2,7 +2,6 @@
 
 import { type Message, message, type Template } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import type { ByteFamily } from '../../base/units/unit';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
 import type { Draft } from './draft';
@@ -10,7 +9,7 @@ import { type Knob, verbatim, written } from './knob';
 import { limitOf, scaleLimits } from './limits';
 import { type Part, plannedSize, writePlanned } from './planned-sizes';
 import { overruled, ownedByTiUP } from './refusals';
-import { gigabytes, sizeYaml } from './sizes';
+import { familyOf, gigabytes, sizeYaml } from './sizes';
 
 const labels = {
   disk: { en: 'Disk', 'zh-cn': '磁盘' },
@@ -60,8 +59,9 @@ function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: num
   const sizes = new Map(stores.map((store) => [store, sizeOf(draft, store, part)]));
   const known = [...new Set([...sizes.values()].flatMap((size) => size?.bytes ?? []))].sort((a, b) => a - b);
   const isPartly = known.length > 0 && [...sizes.values()].includes(undefined);
-  const family = familyOf(known[0], part);
-  const print = (bytes = 0) => printBytes(bytes, familyOf(bytes, part));
+  // Disks are sold in GB, and memory in GiB.
+  const family = known[0] ? familyOf(known[0]) : part === 'disk' ? 'decimal' : 'binary';
+  const print = (bytes = 0) => printBytes(bytes, familyOf(bytes));
   const range = known.length > 1 ? verbatim(`${print(known[0])}–${print(known.at(-1))}`) : undefined;
   return {
     key: part,
@@ -81,7 +81,7 @@ function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: num
       const planned = stores.filter(
         (store) => !sizes.get(store)?.isLimit || (plannedSize(store, part) ?? bytes) < bytes,
       );
-      const machines = writePlanned(draft, part, planned, sizeYaml(bytes, familyOf(bytes, part)));
+      const machines = writePlanned(draft, part, planned, sizeYaml(bytes));
       const shrinks =
         part === 'disk' && cluster.kubernetes !== undefined && known.some((size) => size > bytes);
       const notes: (Message | false)[] = [
@@ -107,10 +107,4 @@ function sizeOf({ cluster }: Draft, store: Instance, part: Part) {
   if (limit !== undefined && (whole === undefined || store.host === undefined))
     return { bytes: limit, isLimit: true };
   return whole === undefined ? undefined : { bytes: whole, isLimit: false };
-}
-
-/** Disks are sold in GB, and memory in GiB. A size that is written says for itself. */
-function familyOf(bytes: number | undefined, part: Part): ByteFamily {
-  if (bytes === undefined) return part === 'disk' ? 'decimal' : 'binary';
-  return bytes % 1e6 === 0 && bytes % 2 ** 30 !== 0 ? 'decimal' : 'binary';
 }

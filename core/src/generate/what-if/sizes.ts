@@ -21,8 +21,13 @@ export function gigabytes(count: number, family: ByteFamily): number {
 }
 
 /** `1.5 TB`, for the plan. A comma would end the value in a flow map. */
-export function sizeYaml(bytes: number, family: ByteFamily): string {
-  return printBytes(bytes, family).replaceAll(',', '');
+export function sizeYaml(bytes: number): string {
+  return printBytes(bytes, familyOf(bytes)).replaceAll(',', '');
+}
+
+/** The family in which a size was written, down to whole MB. */
+export function familyOf(bytes: number): ByteFamily {
+  return bytes % 1e6 === 0 && bytes % 2 ** 30 !== 0 ? 'decimal' : 'binary';
 }
 
 const kubernetesUnits = [

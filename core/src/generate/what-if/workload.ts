@@ -74,7 +74,7 @@ export function dataKnob({ cluster, plan }: Draft): Knob {
     write: (bytes) => {
       const along = scaledAlong(plan, ['storeUsed', 'regions'], present ? bytes / present : 1);
       return written({
-        entries: [{ path: ['workload', 'data'], yaml: sizeYaml(bytes, family) }],
+        entries: [{ path: ['workload', 'data'], yaml: sizeYaml(bytes) }],
         edits: along.edits,
         notes: [
           ...rangeNote('data', isGiven ? known?.value : undefined),

@@ -46,7 +46,7 @@ export interface SizeResult extends Warned {
 /** What the bars and the curve show of a `SizeResult`. `figures` may be only those of storage and hot data. */
 export interface SizeGlance
   extends Warned,
-    Pick<SizeResult, 'profile' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
+    Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
   /** `byMonth` has at least the horizon. */
   readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth'> & {
     readonly count: Pick<Interval, 'mid'>;

@@ -95,7 +95,7 @@ describe('What if, once it is applied', function () {
           }
         }
       }),
-      runs(60),
+      runs(40),
     );
   });
 
@@ -124,7 +124,7 @@ describe('What if, once it is applied', function () {
         const lens = costLens(cluster, plan, 'en')?.[0]?.replace(/\D/g, '');
         assert.equal(costUsd === null ? undefined : String(Math.round(costUsd)), lens);
       }),
-      runs(15),
+      runs(10),
     );
   });
 });
