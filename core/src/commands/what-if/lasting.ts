@@ -41,7 +41,8 @@ export function lastingOf({ size, sizeProblem = '' }: Capacity, language: Langua
   if (curve?.month === 0) return { ...short, detail: curve.sentence, lacksNodes: true };
   const conditions = outcome.conditions.filter(({ what }) => ofCapacity.includes(what));
   const failed = conditions.find(({ status }) => status === 'failed');
-  if (failed !== undefined) return { ...short, detail: failed.reason ?? '', lacksNodes: failed.what === 'nodes' };
+  if (failed !== undefined)
+    return { ...short, detail: failed.reason ?? '', lacksNodes: failed.what === 'nodes' };
   const unknown = conditions.find(({ status }) => status === 'unknown');
   if (curve === null || unknown !== undefined) {
     const detail = unknown?.reason ?? outcome.headline;
@@ -63,5 +64,10 @@ export function lastingOf({ size, sizeProblem = '' }: Capacity, language: Langua
   }
   return curve.points.length > 1
     ? { month, text: format(messages.far, { years: monthsMost / 12 }), ...rest }
-    : { month: undefined, text: format(messages.today), ...rest, detail: warning?.reason ?? format(messages.noGrowth) };
+    : {
+        month: undefined,
+        text: format(messages.today),
+        ...rest,
+        detail: warning?.reason ?? format(messages.noGrowth),
+      };
 }

@@ -3,9 +3,9 @@
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
+import { type Lasting, lastingOf } from './lasting';
 import { capacityOf } from './prospects';
 import { signed } from './tiles';
-import { type Lasting, lastingOf } from './lasting';
 
 const messages = {
   cost: { en: '{usd} USD a month', 'zh-cn': '每月 {usd} 美元' },

@@ -56,9 +56,9 @@ export class WhatIf {
   }
 
   /** The values that can be changed. None where the cluster has no answers, such as a fragment. */
-  controls(): WhatIfControl[] {
-    return this.problem === undefined ? controlsOf(this.given, this.options.language) : [];
-  }
+  readonly controls = once((): readonly WhatIfControl[] =>
+    this.problem === undefined ? controlsOf(this.given, this.options.language) : [],
+  );
 
   /**
    * The edits of *Apply*, of several files: `at.block.path` says of which. The edit of a plan that does not exist yet

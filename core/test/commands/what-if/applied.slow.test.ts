@@ -11,6 +11,8 @@ import type { Wanted } from '#core/generate/what-if/knob';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
+import { runFixtures } from '../../fixtures';
+import { commands } from './commands';
 import { opened, today, whatIfOn } from './tried';
 
 const sample = (path: string): InputFile => ({
@@ -67,6 +69,9 @@ function asked({ files, moves }: { files: readonly InputFile[]; moves: readonly 
   assert.ok(edits.ok, edits.ok ? '' : render(edits.problem, 'en'));
   return { whatIf, wanted, applied: editedFiles(files, edits.result) };
 }
+
+describe('What if, before and after', () =>
+  runFixtures('core/test/commands/what-if/testdata/answers', commands));
 
 describe('What if, once it is applied', function () {
   this.timeout(0);

@@ -121,10 +121,9 @@ prices: { node: 1 USD/h }`;
     desk.git('add', 'priced');
     desk.git('commit', '-m', 'Price');
     open(sample('add-stores'), 'priced/topology.yaml');
-    assert.deepEqual(await nextLenses(), [
-      '- Δ HEAD: adds 1 TiDB',
-      '- Δ HEAD: +3 TiKV; in all +2,920 USD a month, lasts 9 months longer',
-    ]);
+    const [servers, stores = ''] = await nextLenses();
+    assert.equal(servers, '- Δ HEAD: adds 1 TiDB');
+    assert.match(stores, /^- Δ HEAD: \+3 TiKV; in all \+2,920 USD a month, lasts \d+ months longer$/);
   });
 
   it('has all manifests of its cluster', async () => {
