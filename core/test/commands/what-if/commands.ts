@@ -8,7 +8,7 @@ import { priceTag } from '#core/commands/what-if/price-tag';
 import { editedFiles, textIn } from '#core/generate/what-if/draft';
 import { type Wanted, whatIfKeys } from '#core/generate/what-if/knob';
 import { withDumps } from '../../dumps';
-import { type FixtureInput } from '../../fixtures';
+import type { FixtureInput } from '../../fixtures';
 import { describedIn, whatIfOn } from './tried';
 
 const usual = `server_configs: { pd: { replication.location-labels: [zone] } }
