@@ -17,7 +17,7 @@ import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
 const labels = {
   data: { en: 'Data', 'zh-cn': '数据量' },
-  qps: { en: 'QPS', 'zh-cn': 'QPS' },
+  qps: { en: 'QPS', 'zh-cn': '峰值 QPS' },
   growth: { en: 'Growth', 'zh-cn': '增长' },
 } satisfies Record<string, Template>;
 
