@@ -23,9 +23,9 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.screenshot('outcomes');
   });
 
-  await tally.step('the verdict and the timeline are in view without scrolling', async () => {
+  await tally.step('the verdict and the drawing are in view without scrolling', async () => {
     const report = workbench.webview();
-    for (const part of ['.simulation .verdict', '.simulation .moment']) {
+    for (const part of ['.simulation .verdict', '.simulation .cards']) {
       await report.locator(part).waitFor();
       const isSeen = await report.locator(part).evaluate((element) => {
         const { top, bottom } = element.getBoundingClientRect();
