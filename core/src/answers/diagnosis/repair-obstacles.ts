@@ -2,6 +2,9 @@
 
 import { sum } from '../../base/collections/sum';
 import type { Language } from '../../base/messages/message';
+import { hasToGo } from '../../engines/placement/explain/explain-region';
+import { fitRegion } from '../../engines/placement/fit/fit-region';
+import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
@@ -46,10 +49,11 @@ export function obstaclesOf(
   const found = new Map<string, Pick<Obstacle, 'reason' | 'want' | 'isOfTiflash'> & { count: number }>();
   for (let at = 0; at < asked; at++) {
     const region = lacking[Math.floor(((at + 0.5) * lacking.length) / asked)];
-    const want = region === undefined ? undefined : wantOf(view, region, circumstances);
-    if (want?.what !== 'blocked') continue;
+    if (region === undefined) continue;
+    const want = wantOf(view, region, circumstances);
+    if (want.what !== 'blocked') continue;
     const reason = earlierNames[want.reason] ?? want.reason;
-    const isOfTiflash = want.rule !== undefined && isForTiflash(want.rule);
+    const isOfTiflash = want.rule === undefined ? lacksOnlyTiflash(view, region) : isForTiflash(want.rule);
     const key = `${reason} ${isOfTiflash}`;
     const known = found.get(key);
     if (known === undefined) found.set(key, { reason, want, isOfTiflash, count: 1 });
@@ -66,4 +70,13 @@ export function obstaclesOf(
       sentence: explainer.render(reasonMessage(want, explainer)),
       want,
     }));
+}
+
+/** For reasons that name no rule, such as halted scheduling. Copies that were lost count before those that never existed. */
+function lacksOnlyTiflash(view: ClusterView, region: Region): boolean {
+  if (!view.config.replication.enablePlacementRules) return false;
+  const { ruleFits } = fitRegion(view, region);
+  const lost = ruleFits.filter(({ peers }) => peers.some(({ storeId }) => hasToGo(view, region, storeId)));
+  const short = lost.length > 0 ? lost : ruleFits.filter(({ rule, peers }) => peers.length < rule.count);
+  return short.length > 0 && short.every(({ rule }) => isForTiflash(rule));
 }

@@ -7,7 +7,7 @@ import { byZone, exampleTopology, grid, serverAt } from '#core/rules/example';
 const language = 'en';
 
 /** Two TiKV in each of three zones. `zones`: that of each TiFlash node, 0 for none. */
-function filesOf(zones: readonly number[], replicas: number, disk: string) {
+function filesOf(zones: readonly number[], replicas: number, disk: string, pdConfig: readonly string[] = []) {
   const tiflash = zones.map((zone, at) =>
     serverAt(`10.0.9.${at + 1}`, zone === 0 ? '' : `learner_config: { server.labels: { zone: z${zone} } }`),
   );
@@ -16,9 +16,25 @@ observed: { regions: 120 }
 hardware: { tikv: { disk: 2 TB }, tiflash: { disk: ${disk} } }
 `;
   return [
-    { path: 'a.yaml', text: exampleTopology({ levels: 'zone', tikv: grid(byZone, 3, 2), tiflash }) },
+    {
+      path: 'a.yaml',
+      text: exampleTopology({ levels: 'zone', tikv: grid(byZone, 3, 2), tiflash, pdConfig }),
+    },
     { path: 'a.plan.yaml', text: plan },
   ];
+}
+
+/** `texts`: the repair in the table of `survive`, and in the summary of `simulate`. */
+function repairsOf(files: ReturnType<typeof filesOf>, fail: string) {
+  const [survived, simulated] = [survive(files, { all: true }), simulate(files, { fail })];
+  assert.ok(survived.ok && simulated.ok);
+  const entry = survived.result.levels
+    .flatMap(({ failures }) => failures)
+    .find(({ domains }) => domains.join() === fail);
+  assert.ok(entry);
+  const { figures = [] } = simulateSummary(simulated.result, { language });
+  const simulatedText = figures.find(({ label }) => label === 'Repair')?.text ?? '';
+  return { texts: [repairCell(entry, language).text, simulatedText] as const, heals: entry.heals };
 }
 
 describe('survive and simulate on the repair of TiFlash replicas', () => {
@@ -34,16 +50,26 @@ describe('survive and simulate on the repair of TiFlash replicas', () => {
   ] as const;
   for (const [name, zones, replicas, disk, fail, inTable, inSimulation] of rows)
     it(name, () => {
-      const files = filesOf(zones, replicas, disk);
-      const [survived, simulated] = [survive(files, { all: true }), simulate(files, { fail })];
-      assert.ok(survived.ok && simulated.ok);
-      const entry = survived.result.levels
-        .flatMap(({ failures }) => failures)
-        .find(({ domains }) => domains.join() === fail);
-      assert.ok(entry);
-      assert.match(repairCell(entry, language).text, inTable);
-      assert.equal(entry.heals, inTable.test('automatic'));
-      const { figures = [] } = simulateSummary(simulated.result, { language });
-      assert.match(figures.find(({ label }) => label === 'Repair')?.text ?? '', inSimulation);
+      const { texts, heals } = repairsOf(filesOf(zones, replicas, disk), fail);
+      assert.match(texts[0], inTable);
+      assert.equal(heals, inTable.test('automatic'));
+      assert.match(texts[1], inSimulation);
+    });
+});
+
+describe('survive and simulate on whose copies wait while PD repairs nothing', () => {
+  const [halted, noLimit] = ['schedule.halt-scheduling: true', 'schedule.replica-schedule-limit: 0'];
+  const rows = [
+    [halted, 3, 'machine=10.0.9.1', 'blocked for TiFlash'],
+    [halted, 7, 'machine=10.0.9.1', 'blocked for TiFlash'],
+    [halted, 3, 'zone=z1', 'blocked'],
+    [noLimit, 3, 'machine=10.0.9.1', 'blocked for TiFlash'],
+    [noLimit, 3, 'zone=z1', 'blocked'],
+  ] as const;
+  for (const [setting, copies, fail, expected] of rows)
+    it(`${setting}, ${copies} replicas on 6 stores, ${fail} fails: ${expected}`, () => {
+      const files = filesOf([1, 2, 3], 2, '2 TB', [setting, `replication.max-replicas: ${copies}`]);
+      for (const text of repairsOf(files, fail).texts)
+        assert.equal(/blocked( for TiFlash)?/.exec(text)?.[0], expected);
     });
 });
