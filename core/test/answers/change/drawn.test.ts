@@ -86,9 +86,11 @@ function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): 
 }
 
 /** What a rollback must bring back. */
-function pictureOf(state: ClusterState) {
+function pictureOf(state: ClusterState, today: Shape) {
   const { cluster, topology, sql, pdSettings } = state;
   const isThere = (owner: string) => !/:\d+/.test(owner) || topology.servers.has(owner.split(' ')[0] ?? '');
+  // Without TiFlash, the tables have no replicas before any statement sets that.
+  const implied = today.tiflash.length === 0 ? [['TIFLASH REPLICA', '0'] as const] : [];
   return {
     servers: [...topology.servers.keys()].map(hostPort).sort(),
     leaving: topology.leaving,
@@ -97,7 +99,7 @@ function pictureOf(state: ClusterState) {
     rules: ruleTexts(cluster.rules),
     labels: labelsOf(state),
     // An online setting has no entry until it is set.
-    sql: new Map([...sql].filter(([name]) => !name.startsWith('CONFIG'))),
+    sql: new Map([...implied, ...sql].filter(([name]) => !name.startsWith('CONFIG'))),
     pdSettings,
   };
 }
@@ -110,16 +112,34 @@ function applied(state: ClusterState, action: Action): ClusterState {
 }
 
 /** From the end to the start. Behind a step that destroys something, it goes on from the state before that step. */
-function assertRollsBack({ steps, states, start, state: end }: Runbook): void {
+function assertRollsBack({ steps, states, start, state: end }: Runbook, today: Shape): void {
   let state = end;
   for (const [at, { rollback, destroys }] of [...steps.entries()].reverse()) {
     const before = states[at - 1] ?? start;
     state = destroys.length > 0 ? before : rollback.reduce(applied, state);
-    assert.deepEqual(pictureOf(state), pictureOf(before));
+    assert.deepEqual(pictureOf(state, today), pictureOf(before, today));
   }
 }
 
 describe('the plan between two drawn TiUP clusters', () => {
+  const [[drawn] = []] = fc.sample(pairs, { seed: 1, numRuns: 1 });
+  for (const [from, to] of [
+    [[], [1, 2]],
+    [[1, 2], []],
+    [
+      [2, 3, 4],
+      [1, 2],
+    ],
+  ])
+    it(`goes from ${from?.length} TiFlash nodes to ${to?.length}, and back`, () => {
+      assert.ok(drawn && from && to);
+      const today = { ...drawn, tiflash: from, isStrict: false, dead: '' } as const;
+      const wanted = { ...today, tiflash: to };
+      const book = runbookOf(runningFilesOf(today), filesOf(wanted));
+      assertReached(book, today, wanted);
+      assertRollsBack(book, today);
+    });
+
   it('reaches the wanted one, rolls back and shows no secret, or is refused with a reason', function () {
     this.timeout(0);
     const planned: boolean[] = [];
@@ -134,7 +154,7 @@ describe('the plan between two drawn TiUP clusters', () => {
         planned.push(book.refusals.length === 0);
         if (book.refusals.length > 0) return assert.match(text, /^refused: .{20,}\ninstead: .{20,}/);
         assertReached(book, today, wanted);
-        assertRollsBack(book);
+        assertRollsBack(book, today);
       }),
       runs(100),
     );
