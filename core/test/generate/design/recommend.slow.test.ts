@@ -70,6 +70,18 @@ describe('the recommended design', function () {
     );
   });
 
+  // The heavy futures have more writes than the middle one, and those stay in the zone of a store that fails.
+  for (const [workload, level, stores, servers] of [
+    ['data: 100 GB, qps: 114k', 'zone', 12, 9],
+    ['data: 3 TB, qps: 30k', 'host', 3, 4],
+  ] as const)
+    it(`buys no more than the futures ask for: ${workload}`, () => {
+      const { best } = searched(`workload: { ${workload} }\nobjectives: { survive: ${level} }\n`);
+      const { tikv, tidb } = best.candidate?.nodes ?? {};
+      assert.deepEqual([tikv?.count, tidb?.count], [stores, servers]);
+      assert.ok(holdsOf(best.cluster, 12) >= 0.8);
+    });
+
   const usual = store('usual', 'cpu: 16, memory: 64 GiB, disk: 1 TB', 900);
   const half = store('half', 'cpu: 8, memory: 32 GiB, disk: 1 TB', 400);
   const vast = store('vast', 'cpu: 16, memory: 64 GiB, disk: 20 TB', 800);

@@ -6,17 +6,19 @@ import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import type { Choice } from '../candidate';
 import { costOf } from '../catalogue';
 import type { MachineSearch } from '../machine-search';
-import type { Room } from './room';
+import type { Reserve, Room } from './room';
 
 interface Offer extends Choice {
   readonly cost: number;
-  readonly missed: ReadonlySet<number>;
+  readonly missed: ReadonlySet<Reserve>;
 }
 
 /** A count of a machine that has yet to be judged. */
 interface Open extends Choice {
-  /** The futures that each of its works may miss. */
-  readonly misses: number;
+  /** What it was counted for. */
+  readonly reserve: Reserve;
+  /** The futures that the count before it misses. More nodes can miss no others. */
+  readonly doubtful: readonly Reserve[];
 }
 
 const priceOf = ({ machine, count }: Choice) => count * costOf(machine);
@@ -44,7 +46,7 @@ export class Offers {
       const fresh = yield* this.search.cheapest(this.passed, bound);
       if (fresh !== undefined) {
         this.passed.push(fresh.machine);
-        this.judge({ ...fresh, misses: this.misses });
+        this.judge({ ...fresh, reserve: this.room.reserve(this.misses), doubtful: this.room.futures });
       } else if (started !== undefined && priceOf(started) < below) {
         this.open.shift();
         this.judge(started);
@@ -55,19 +57,34 @@ export class Offers {
     return offer !== undefined && offer.cost < below ? offer : undefined;
   }
 
-  /** Also opens the next count of the machine: the one that takes a future from its worst work. */
-  private judge({ machine, count, misses: allowed }: Open): void {
-    const { search, room } = this;
-    const { lacks } = search.sized(machine, room.reserve(allowed));
-    const { futures: missed, ofOneWork } = room.missesOf(lacks);
+  /** Also opens the next count of the machine: the one that is enough in the future that this one misses most narrowly. */
+  private judge({ machine, count, reserve, doubtful }: Open): void {
+    const { lacks } = this.search.sized(machine, reserve);
+    const short = doubtful
+      .flatMap((future) => {
+        const [worst] = lacks(future);
+        return worst === undefined ? [] : [{ future, excess: worst.use / worst.limit }];
+      })
+      .sort((a, b) => a.excess - b.excess)
+      .map(({ future }) => future);
+    const missed = new Set(short);
     const isBeaten = this.known.some((one) => [...one.missed].every((future) => missed.has(future)));
     if (missed.size <= this.misses && !isBeaten)
       this.known.push({ machine, count, cost: priceOf({ machine, count }), missed });
-    const misses = Math.min(allowed, ofOneWork) - 1;
-    if (misses < 0) return;
-    const more = Math.max(count, search.sized(machine, room.reserve(misses)).count);
-    if (more <= (machine.available ?? Number.MAX_SAFE_INTEGER))
-      this.open.push({ machine, count: more, misses });
+    // Where it misses too many, the next count has to take all of the excess.
+    for (const next of short.slice(Math.max(0, short.length - this.misses - 1))) {
+      const more = Math.max(count, this.search.sized(machine, next).count);
+      // The machine is too small for this future, but more of it may still take another.
+      if (!Number.isFinite(more)) continue;
+      if (more <= (machine.available ?? more))
+        this.open.push({
+          machine,
+          count: more,
+          reserve: next,
+          doubtful: short.filter((one) => one !== next),
+        });
+      return;
+    }
   }
 }
 
@@ -79,7 +96,7 @@ export function* cheapestTogether(roles: readonly Offers[], misses: number): Ste
   const firsts = yield* mapInSteps(roles, (offers) => offers.at(0));
   if (firsts.includes(undefined)) return undefined;
   let best: { readonly chosen?: Choice[]; readonly cost: number } = { cost: Number.POSITIVE_INFINITY };
-  function* extend(chosen: Offer[], missed: ReadonlySet<number>): Steps<void> {
+  function* extend(chosen: Offer[], missed: ReadonlySet<Reserve>): Steps<void> {
     const cost = sum(chosen.map((one) => one.cost));
     const offers = roles[chosen.length];
     if (offers === undefined) {
