@@ -87,6 +87,8 @@ export class LiveInputs {
   private take(update: PageUpdate): void {
     const { form } = this;
     if (form === undefined) return;
+    const count = () => Object.keys(this.dials.valuesOf(form)).length;
+    const asked = count();
     form.dataset.kept = '';
     holdingStill(form, () => {
       if ('problem' in update) showStatus(form, update.problem);
@@ -95,6 +97,8 @@ export class LiveInputs {
     });
     markBusy(form, update.serial < this.serial);
     restartFading(form);
+    // The answer was to a value that the controls have dropped by now.
+    if (count() < asked) this.ask(form, 0);
   }
 
   private show(html: string): void {
