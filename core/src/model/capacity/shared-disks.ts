@@ -1,8 +1,8 @@
 /** Puts what other processes write to a store's disk into the fleet. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Neighbours, neighboursOf } from '../budgets/disk/neighbours';
 import type { Description } from '../description/describe';
+import { type Neighbours, neighboursOf } from './disk/neighbours';
 import type { Fleet, Group } from './fleet';
 
 /** A disk that its neighbours fill keeps this share of its weight, so that the copies always have a place. */

@@ -24,7 +24,12 @@ describe('the guesses of a design', () => {
     ['data: 5 TB, growth: 0', '', 'formulas.compression_ratio'],
     ['data: 100 GB, qps: 100k, reads: 95 %', '', 'workload.costPerQuery'],
     ['data: 100 GB, qps: 60k, reads: 0 %, costPerQuery: simple', '', 'workload.autocommit'],
-    ['data: 100 GB, qps: 10k', 'prices: { traffic: 0.02 USD/GB }', 'workload.tables[].row'],
+    ['data: 100 GB, qps: 10k', 'prices: { traffic: 0.02 USD/GB }', 'workload.statements'],
+    [
+      'data: 100 GB, qps: 10k, statements: { pointGet: 100 % }',
+      'prices: { traffic: 0.02 USD/GB }',
+      'workload.tables[].row',
+    ],
   ] as const;
   for (const [workload, more, key] of rows)
     it(`the largest is ${key} for ${workload} ${more}`, () =>

@@ -6,9 +6,9 @@ import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import { namesIn } from '../../../engines/formula/expression';
 import { derived } from '../../../engines/formula/formula';
-import { bytesBy, bytesIn, type DiskPart } from '../../../model/budgets/disk/part';
 import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import { partTitle } from '../../../model/budgets/part-names';
+import { bytesBy, bytesIn, type DiskPart } from '../../../model/capacity/disk/part';
 import type { Figure } from '../../../model/results/size-result';
 import { computed, type FigureContext, figure } from './figure';
 

@@ -1,16 +1,12 @@
 /** What the copies of Regions take: on the disk of a TiKV or TiFlash store, and in TiFlash's bucket. */
 
 import type { Template } from '../../../base/messages/message';
+import { grownPart } from '../../capacity/disk/grown-part';
+import { type DiskPart, type Factor, formulaPart } from '../../capacity/disk/part';
 import type { Room } from '../../capacity/room';
-import type { DiskPartName } from '../../results/budget';
-import { sources } from '../../sizing/assumptions';
 import type { Demand } from '../../sizing/demand';
-import { type Grower, grown } from '../../sizing/growing';
-import { bytesBy, type DiskPart, type Factor, formulaPart } from './part';
 
 const titles = {
-  data: { en: 'Growth of the data until the horizon', 'zh-cn': '规划期内的数据增长倍数' },
-  queries: { en: 'Growth of the queries until the horizon', 'zh-cn': '规划期内的请求增长倍数' },
   held: { en: 'This store’s share of all copies', 'zh-cn': '该节点承担的副本比例' },
   repair: {
     en: 'Share of all copies that a failure adds to it',
@@ -63,36 +59,5 @@ export function bucketParts(demand: Demand, month: number): DiskPart[] {
   return [
     ...grownPart('data', demand, month, data, 'data'),
     ...grownPart('old-versions', demand, month, old, 'data'),
-  ];
-}
-
-/** A formula after `month` months of growth, or a share of that. Nothing where it has no value. */
-export function grownPart(
-  name: DiskPartName,
-  { sheet, growing }: Demand,
-  month: number,
-  formula: string,
-  grows: Grower,
-  share?: Factor,
-): DiskPart[] {
-  const today = sheet.value(formula);
-  if (today === undefined) return [];
-  const value = growing[grows](month, 'mid');
-  const growth: Factor = {
-    name: 'growth',
-    title: titles[grows],
-    value,
-    unit: 'factor',
-    source: sources.plan,
-  };
-  const factors = [...(share === undefined ? [] : [share]), ...(value === 1 ? [] : [growth])];
-  return [
-    {
-      name,
-      bytes: bytesBy((end) => (share?.value ?? 1) * grown(today, growing[grows], month, end)),
-      expression: [formula, ...factors.map((factor) => factor.name)].join(' * '),
-      sheet,
-      factors,
-    },
   ];
 }

@@ -3,12 +3,12 @@
 import { cached } from '../../../base/collections/maps';
 import type { Instance } from '../../../input/cluster/cluster';
 import { placedFleetOf } from '../../capacity/assumed-domains';
+import { ownPartsReader } from '../../capacity/disk/own-parts';
+import type { DiskPart } from '../../capacity/disk/part';
 import { type Room, roomsOf } from '../../capacity/room';
 import type { Description } from '../../description/describe';
 import { componentOf } from '../../sizing/components';
 import { storeParts } from './copies';
-import { ownPartsReader } from './own-parts';
-import type { DiskPart } from './part';
 
 const noRoom: Room = { held: 0, repair: 0 };
 

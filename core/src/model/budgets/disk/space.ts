@@ -8,6 +8,8 @@ import { derived } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
+import { type Disk, usedDisks } from '../../capacity/disk/disks';
+import { bytesBy, bytesIn, type DiskPart } from '../../capacity/disk/part';
 import { isBeyond } from '../../capacity/usage';
 import type { Description } from '../../description/describe';
 import { holdsRegions } from '../../description/stores';
@@ -15,9 +17,7 @@ import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
 import { componentsOf, type OwnBudget } from '../../sizing/own-budget';
 import { bucketParts } from './copies';
-import { type Disk, usedDisks } from './disks';
 import { partsReader } from './instance-parts';
-import { bytesBy, bytesIn, type DiskPart } from './part';
 
 export interface SpaceBudget extends OwnBudget {
   readonly parts: readonly (DiskPart & { readonly of?: string })[];

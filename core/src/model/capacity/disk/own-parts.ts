@@ -14,7 +14,7 @@ import type { Description } from '../../description/describe';
 import type { DiskPartName } from '../../results/budget';
 import { sources } from '../../sizing/assumptions';
 import { value } from '../../sizing/given';
-import { grownPart } from './copies';
+import { grownPart } from './grown-part';
 import { type DiskPart, type Factor, formulaPart } from './part';
 
 const cacheKey = 'storage.remote.cache.capacity';

@@ -1,0 +1,44 @@
+/** A part of a disk's budget that grows with the data or with the queries. */
+
+import type { Template } from '../../../base/messages/message';
+import type { DiskPartName } from '../../results/budget';
+import { sources } from '../../sizing/assumptions';
+import type { Demand } from '../../sizing/demand';
+import { type Grower, grown } from '../../sizing/growing';
+import { bytesBy, type DiskPart, type Factor } from './part';
+
+const titles = {
+  data: { en: 'Growth of the data until the horizon', 'zh-cn': '规划期内的数据增长倍数' },
+  queries: { en: 'Growth of the queries until the horizon', 'zh-cn': '规划期内的请求增长倍数' },
+} as const satisfies Readonly<Record<Grower, Template>>;
+
+/** A formula after `month` months of growth, or a share of that. Nothing where it has no value. */
+export function grownPart(
+  name: DiskPartName,
+  { sheet, growing }: Demand,
+  month: number,
+  formula: string,
+  grows: Grower,
+  share?: Factor,
+): DiskPart[] {
+  const today = sheet.value(formula);
+  if (today === undefined) return [];
+  const value = growing[grows](month, 'mid');
+  const growth: Factor = {
+    name: 'growth',
+    title: titles[grows],
+    value,
+    unit: 'factor',
+    source: sources.plan,
+  };
+  const factors = [...(share === undefined ? [] : [share]), ...(value === 1 ? [] : [growth])];
+  return [
+    {
+      name,
+      bytes: bytesBy((end) => (share?.value ?? 1) * grown(today, growing[grows], month, end)),
+      expression: [formula, ...factors.map((factor) => factor.name)].join(' * '),
+      sheet,
+      factors,
+    },
+  ];
+}
