@@ -29,6 +29,9 @@ import { showPage } from './show-page';
 
 export const reportViewType = 'regionwise.report';
 
+/** A server that has only just heard of a plan or a scenario may not have read its topology yet. */
+const [retriesMost, retryMs] = [10, 500];
+
 const options = { enableScripts: true, localResourceRoots: [] };
 
 /** The report beside the editor. Like the preview of Markdown, there is one, and it follows the active file. */
@@ -190,7 +193,13 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     const turn = ++this.turns;
     // The report of a scale-out file reads its base too, but the base has a report of its own.
     if (this.isSource(document) && detectIn(document) !== 'tiup') return;
-    const topology = await topologyOf(this.session, document);
+    let topology = await topologyOf(this.session, document);
+    const hasOne = ['plan', 'scenario'].includes(detectIn(document));
+    for (let retry = 0; hasOne && topology === undefined && retry < retriesMost; retry++) {
+      await new Promise((resolve) => setTimeout(resolve, retryMs));
+      if (turn !== this.turns) return;
+      topology = await topologyOf(this.session, document);
+    }
     if (topology !== undefined && turn === this.turns && topology.toString() !== this.host.uri)
       await this.turnTo(topology, {});
   }

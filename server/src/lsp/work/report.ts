@@ -4,7 +4,7 @@ import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
 import { describeCluster, partName, type ReportData, resolveFailure, type SimulateResult } from '#core/model';
-import { filesAbout, withJoining } from '#core/workspace';
+import { filesAbout, planPath, withJoining } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { failedParts, takesDown } from '../../protocol/run-name';
@@ -61,7 +61,10 @@ export function* report(
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
   );
-  const paths = shownClusters.flatMap((one) => filesAbout(one, analysis));
+  // A plan of which nothing can be read is not joined with its cluster.
+  const paths = [
+    ...new Set(shownClusters.flatMap((one) => [...filesAbout(one, analysis), planPath(one.path)])),
+  ];
   const about = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
   if (played === undefined) return { ...about, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(played);

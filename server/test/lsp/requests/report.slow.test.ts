@@ -67,6 +67,9 @@ describe('language server: a report', () => {
     assert.deepEqual([named?.[broken?.path ?? ''], broken?.line], [plan, 1]);
     client.edit(plan, '"1 TB', '2 TB');
     assert.notEqual((await ask()).html, first.html);
+    client.edit(plan, 'workload', '@workload');
+    assert.equal((await ask()).broken?.line, 0);
+    client.edit(plan, '@', '');
     client.edit(plan, '2 TB', '1 TB');
     assert.equal((await ask()).html, first.html);
   });
