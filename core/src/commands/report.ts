@@ -104,8 +104,9 @@ function* clusterReport(
       headline: render((missed ?? one).message, language),
     };
   });
-  const order =
-    size?.ok && survive?.errors === undefined ? orderFix(cluster, analysis, size.result.needs) : undefined;
+  // Errors that stop a deployment take the order out of the headline.
+  const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
+  const order = isOrdered ? orderFix(cluster, analysis, size.result.needs) : undefined;
   return {
     id: clusterId(cluster),
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],

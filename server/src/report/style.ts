@@ -191,6 +191,7 @@ ${whatIfStyle}
   .verdict { font-size: 18px; line-height: 26px; }
   .verdict .sign { font-size: 14px; }
   .about { margin-left: 34px; }
+  .actions:has(.act) { max-width: 40%; }
   .toolbar { margin-bottom: -8px; }
   .toolbar h3 { flex-basis: 100%; }
   .tiles { grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px; }

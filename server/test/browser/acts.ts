@@ -61,7 +61,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await button('Add to topology').click();
       await shown(/The nodes are enough/);
       await undo();
-      await shown(/Add \d+ TiKV now/);
+      await shown(/Add 3 TiKV \(6 in all\) now/);
     },
   );
 }
