@@ -10,7 +10,7 @@ import { balanceLeader } from '#core/engines/placement/schedulers/balance-leader
 import { balanceRegion } from '#core/engines/placement/schedulers/balance-region';
 import { runs } from '../../../../tools/mocha/runs';
 import * as drawn from './arbitrary';
-import { config, view } from './builders';
+import { config, region, rule, store, view } from './builders';
 import { scheduling } from './scheduling';
 
 /** Every outcome, with what was chosen among on the way. */
@@ -45,6 +45,14 @@ describe('what nobody listens to is decided as what is traced', () => {
       }),
       runs(1500),
     );
+  });
+
+  it('for a Region whose copies cannot stand further apart', () => {
+    const cluster = view(
+      [1, 2, 3, 4].map((id) => store(id, `zone=z${id}`)),
+      [rule('default', { locationLabels: ['zone'] })],
+    );
+    assertSame(cluster, (view, choose) => checkRules({ view, region: region('1 2 3'), choose }));
   });
 
   it('without rules', () => {

@@ -169,7 +169,7 @@ function pickFullest(strategy: Strategy, stores: readonly Store[], order: Order)
   const equals = keepBest(stores, byLoad(view, 'most'), scope, view.trace);
   const rightful = order === 'ordered' ? equals.slice(0, 1) : equals;
   view.trace?.({ what: 'chosen', scope, direction: 'source', storeIds: rightful.map(({ id }) => id) });
-  return choose(rightful)?.id;
+  return (order === 'ordered' ? rightful[0] : choose(rightful))?.id;
 }
 
 export interface Removal {
