@@ -4,7 +4,8 @@ const { availableParallelism } = require('node:os');
 module.exports = {
   // `npx mocha FILE` runs the sources. `tools/mocha/main.mjs` runs a bundle.
   require: process.env.TESTS_FOLDER ? ['./tools/mocha/bundled.cjs'] : ['tsx/cjs', './tools/mocha/seed.ts'],
-  timeout: 60_000,
+  // The limit finds a test that hangs. Properties with more than their usual fifth of cases get as much more time.
+  timeout: 60_000 * Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
   // The engines make many short-lived objects. V8's compiler has no idle core here, and inlining is most of its work.
   // With a larger budget it leaves more of the functions that run only a few times alone.
   'node-option': [

@@ -104,6 +104,7 @@ describe('the checker of histories', () => {
   );
 
   it('agrees with trying every order', () => {
+    const { numRuns } = runs(2000);
     let accepted = 0;
     fc.assert(
       fc.property(calls, (drawn) => {
@@ -116,9 +117,9 @@ describe('the checker of histories', () => {
         if (good) accepted++;
         assert.equal(isLinearizable(history), good);
       }),
-      { ...runs(2000), seed: 1 },
+      { numRuns, seed: 1 },
     );
-    assert.ok(accepted > 200 && accepted < 1800, `${accepted} of 2000 were good`);
+    assert.ok(accepted > 0.1 * numRuns && accepted < 0.9 * numRuns, `${accepted} of ${numRuns} were good`);
   });
 });
 
