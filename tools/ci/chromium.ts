@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 
-/** Debian's and its relatives' place for the browser; playwright's own download is not used. */
-const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium';
+/** Debian's Chromium without the browser's own windows, which cost CPU even unseen. Playwright's download is not used. */
+const executablePath = process.env.CHROMIUM ?? '/usr/lib/chromium/chromium-headless-shell';
 
 /** Without the flags about background work the browser calls home, and waits where there is no network. */
 const args = [
   '--no-sandbox',
   '--disable-gpu',
+  '--disable-software-rasterizer',
   '--disable-quic',
   '--no-first-run',
   '--disable-background-networking',

@@ -9,7 +9,7 @@ code_server_version=4.139.1
 node_major=24
 
 # code-server builds native modules when it is installed, which is what the libraries are for.
-packages=(chromium libkrb5-dev libx11-dev libxkbfile-dev libsecret-1-dev pkg-config make g++ python3)
+packages=(chromium-headless-shell libkrb5-dev libx11-dev libxkbfile-dev libsecret-1-dev pkg-config make g++ python3)
 # The screenshots show Chinese, too.
 packages+=(fonts-noto-cjk)
 # The other editor that the language server is tried in.
