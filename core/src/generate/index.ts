@@ -31,4 +31,4 @@ export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './p
 export { type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
 export type { WhatIfControl, WhatIfStep } from './what-if/controls';
-export { type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';
+export { nodeKeys, type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';

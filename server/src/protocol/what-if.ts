@@ -39,6 +39,8 @@ export interface EditedFile {
 export interface Rollout {
   readonly cluster: string;
   readonly edited: readonly EditedFile[];
+  /** What to know before a command of the plan is run. */
+  readonly warnings?: readonly string[];
 }
 
 export interface RolloutParams extends ChangeParams {

@@ -1,5 +1,6 @@
 /** *What if* in the playground, by keyboard and pointer. */
 import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
 import { audit, coloursOnly, everyRule } from './audit';
@@ -11,7 +12,8 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     report.locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText }).waitFor();
   const button = (name: string) => report.getByRole('button', { name, exact: true });
   const data = report.getByRole('slider', { name: 'Data' });
-  const editor = page.locator('.editor:visible');
+  const editor = page.locator('.editor:visible .cm-content');
+  const plan = readFileSync('samples/three-zones/topology.plan.yaml', 'utf8');
 
   await tally.step('the keys move a slider and add stores, and the pictures follow', async () => {
     await page.locator('#samples').selectOption('three-zones');
@@ -41,11 +43,9 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
   );
   await tally.step('the values outlast a broken file and an edit, and Reset takes them back', async () => {
     await page.getByRole('tab', { name: 'topology.plan.yaml' }).click();
-    await editor.getByText('20000').dblclick();
-    await page.keyboard.insertText('"');
+    await editor.fill(plan.replace('20000', '[700'));
     await report.locator('.notice', { hasText: 'topology.plan.yaml' }).waitFor();
-    await page.keyboard.press('Backspace');
-    await page.keyboard.insertText('700');
+    await editor.fill(plan.replace('20000', '700'));
     await answered(/QPS700.*9 → 12/s);
     await button('Reset').click();
     await answered(/Storage: 2\.4 TB.*Move a slider/s);

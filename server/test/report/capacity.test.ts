@@ -23,6 +23,7 @@ describe('the capacity in the report', () => {
   const grown = (workload: string) => dataOf(workload).clusters[0]?.size?.curve ?? undefined;
   const comparisons = [
     ['growth: 10 GB/day', 'growth: 3 GB/day', 'hint dashed, information'],
+    ['growth: 3 GB/day', 'growth: 30 GB/day', 'hint dashed, information'],
     ['growth: 10 GB/day', 'growth: 0 GB/day', 'hint dashed, information'],
     ['qps: 100', 'growth: 10 GB/day', 'information'],
   ];

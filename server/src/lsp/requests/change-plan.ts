@@ -49,7 +49,11 @@ export async function changePlan(
   if (planned === undefined || 'problem' in planned) return planned ?? null;
   if (rollout === undefined) document.deployed = deployed;
   compareSoon(session, document);
-  const result = { ...planned, from: rollout ? beforeEdit[language] : deployedName(session, deployed) };
+  const result = {
+    ...planned,
+    ...(rollout?.warnings && { warnings: [...rollout.warnings, ...(planned.warnings ?? [])] }),
+    from: rollout ? beforeEdit[language] : deployedName(session, deployed),
+  };
   const files = filesOf(session, document);
   return {
     ok: result.ok,

@@ -3,7 +3,7 @@
 import { monthName } from '#core/answers';
 import { formatIn, type Language, render, type Template } from '#core/base';
 import { componentNames, type LimitCurve, percent, type SizeGlance } from '#core/model';
-import { type Chart, lineChart, type Series } from '../chart';
+import { type Chart, lineChart, type Point, type Series } from '../chart';
 import { html, type Markup } from '../markup';
 
 const messages = {
@@ -84,7 +84,9 @@ export function limitChart(
   const { limit, month: reached } = curve;
   const before = (whatIf?.before?.points.length ?? 0) > 1 ? whatIf?.before : undefined;
   const all = [...curve.points, ...(before?.points ?? [])];
-  const months = Math.max(0, ...all.map(({ month }) => month));
+  // The axis is that of the what-if, so that its line has the whole width.
+  const months = curve.points.at(-1)?.month || (before?.points.at(-1)?.month ?? 0);
+  const old = before && upTo(before, months);
   // The files have a growth and the what-if has none, so the use stays as it is.
   const points =
     curve.points.length === 1
@@ -92,12 +94,12 @@ export function limitChart(
       : curve.points;
   const last = points.at(-1);
   if (last === undefined || months === 0) return undefined;
-  const line = (y: (point: LimitCurve['points'][number]) => number, of = points) =>
-    of.map((point) => ({ x: point.month / months, y: y(point) }));
+  const line = (y: (point: LimitCurve['points'][number]) => number) =>
+    points.map((point) => ({ x: point.month / months, y: y(point) }));
   const band = [...line(({ use }) => use.low), ...line(({ use }) => use.high).reverse()];
   const series: Series[] = [
     ...(points.some(({ use }) => use.low < use.high) ? [{ look: looks.range, points: band }] : []),
-    ...(before ? [{ look: looks.before, points: line(({ use }) => use.mid, before.points) }] : []),
+    ...(old ? [{ look: looks.before, points: old }] : []),
     ...(last.ordered === undefined || whatIf
       ? []
       : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
@@ -116,16 +118,13 @@ export function limitChart(
     series,
     ticks: [
       ...(reached === null ? [] : [tick(reached, format(messages.reached))]),
-      ...(before?.month ? [tick(before.month, format(messages.reachedBefore))] : []),
+      ...(before?.month && before.month <= months
+        ? [tick(before.month, format(messages.reachedBefore))]
+        : []),
       ...[0, 1, 0.5, 0.25, 0.75].map((share) => tick(months * share)),
     ],
     // The upper end of a wide range would flatten the line.
-    yMost: Math.max(
-      limit * 1.1,
-      last.use.mid,
-      Math.min(1, last.use.high),
-      before?.points.at(-1)?.use.mid ?? 0,
-    ),
+    yMost: Math.max(limit * 1.1, last.use.mid, Math.min(1, last.use.high), old?.at(-1)?.y ?? 0),
     yLabel: (share) => percent(share, language),
     limits: [
       {
@@ -136,4 +135,13 @@ export function limitChart(
       },
     ],
   };
+}
+
+/** The middle line of a curve on an axis of so many months, cut where the axis ends. */
+function upTo({ points }: LimitCurve, months: number): Point[] {
+  const line = points.map(({ month, use }) => ({ x: month / months, y: use.mid }));
+  const inside = line.filter(({ x }) => x <= 1);
+  const [from, to] = [inside.at(-1), line[inside.length]];
+  if (from === undefined || to === undefined) return inside;
+  return [...inside, { x: 1, y: from.y + ((to.y - from.y) * (1 - from.x)) / (to.x - from.x) }];
 }

@@ -62,7 +62,8 @@ export const whatIfStyle = `
 .what-if .below > .chart { clear: both; top: 12px; margin-top: 0; margin-bottom: 66px; }
 .tag { margin-left: 8px; padding: 0 7px; border-radius: 9px; background: color-mix(in srgb, var(--link) 10%, var(--bg)); color: color-mix(in srgb, var(--link) 80%, var(--fg));
   font-size: 11.5px; font-weight: 600; white-space: nowrap; }
-.capacity:not(:has(.what-if .tag)) .of-files { display: none; }
+.capacity:not(:has(.what-if .tag)) h4.of-files { display: none; }
+.capacity:not(:has(.what-if .tag)) .tag.of-files { visibility: hidden; }
 .capacity:has(.what-if) > .about { display: inline-block; }
 .tag.of-files { background: color-mix(in srgb, var(--fg) 9%, var(--bg)); color: var(--fg); }
 :not(.about) + .tag.of-files { margin-left: 37px; }

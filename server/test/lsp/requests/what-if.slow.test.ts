@@ -80,7 +80,10 @@ describe('language server: What if', () => {
     client.apply(answer.edit as WorkspaceEdit);
     assert.match(client.text(plan), /data: 3 TB.*# from the forecast/);
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
-    assert.match('html' in change ? textOf(change.html) : change.problem, /before Apply →.*1\. Add 3 TiKV/);
+    assert.match(
+      'html' in change ? textOf(change.html) : change.problem,
+      /before Apply →.*example addresses.*1\. Add 3 TiKV/,
+    );
     assert.deepEqual(await apply(uri, { tikv: 9 }), { message: 'The files have these values already.' });
   });
 

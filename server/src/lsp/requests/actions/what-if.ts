@@ -1,6 +1,6 @@
 import { applyEdits, groupBy, LineIndex, render, type Template } from '#core/base';
 import { WhatIf } from '#core/commands';
-import { workloadKeys } from '#core/generate';
+import { nodeKeys, workloadKeys } from '#core/generate';
 import { filesOf } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, WhatIfAction } from '../../../protocol/what-if';
@@ -18,6 +18,10 @@ const messages = {
     en: 'Only the plan has changed, so TiUP has nothing to roll out. The machines must get the new hardware.',
     'zh-cn': '仅规划文件有变化，无需通过 TiUP 变更。请为机器配备新的硬件。',
   },
+  examples: {
+    en: 'The new nodes have example addresses. Put yours into the topology, and plan the change again before you run a command.',
+    'zh-cn': '新节点使用的是示例地址。执行命令前，请在拓扑中填入实际地址，并重新生成变更计划。',
+  },
 } satisfies Record<string, Template>;
 
 /** *Apply*: one edit of the topology and the plan, and the two texts from which to plan its rollout. */
@@ -27,7 +31,8 @@ export function whatIfAction(target: Target, action: WhatIfAction): ReportAction
   const trial = readTrial(reading, target.cluster, action.wanted ?? {}, language);
   if ('problem' in trial) return { message: trial.problem };
   const { cluster, wanted } = trial;
-  const made = new WhatIf(analysis, cluster, { language, today: analysis.today }).edits(wanted);
+  const whatIf = new WhatIf(analysis, cluster, { language, today: analysis.today });
+  const made = whatIf.edits(wanted);
   if (!made.ok) return { message: render(made.problem, language) };
   if (made.result.length === 0) return { message: messages.same[language] };
   const answer = editAnswer(
@@ -42,8 +47,13 @@ export function whatIfAction(target: Target, action: WhatIfAction): ReportAction
     const before = analysis.files.find((file) => file.path === path)?.parsed.text ?? null;
     return { path, before, after: applyEdits(before ?? '', edits) };
   });
+  const addsNodes = whatIf
+    .controls()
+    .some(({ key, present }) => nodeKeys.some((one) => one === key) && (wanted[key] ?? 0) > (present ?? 0));
+  const warnings = addsNodes &&
+    cluster.kubernetes === undefined && { warnings: [messages.examples[language]] };
   if (edited.some(({ path }) => filesOf(cluster).includes(path)))
-    return { ...answer, rollout: { cluster: cluster.name, edited } };
+    return { ...answer, rollout: { cluster: cluster.name, edited, ...warnings } };
   const isWorkload = Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
   return {
     ...answer,
