@@ -1,4 +1,4 @@
-import { type TextDocument, Uri } from 'vscode';
+import { type TextDocument, Uri, workspace } from 'vscode';
 
 /** Where a document may live to be ours; the sides of a comparison (`git:`) are not. */
 const schemes = ['file', 'untitled', 'vscode-vfs'];
@@ -14,6 +14,15 @@ export const documentSelector = schemes.flatMap((scheme) =>
 /** Whether the document may be one of ours, by its language and where it is. */
 export function isOurs(document: TextDocument): boolean {
   return languages.includes(document.languageId) && schemes.includes(document.uri.scheme);
+}
+
+/**
+ * Opens a document that may have been closed, because the server answers for open ones only. An untitled one is gone
+ * then, and opening it would make a new, empty tab.
+ */
+export async function reopen(uri: Uri): Promise<TextDocument | undefined> {
+  if (uri.scheme !== 'untitled') return workspace.openTextDocument(uri);
+  return workspace.textDocuments.find((document) => document.uri.toString() === uri.toString());
 }
 
 /** The URI in a command's first argument: a string from a lens, a `Uri` from a menu, else nothing. */

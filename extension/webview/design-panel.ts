@@ -9,6 +9,7 @@ import {
 } from '../../server/src/protocol/design';
 import type { Session } from '../src/client';
 import { offerLog } from '../src/commands/waysOut';
+import { reopen } from '../src/documents';
 import { PageRequests } from './live/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
@@ -32,8 +33,7 @@ export async function chooseDesign(session: Session, wish: DesignParams): Promis
   const stopped = { problem: l10n.t('The search was stopped. Press Enter in a field to search again.') };
   const requests = new PageRequests<DesignPage>(
     async ({ inputs }, onPartial, signal) => {
-      // The server answers for open documents only, and the page may outlive the plan's editor.
-      if (wish.uri !== undefined) await workspace.openTextDocument(Uri.parse(wish.uri));
+      if (wish.uri !== undefined) await reopen(Uri.parse(wish.uri));
       return (
         (await session.requestInParts<DesignAnswer>(designRequest, { ...wish, inputs }, onPartial, signal)) ??
         stopped

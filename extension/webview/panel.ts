@@ -15,7 +15,7 @@ import { commands, type Shown, settingsSection } from '../../server/src/protocol
 import type { Session } from '../src/client';
 import { topologyOf } from '../src/commands/clusterAtHand';
 import { detectIn } from '../src/detect-in';
-import { isOurs } from '../src/documents';
+import { isOurs, reopen } from '../src/documents';
 import type { Outcomes } from '../src/outcomes';
 import { saveScenario } from '../src/save-scenario';
 import { Actions } from './acts/actions';
@@ -106,8 +106,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   async request<Answer>(method: string, params: { uri: string }, signal: AbortSignal): Promise<Answer> {
     const source = new CancellationTokenSource();
     signal.addEventListener('abort', () => source.cancel());
-    // The server answers for open documents only; a panel may outlive its editor.
-    await workspace.openTextDocument(Uri.parse(params.uri));
+    await reopen(Uri.parse(params.uri));
     signal.throwIfAborted();
     return this.session.request(method, params, source.token);
   }

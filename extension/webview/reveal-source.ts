@@ -1,4 +1,5 @@
-import { Position, Range, Selection, TextEditorRevealType, Uri, ViewColumn, window, workspace } from 'vscode';
+import { Position, Range, Selection, TextEditorRevealType, Uri, ViewColumn, window } from 'vscode';
+import { reopen } from '../src/documents';
 import type { RevealMessage } from './messages';
 
 /** Follows a link of a page into the file at a URI. */
@@ -7,7 +8,8 @@ export async function revealSource(
   { line, character }: RevealMessage,
 ): Promise<void> {
   if (target === undefined) return;
-  const document = await workspace.openTextDocument(Uri.parse(target));
+  const document = await reopen(Uri.parse(target));
+  if (document === undefined) return;
   const visible = window.visibleTextEditors.find((editor) => editor.document === document);
   const editor = await window.showTextDocument(document, {
     viewColumn: visible?.viewColumn ?? ViewColumn.One,

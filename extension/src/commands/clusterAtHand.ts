@@ -4,7 +4,7 @@ import type { Session } from '../client';
 import { workspaceClusters } from '../cluster-view/workspace-clusters';
 import type { Detected } from '../detect';
 import { detectIn } from '../detect-in';
-import { isOurs, uriArgument } from '../documents';
+import { isOurs, reopen, uriArgument } from '../documents';
 import { asText } from './pick';
 import { offerFirstCluster } from './waysOut';
 
@@ -59,12 +59,7 @@ export class ClusterAtHand implements Disposable {
   }
 
   private async lastTopology(): Promise<Uri | undefined> {
-    const { last } = this;
-    const open = workspace.textDocuments.find(({ uri }) => uri.toString() === last?.toString());
-    // To open a closed document without a name would make a new one.
-    if (open !== undefined || last === undefined || last.scheme === 'untitled')
-      return topologyOf(this.session, open);
-    return topologyOf(this.session, await workspace.openTextDocument(last).then(undefined, () => undefined));
+    return topologyOf(this.session, this.last && (await reopen(this.last).catch(() => undefined)));
   }
 
   dispose(): void {

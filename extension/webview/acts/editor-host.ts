@@ -9,6 +9,7 @@ import {
 import { askAll } from '../../src/ask-question';
 import type { Session } from '../../src/client';
 import { showChangePlan } from '../../src/commands/compareDeployed';
+import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
 import type { ActionHost, FileChange } from './actions';
 
@@ -20,8 +21,7 @@ export function editorHost(
 ): ActionHost {
   return {
     request: async (params) => {
-      // The server answers for open documents only; a report may outlive its editor.
-      await workspace.openTextDocument(Uri.parse(params.uri));
+      await reopen(Uri.parse(params.uri));
       const answer = await session.request<ReportActionAnswer | null>(reportActionRequest, params);
       return answer ?? { message: l10n.t('The questions failed. The log says why.') };
     },
