@@ -11,12 +11,16 @@ export const coloursOnly: RunOptions = { runOnly: { type: 'rule', values: ['colo
 
 export const withoutColours: RunOptions = { ...everyRule, rules: { 'color-contrast': { enabled: false } } };
 
-/** What axe has to object, a line each. */
+/** What axe has to object, a line each. It cannot reach into a sandboxed frame, so each frame has its own audit. */
 export async function audit(page: Pick<Frame, 'evaluate'>, rules: RunOptions): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
   return page.evaluate(async (options) => {
     const { axe: auditor } = globalThis as unknown as { axe: typeof import('axe-core') };
-    const { violations } = await auditor.run(document, { ...options, resultTypes: ['violations'] });
+    const { violations } = await auditor.run(document, {
+      ...options,
+      iframes: false,
+      resultTypes: ['violations'],
+    });
     return violations.flatMap(({ id, nodes }) =>
       nodes.slice(0, 3).map(({ html, any }) => `${id}: ${html.slice(0, 160)} ${any[0]?.message ?? ''}`),
     );

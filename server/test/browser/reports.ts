@@ -54,7 +54,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await open(page, dataOf(filesIn('samples/writes'), 'en'));
     await page.getByRole('tab', { name: 'Capacity' }).click();
     const boxes = await page
-      .locator('.capacity > .budget .gauge:not(.thin), .capacity .limit')
+      .locator('.capacity .budget:not(details *) .gauge:not(.thin), .capacity .limit')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().bottom < 800));
     assert.deepEqual(boxes, [true, true, true]);
     assert.deepEqual(await problemsOf(page, true), []);
