@@ -29,10 +29,11 @@ describe('the headline of size on disks', () => {
     ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 774 GB'],
     ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.54 TB'],
     ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.61 TB, more than the advised 4 TB'],
+    // PD and TiDB take room on 10.0.1.1, so the other stores of its zone hold more.
     [
       'data: 2 TB',
       'hosts: { 10.0.1.1: { disk: 1 TB } }',
-      'unknown: 10.0.1.2:20160 needs a disk of at least 774 GB',
+      'unknown: 10.0.1.2:20160 needs a disk of at least 842 GB',
     ],
     ['data: 2 TB', disks('1 TB'), 'ok: The nodes are enough for today’s workload'],
     ['data: 2 TB, growth: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],

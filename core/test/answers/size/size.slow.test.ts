@@ -284,11 +284,11 @@ describe('growth', () => {
       `workload: { data: 500 GB, growth: ${growth} }\nhardware: { tikv: { disk: 1 TB } }\n${plainFormulas}`,
     );
   const rows: readonly (readonly [string, number])[] = [
-    // From 500 to 800 GB: 1.6 times.
-    ['100 %/year', 8],
-    ['20 %/year', 30],
-    ['730 GB/year', 4],
-    ['1 TB/day', 0],
+    // From 500 to 800 GB: 1.6 times. The month is the first one past the limit.
+    ['100 %/year', 9],
+    ['20 %/year', 31],
+    ['730 GB/year', 5],
+    ['1 TB/day', 1],
   ];
   for (const [growth, month] of rows) {
     it(`${growth}: PD stops in ${month} months`, () => {
