@@ -17,7 +17,7 @@ import { restartServer } from './commands/restartServer';
 import { runScenario } from './commands/runScenario';
 import { simulateFailure } from './commands/simulateFailure';
 import { sizeCluster } from './commands/sizeCluster';
-import { importCommand, offerLog, restartCommand, sampleCommand } from './commands/waysOut';
+import { importCommand, offerLog, restartCommand, sampleCommand, whatIfCommand } from './commands/waysOut';
 import type { Detected } from './detect';
 import { besideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';
@@ -83,6 +83,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
     onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),
     onCluster(commands.sizeCluster, (uri, key) => sizeCluster(session, changes, uri, key)),
+    onCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
     onCluster(commands.createPlan, (uri) => createPlan(session, uri)),
     onCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
     register(commands.newTopology, (uri) => newTopology(session, uri)),

@@ -6,6 +6,7 @@ import { showLogCommand } from '../status';
 /** The commands that only the extension has. */
 export const importCommand = 'regionwise.importClipboard';
 export const sampleCommand = 'regionwise.openSample';
+export const whatIfCommand = 'regionwise.openWhatIf';
 export const restartCommand = 'regionwise.restartServer';
 
 /** Says what is missing, and offers the ways to a first cluster. */

@@ -68,15 +68,17 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     const { page } = workbench;
     const step = (title: string) => page.locator('.getting-started-step', { hasText: title }).first();
     const steps = [
-      ['Begin a cluster', 'New Topology…'],
-      ['Find a mistake, and fix it', 'Open a Sample with a Mistake'],
-      ['See what it survives', 'Show Report'],
-      ['Simulate a failure', 'Simulate Failure…'],
-      ['Size it', 'Size This Cluster'],
+      ['import', 'I have a running cluster', 'Import from Clipboard'],
+      ['new', 'I need a new cluster', 'New Topology…'],
+      ['fix', 'Find a mistake, and fix it', 'Open a Sample with a Mistake'],
+      ['survive', 'See what it survives', 'Show Report'],
+      ['simulate', 'Click parts down', 'Simulate Failure…'],
+      ['size', 'Size it', 'Size This Cluster…'],
+      ['what-if', 'Try other values', 'Open What If'],
     ] as const;
-    for (const [title, button] of steps) {
+    for (const [id, title, button] of steps) {
       await workbench.clickUntil(step(title), step(title).locator('.monaco-button', { hasText: button }));
-      await workbench.screenshot(`walkthrough-${title.split(' ')[0]?.toLowerCase()}`);
+      await workbench.screenshot(`walkthrough-${id}`);
     }
     await step('See what it survives').click();
     await workbench.clickUntil(

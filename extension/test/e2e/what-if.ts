@@ -17,11 +17,8 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     cpSync('samples/three-zones/topology.plan.yaml', join(editor.workspace, 'trial/stock.plan.yaml'));
     await workbench.closeAll();
     await workbench.openFile('trial/stock.yaml');
-    await workbench.runCommand('Regionwise: Show Report');
-    await workbench.clickUntil(
-      workbench.webview().getByRole('tab', { name: 'Capacity' }),
-      answered(/Move a/),
-    );
+    await workbench.runCommand('Regionwise: Open What If');
+    await answered(/Move a/).waitFor();
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
     await workbench.repeatUntil(() => data.press('PageUp'), answered(/2\.4 → /));
     await workbench.clickUntil(button('Increase: TiKV'), answered(/9 → 12.*What if: 12 TiKV/s));

@@ -49,6 +49,7 @@ describe('the manifest of the extension', () => {
       'regionwise.clusters.simulate',
       'regionwise.importClipboard',
       'regionwise.openSample',
+      'regionwise.openWhatIf',
       'regionwise.restartServer',
       'regionwise.showLog',
     ];
