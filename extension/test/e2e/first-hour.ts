@@ -72,7 +72,7 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
       ['new', 'I need a new cluster', 'New Topology…'],
       ['fix', 'Find a mistake, and fix it', 'Open a Sample with a Mistake'],
       ['survive', 'See what it survives', 'Show Report'],
-      ['simulate', 'Click parts down', 'Simulate Failure…'],
+      ['simulate', 'Click to fail a zone or a host', 'Simulate Failure…'],
       ['size', 'Size it', 'Size This Cluster…'],
       ['what-if', 'Try other values', 'Open What If'],
     ] as const;
