@@ -16,7 +16,7 @@ import {
 import { type Whereabouts, whereabouts } from '../../model/description/failures/whereabouts';
 import { type DescribedStore, holdsRegions, isSilentStore } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
-import { type Refill, refilling } from '../../simulator/pd/refill';
+import { Refill, usualLayout } from '../../simulator/pd/refill';
 import { Copysets } from './copies/copysets';
 import { copysetsOf } from './copies/gathered';
 import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
@@ -63,7 +63,7 @@ export interface SurvivalModel extends StoresByState {
   readonly steady: () => Steady | undefined;
   /** Makes the sample in steps of some milliseconds, so that it is there when it is asked for. */
   readonly settling: () => Generator<void>;
-  /** The same for `refill`. */
+  /** The same for the Regions that `refill` plays. */
   readonly refilling: () => Generator<void>;
   /** Whether missing copies find room; nothing where it is not known how much there is. */
   readonly refill: () => Refill | undefined;
@@ -119,7 +119,7 @@ interface Ground extends StoresByState {
 }
 
 function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground {
-  let refill: Refill | undefined;
+  const refill = once(() => (canRefill(cluster) ? new Refill(cluster) : undefined));
   const where = whereabouts(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   // The simulator asks with stores that it has brought back: their state outranks that of their nodes.
@@ -143,9 +143,9 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
     leaving: new Set(tikv.flatMap(({ state }, index) => (state === 'Offline' ? [index] : []))),
     copysets: dumpedCopysets(cluster, tikv, down),
     engine: emptyStores(cluster, tikv),
-    refill: () => refill,
+    refill,
     *refilling() {
-      if (refill === undefined && canRefill(cluster)) refill = yield* refilling(cluster);
+      if (canRefill(cluster)) yield* usualLayout(cluster);
     },
   };
 }

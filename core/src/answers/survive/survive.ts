@@ -170,18 +170,21 @@ function* answering(model: SurvivalModel, options: Options): Generator<unknown, 
     return { verdict, levels: [], cuts: [] };
   }
   yield* model.settling();
-  yield* model.refilling();
+  if (!options.isSingle) yield* model.refilling();
   yield settledShare;
   const keyOf = failureKeyOf(model);
-  const answer: Judge = (failed, alike) => judge(model, failed, language, alike);
   const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
+    // The outcome asks for room only after the loss of a machine, so it needs no other repair to be played.
+    const isPlayed = level.isMachine || !options.isSingle;
+    const answer = judgeOf(isPlayed ? model : { ...model, refill: () => undefined }, language);
     judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
   const levels = judged.map(({ level, classes }) => levelResult(level, classes, options));
   if (options.isSingle) return { verdict: '', levels, cuts: [] };
-  const alone = options.alone === true ? yield* judgingAlone(model, answer, keyOf) : undefined;
+  const alone =
+    options.alone === true ? yield* judgingAlone(model, judgeOf(model, language), keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
   const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
@@ -191,6 +194,10 @@ function* answering(model: SurvivalModel, options: Options): Generator<unknown, 
     cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
     ...(alone === undefined ? {} : { alone }),
   };
+}
+
+function judgeOf(model: SurvivalModel, language: Language): Judge {
+  return (failed, alike) => judge(model, failed, language, alike);
 }
 
 function* classResult(model: SurvivalModel, options: Options): Generator<unknown, DataClassResult> {

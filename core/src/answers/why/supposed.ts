@@ -11,7 +11,7 @@ import type { Service } from '../../model/results/results';
 import { rareRegion } from '../../simulator/pd/layout/rare-region';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { hasMajority, isLost } from '../../simulator/pd/outage';
-import { refilling } from '../../simulator/pd/refill';
+import { usualLayout } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
 import type { Circumstances } from '../diagnosis/want';
 import { expectedOutage } from '../survive/outage';
@@ -66,7 +66,7 @@ export class Supposed {
   get layout(): Layout {
     this.laidOut ??= withRareOutage(
       this.whole,
-      toEnd(refilling(this.whole)).layout,
+      toEnd(usualLayout(this.whole)),
       this.failed.size > 0 || this.outage ? this.silent : new Set(),
     );
     return this.laidOut;

@@ -1,6 +1,7 @@
 /** Whether the copies that a failure takes find room elsewhere: PD's checkers place them one by one, however long it takes. */
 
 import { randomStream } from '../../base/random';
+import { toEnd } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
@@ -26,11 +27,16 @@ const balancingMost = 40;
 export class Refill {
   private readonly room: SureRoom;
 
+  /** Without a layout, the usual sample is laid out for the first play. */
   constructor(
     private readonly cluster: Description,
-    readonly layout: Layout,
+    private readonly given?: Layout,
   ) {
     this.room = new SureRoom(cluster);
+  }
+
+  get layout(): Layout {
+    return this.given ?? toEnd(usualLayout(this.cluster));
   }
 
   /** Whether no disk gets full for certain: sums tell, without a play. */
@@ -80,6 +86,7 @@ function hasFullDisk(world: World): boolean {
   return world.alive.some((isUp, storeIndex) => isUp === 1 && world.isFull(storeIndex));
 }
 
-export function* refilling(cluster: Description): Generator<void, Refill> {
-  return new Refill(cluster, yield* layingOut(cluster, sampleSize(cluster.stores.length)));
+/** The Regions that `survive` repairs, in steps of some milliseconds. They are kept with the description. */
+export function usualLayout(cluster: Description): Generator<void, Layout> {
+  return layingOut(cluster, sampleSize(cluster.stores.length));
 }
