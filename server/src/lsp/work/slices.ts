@@ -9,7 +9,7 @@ export type OnShare = (share: number, headline?: string) => void;
 /** Long work lets go after this time, so that whatever arrives meanwhile is taken up. */
 const sliceMs = 20;
 
-/** What an engine comes to, run to its end in slices; nothing where it is given up. `onShare` is told how much is done. */
+/** What an engine comes to, run to its end in slices; nothing where it is given up. `onShare` is told once in a slice how much is done. */
 export async function valueInSlices<T>(
   host: Pick<Host, 'defer' | 'nowMs'>,
   steps: Generator<unknown, T>,
@@ -18,9 +18,13 @@ export async function valueInSlices<T>(
   onPartial?: (answer: unknown) => void,
 ): Promise<T | undefined> {
   let fromMs = host.nowMs();
+  let isReported = false;
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
-    if (typeof step.value === 'number') onShare(step.value);
+    if (typeof step.value === 'number' && !isReported) {
+      onShare(step.value);
+      isReported = true;
+    }
     if (step.value instanceof Preview) onShare(0, formatOutcome(step.value.result.outcome));
     if (step.value instanceof PartialAnswer) onPartial?.(step.value.answer);
     const isWaiting = step.value instanceof Promise;
@@ -31,6 +35,6 @@ export async function valueInSlices<T>(
       steps.return(undefined as T);
       return undefined;
     }
-    fromMs = host.nowMs();
+    [fromMs, isReported] = [host.nowMs(), false];
   }
 }
