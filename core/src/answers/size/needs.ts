@@ -1,6 +1,8 @@
 /** The machines to have: how many of each component, what each is, where they go, and which resource decides. */
 
 import { fewest } from '../../base/collections/fewest';
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import type { Language } from '../../base/messages/message';
 import { roundedUp } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -25,12 +27,24 @@ import { withOutOfService } from './verdict/out-of-service';
 /** Formulas by which a plan sets a count itself. */
 const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 
+/** By horizon. Counters belong to one cluster and one demand. The verdict, the cost and a rule ask for the same orders. */
+const ordersBy = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
+
 /** What the cluster needs within `horizon` months. The judge has accepted every count that the plan does not set itself. */
 export function ordersOf(
   cluster: Description,
   horizon = usualHorizon,
   demand = cluster.demand,
   counters = countersOf(cluster, demand),
+): readonly Order[] {
+  return cached(ordersBy(counters), horizon, () => newOrders(cluster, horizon, demand, counters));
+}
+
+function newOrders(
+  cluster: Description,
+  horizon: number,
+  demand: Demand,
+  counters: readonly Counter[],
 ): Order[] {
   const setsCounts = demand.subject.plan?.formulas.some(({ name }) => countFormula.test(name));
   const sheet = setsCounts ? demand.sheet.with(countedInputs(cluster, demand, counters, horizon)) : undefined;

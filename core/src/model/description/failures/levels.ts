@@ -1,7 +1,7 @@
 /** The failure domains of a cluster, level by level. `survive`, `simulate` and the editor's choices all come from here. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { remembered } from '../../../base/collections/remembered';
+import { remembered, rememberedPair } from '../../../base/collections/remembered';
 import { isMachineLevel, rankOf } from '../../../input/cluster/level-names';
 import { processDomain } from '../../../input/cluster/location';
 import { domainOf, type Node } from '../nodes';
@@ -40,7 +40,9 @@ function nobodyYet(): Found {
  * The levels on which a cluster can lose a domain: its location labels, the stores' other labels that name a level, and
  * always the machines. A label whose domains are the machines stands for both. Stores are a level where a machine has several.
  */
-export function failureLevels(locationLabels: readonly string[], where: Whereabouts): FailureLevel[] {
+export const failureLevels = rememberedPair(levelsOf);
+
+function levelsOf(locationLabels: readonly string[], where: Whereabouts): readonly FailureLevel[] {
   const machines = machineDomains(where);
   const labels = levelKeys(locationLabels, where)
     .map((keys) => ({ level: keys.at(-1) ?? '', domains: labelDomains(keys, where), isMachine: false }))

@@ -1,3 +1,4 @@
+import { remembered } from '../../../base/collections/remembered';
 import type { Node } from '../nodes';
 
 /** What an answer is about: stores that hold voters, TiFlash, PD members and TiDB servers. */
@@ -8,7 +9,7 @@ export interface Whereabouts {
   readonly tidb: readonly Node[];
 }
 
-export function whereabouts(nodes: readonly Node[]): Whereabouts {
+export const whereabouts = remembered((nodes: readonly Node[]): Whereabouts => {
   const ofRole = (wanted: Node['role']) => nodes.filter(({ role }) => role === wanted);
   return { stores: ofRole('tikv'), tiflash: ofRole('tiflash'), pd: ofRole('pd'), tidb: ofRole('tidb') };
-}
+});
