@@ -105,7 +105,9 @@ export class Search {
       const level = fewest((tried) => accepts(at(tried)), Math.ceil(first * Math.max(1, ...excess)), most);
       counts = at(level ?? most);
       if (level === undefined) return { counts, fleet: this.fleetWith(counts), isAccepted: false };
-      counts = this.traded(this.trimmedOrder(counts, this.sites, accepts), accepts);
+      // The level is that of the sites which need most. Those that need far less would come down from it step by step.
+      const start = (sites: readonly Site[]) => (guess(sites) < level / 2 ? guess(sites) : machinesMost);
+      counts = this.traded(this.trimmedOrder(counts, this.sites, accepts, start), accepts);
     }
     for (const [component, own] of groupBy(this.sites, (site) => site.component)) {
       if (!knowsLoad(demand, component) || fillsUnknownDisks(demand, component)) continue;
@@ -119,11 +121,16 @@ export class Search {
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
 
-  /** Without the new machines that these sites can spare. */
-  private trimmedOrder(start: Counts, sites: readonly Site[], accepts: Accepts): Counts {
+  /** Without the new machines that these sites can spare. `guess` is where the search of alike sites begins. */
+  private trimmedOrder(
+    start: Counts,
+    sites: readonly Site[],
+    accepts: Accepts,
+    guess = (_: readonly Site[]) => machinesMost,
+  ): Counts {
     let counts = start;
     for (const alike of groupBy(sites, hardwareKey).values())
-      counts = this.trimmed(counts, alike, ({ present }) => present, accepts, machinesMost);
+      counts = this.trimmed(counts, alike, ({ present }) => present, accepts, guess(alike));
     return counts;
   }
 
