@@ -1,6 +1,6 @@
 /** How much of each resource the busiest node uses. */
 
-import { append, groupBy } from '../../base/collections/maps';
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Resource } from '../results/resource';
@@ -38,15 +38,15 @@ interface Row {
 }
 
 /** Not kept: a search tries thousands of situations, and their rows would fill the memory. */
-function rowsOf(situation: Situation): Map<Resource, Row[]> {
-  const rows = new Map<Resource, Row[]>();
+function rowsOf(situation: Situation, resource: Resource): Row[] {
+  const rows: Row[] = [];
   for (const { group, shares } of situation)
-    for (const pool of group.pools) {
-      const users = those(shares, ({ index }) => pool.users.includes(index));
-      append(rows, pool.resource, { group, pool, users });
-    }
+    for (const pool of poolsByResource(group.pools).get(resource) ?? [])
+      rows.push({ group, pool, users: those(shares, ({ index }) => pool.users.includes(index)) });
   return rows;
 }
+
+const poolsByResource = remembered((pools: readonly Pool[]) => groupBy(pools, ({ resource }) => resource));
 
 /** `filter`, without a copy where all pass. Most machines run one process. */
 function those(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
@@ -103,15 +103,19 @@ export function isBeyond(use: number, limit: number): boolean {
 const byResource = remembered((loads: readonly Load[]) => groupBy(loads, ({ work }) => work.resource));
 
 function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
-  const rows = rowsOf(situation);
-  const own = byResource(loads);
-  const disks = peaksOn(rows.get('disk-space') ?? [], own.get('disk-space') ?? [], 1);
+  const disks = diskPeaksOf(situation, loads);
   const fullness = fullnessOf(disks);
   const peaks: Peak[] = [];
-  own.forEach((sharing, resource) => {
-    peaks.push(...(resource === 'disk-space' ? disks : peaksOn(rows.get(resource) ?? [], sharing, fullness)));
+  byResource(loads).forEach((sharing, resource) => {
+    peaks.push(
+      ...(resource === 'disk-space' ? disks : peaksOn(rowsOf(situation, resource), sharing, fullness)),
+    );
   });
   return peaks;
+}
+
+function diskPeaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
+  return peaksOn(rowsOf(situation, 'disk-space'), byResource(loads).get('disk-space') ?? [], 1);
 }
 
 /** How near TiKV's fullest disk is to its limit, 0..1. */
@@ -123,9 +127,8 @@ function fullnessOf(disks: readonly Peak[]): number {
 
 /** The part of one of the loads' works that each process gets, 0..1. */
 export function partsOf(situation: Situation, loads: readonly Load[], work: Work): (share: Share) => number {
-  const rows = rowsOf(situation);
-  const disks = peaksOn(rows.get('disk-space') ?? [], byResource(loads).get('disk-space') ?? [], 1);
-  return drawerOf({ work, amount: 1, perNode: 0 }, rows.get(work.resource) ?? [], fullnessOf(disks)).drawn;
+  const fullness = fullnessOf(diskPeaksOf(situation, loads));
+  return drawerOf({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).drawn;
 }
 
 /** Of the loads on one resource. */
