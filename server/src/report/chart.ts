@@ -40,6 +40,10 @@ export interface Chart {
   readonly ticks: readonly Tick[];
   /** The axis ends at the next round number. */
   readonly yMost: number;
+  /** Lines leave the plot at its top. Otherwise they run along it. */
+  readonly isCut?: true;
+  /** Of the plot. An overlay needs the usual `height`. */
+  readonly heightPx?: number;
   readonly yLabel: (y: number) => string;
   readonly limits?: readonly Limit[];
   /** Drawn over the plot. */
@@ -60,10 +64,11 @@ export function roundTicks(most: number, count = 4): number[] {
   return Array.from({ length }, (_, at) => Number((at * step).toPrecision(12)));
 }
 
-export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], overlay }: Chart): Markup {
+export function lineChart(chart: Chart): Markup {
+  const { label, series, ticks, yMost, isCut, heightPx = height, yLabel, limits = [], overlay } = chart;
   const values = roundTicks(yMost);
   const top = values.at(-1) ?? yMost;
-  const y = (value: number) => round(height * (1 - Math.min(1, value / top)));
+  const y = (value: number) => round(heightPx * (1 - (isCut ? value : Math.min(top, value)) / top));
   const across = (value: number, look: string) =>
     html`<line class="${look}" x2="100%" y1="${y(value)}" y2="${y(value)}"/>`;
   const grid = values.map(
@@ -73,19 +78,19 @@ export function lineChart({ label, series, ticks, yMost, yLabel, limits = [], ov
   const lines = series.map((one) => {
     const line = path(one, y);
     const area = one.look.includes('area')
-      ? html`<path class="${one.look} band" d="${line}V${height}H0Z"/>`
+      ? html`<path class="${one.look} band" d="${line}V${heightPx}H0Z"/>`
       : undefined;
     return html`${area}<path class="${one.look}" d="${line}"/>`;
   });
   // A label stands below its line where a curve ends above it, or another label needs the room.
   const ends = [...series.map(({ points }) => points.at(-1)?.y ?? 0), ...limits.map((limit) => limit.y)];
   const isBelow = (value: number) =>
-    limits.every((other) => other.y >= value) && ends.some((end) => end > value) && y(value) < height - 18;
+    limits.every((other) => other.y >= value) && ends.some((end) => end > value) && y(value) < heightPx - 18;
   const marks = limits.map(
     (limit) =>
       html`<g class="limit ${limit.look}">${across(limit.y, 'dashed')}<text ${limit.isLeft ? html`x="6"` : html`class="end" x="100%"`} y="${y(limit.y) + (!limit.isLeft && isBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
   );
-  return html`<div class="chart"><svg width="100%" height="${height}" role="img" aria-label="${label}">${grid}<svg viewBox="0 0 1000 ${height}" preserveAspectRatio="none">${lines}</svg>${marks}${axis(ticks)}</svg>${overlay}</div>`;
+  return html`<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${label}">${grid}<svg${isCut && html` class="cut"`} viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${lines}</svg>${marks}${axis(ticks, heightPx)}</svg>${overlay}</div>`;
 }
 
 /** The labels that fit below a plot of that height, for each width of the chart. */

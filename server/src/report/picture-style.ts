@@ -20,7 +20,7 @@ const withFailed = '.topology:is([data-present], :not(.choosing))';
 export const pictureStyle = `
 .topology { position: relative; }
 .cards { display: flex; flex-wrap: wrap; gap: 10px; }
-.card { flex: 1 1 180px; min-width: 0; padding: 8px 12px 12px; border: 1px solid color-mix(in srgb, var(--fg) 24%, var(--bg)); border-radius: 8px; }
+.card { flex: 1 1 150px; min-width: 0; padding: 8px 12px 12px; border: 1px solid color-mix(in srgb, var(--fg) 24%, var(--bg)); border-radius: 8px; }
 .card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
 .card > small { display: block; margin-bottom: 8px; font-size: 12px; }
 .bucket { margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--purple) 45%, var(--bg)); border-radius: 8px;
@@ -94,6 +94,7 @@ h4 + .legend { margin-top: 0; }
 .legend .band { border-top-width: 10px; opacity: .18; }
 .chart { position: relative; margin: 18px 8px 54px 56px; container-type: inline-size; }
 .chart svg { display: block; overflow: visible; }
+.chart .cut { overflow: hidden; }
 .chart text { fill: var(--faint); font-size: 11.5px; }
 .chart .middle { text-anchor: middle; }
 .chart .end { text-anchor: end; }

@@ -1,4 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { toEnd } from '#core/base/steps';
+import { WhatIf } from '#core/commands/what-if/what-if';
+import { openWorkspace } from '#core/workspace/workspace';
 import { limitChart } from '#server/report/capacity/curve';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
@@ -34,6 +37,27 @@ describe('the capacity in the report', () => {
       const drawn = series?.filter(({ look }) => !look.includes('band')) ?? [];
       assert.equal(drawn.map(({ look }) => look).join(', '), lines);
       assert.equal(Math.max(...drawn.flatMap(({ points }) => points.map(({ x }) => x))), 1);
+    });
+  }
+
+  for (const [growth, data] of [
+    ['10 GB/day', 1e11],
+    ['10 %/year', 2e12],
+    ['0 GB/day', 2e12],
+  ] as const) {
+    it(`draws the files with ${growth} across the whole axis of a what-if`, () => {
+      const plan = `workload: { data: 1 TB, growth: ${growth} }\nhardware: { default: { cpu: 16, memory: 256 GiB, disk: 1 TB } }`;
+      const workspace = openWorkspace([
+        { path: 'topology.yaml', text: topologyText(3, 2) },
+        { path: 'topology.plan.yaml', text: plan },
+      ]);
+      const [cluster] = workspace.clusters;
+      assert.ok(cluster);
+      const tried = toEnd(new WhatIf(workspace, cluster, { language: 'en' }).comparing({ data, growth: 0.2 }));
+      assert.ok(tried.ok && tried.result.after.size?.curve);
+      const before = tried.result.before.size?.curve ?? undefined;
+      const chart = limitChart(tried.result.after.size.curve, 'en', { before });
+      assert.equal(chart?.series.find(({ look }) => look === 'hint dashed')?.points.at(-1)?.x, 1);
     });
   }
 

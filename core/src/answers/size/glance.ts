@@ -12,10 +12,10 @@ import { countersOf, usualHorizon as horizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { hotDataInputs } from './figures/hot-data';
 import { figureRows } from './figures/rows';
-import { limitCurve } from './limit-curve';
+import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount, ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
-import { figureOf, judgeOrders, type SizeOptions } from './size';
+import { figureOf, judgeOrders } from './size';
 
 /** The figures that stand below the bars. None of them depends on a count. */
 const ownFigures =
@@ -27,7 +27,7 @@ const ownFigures =
  */
 export function glanceAtSize(
   described: Description,
-  options: Omit<SizeOptions, 'horizon'>,
+  options: Omit<CurveOptions, 'horizon'>,
 ): Result<SizeGlance> {
   const { language, today } = options;
   const { demand } = described;
@@ -59,7 +59,7 @@ export function glanceAtSize(
       ...(ownFigures.test(row.name) ? figureOf(context, own, row, '') : []),
       ...(row.name === 'storage.provisioned' ? figureOf(context, second, row, `@${other}`) : []),
     ]),
-    curve: limitCurve(described, counters, orders, { horizon, language, today }),
+    curve: limitCurve(described, counters, orders, { ...options, horizon }),
   };
   return { ok: true, result: withOutageFirst(result, described, language) };
 }

@@ -19,10 +19,12 @@ import type { Counter } from './count-nodes';
 import { dateAfter, monthName } from './dates';
 import type { Order } from './order';
 
-interface CurveOptions {
+export interface CurveOptions {
   readonly horizon: number;
   readonly language: Language;
   readonly today?: string | undefined;
+  /** For a curve that is drawn behind others, on their axis. */
+  readonly withSequel?: boolean;
 }
 
 /** A curve has this many equal steps of whole months. */
@@ -33,7 +35,7 @@ export function limitCurve(
   cluster: Description,
   counters: readonly Counter[],
   orders: readonly Order[],
-  { horizon, language, today }: CurveOptions,
+  { horizon, language, today, withSequel }: CurveOptions,
 ): LimitCurve | null {
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
@@ -61,7 +63,17 @@ export function limitCurve(
   });
   const date = dateAfter(today, deciding.month);
   const when = { date, name: monthName({ month: deciding.month ?? 0, date }) };
-  return { ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, when), points };
+  const curve = { ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, when), points };
+  if (!withSequel) return curve;
+  const sequel = halfYearsAfter(points.at(-1)?.month ?? 0).map((month) => ({
+    month,
+    use: useOf(judged, usage, demand, { month, end: 'mid' }),
+  }));
+  return { ...curve, sequel };
+}
+
+function halfYearsAfter(last: number): number[] {
+  return Array.from({ length: (monthsMost - last) / 6 }, (_, at) => last + 6 * (at + 1));
 }
 
 function judgedWith(counter: Counter, counts = counter.search.today): Counter & Judged {

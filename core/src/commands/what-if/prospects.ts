@@ -30,6 +30,8 @@ export interface ProspectOptions {
   readonly language: Language;
   /** `2027-06-30`. Without it, months are counted from now. */
   readonly today?: string | undefined;
+  /** Asks for the `sequel` of the curve. */
+  readonly withSequel?: boolean;
 }
 
 /** Asks `survive` and `size` about one cluster of a workspace. */

@@ -76,7 +76,7 @@ export class WhatIf {
     const made = yield* this.drafting(wanted);
     if (!made.ok) return made;
     const [start, draft] = [this.start(), made.result];
-    this.before ??= yield* prospectsOf(start.cluster, start.workspace, options);
+    this.before ??= yield* prospectsOf(start.cluster, start.workspace, { ...options, withSequel: true });
     const { before } = this;
     const isChanged = draft !== start;
     const after = isChanged ? yield* prospectsOf(draft.cluster, draft.workspace, options) : before;

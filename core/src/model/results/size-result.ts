@@ -176,6 +176,8 @@ export interface LimitCurve extends DecidingLimit {
     readonly use: Interval;
     readonly ordered?: number;
   }[];
+  /** The middle use after the last point, as far as any curve reaches. Only the "before" of a what-if has it. */
+  readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
 /** Data in bytes: one copy, before compression. */

@@ -5,9 +5,9 @@ export const barStyle = `
 .budget h4 small { font-size: 13px; }
 .budget p { margin-top: 2px; }
 .budget .sign { display: inline-block; font-size: 11px; }
-.gauge { display: block; width: 100%; height: 28px; overflow: visible; }
-.gauge.thin { height: 10px; margin-top: 4px; }
-.gauge div { height: 100%; container-type: inline-size; box-shadow: -1px 0 var(--bg) inset; font-size: 12px; line-height: 28px; white-space: nowrap; }
+.gauge { display: block; width: 100%; height: 24px; overflow: visible; }
+.gauge.thin { height: 7px; margin-top: 3px; }
+.gauge div { height: 100%; container-type: inline-size; box-shadow: -1px 0 var(--bg) inset; font-size: 12px; line-height: 24px; white-space: nowrap; }
 .gauge span { display: block; padding: 0 7px; overflow: hidden; text-overflow: ellipsis; }
 .gauge span::first-letter { text-transform: uppercase; }
 .gauge b { font-weight: 400; }

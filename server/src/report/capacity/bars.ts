@@ -105,7 +105,7 @@ function gauge(budget: Budget, scale: number, language: Language, kind?: 'thin')
   });
   const end =
     totalBytes !== null && totalBytes < scale
-      ? html`<line x1="${share(totalBytes)}" x2="${share(totalBytes)}" y1="-3" y2="${kind ? 13 : 31}"/>`
+      ? html`<line x1="${share(totalBytes)}" x2="${share(totalBytes)}" y1="-3" y2="${kind ? 10 : 27}"/>`
       : undefined;
   return html`<svg class="gauge ${kind}" aria-hidden="true">${parts}<rect width="${share(totalBytes ?? neededBytes.mid)}" height="100%" rx="2"/>${end}</svg>`;
 }

@@ -82,7 +82,7 @@ export function limitChart(
 ): Chart | undefined {
   const format = formatIn(language);
   const { limit, month: reached } = curve;
-  const before = (whatIf?.before?.points.length ?? 0) > 1 ? whatIf?.before : undefined;
+  const before = whatIf?.before;
   const all = [...curve.points, ...(before?.points ?? [])];
   // The axis is that of the what-if, so that its line has the whole width.
   const months = curve.points.at(-1)?.month || (before?.points.at(-1)?.month ?? 0);
@@ -99,7 +99,7 @@ export function limitChart(
   const band = [...line(({ use }) => use.low), ...line(({ use }) => use.high).reverse()];
   const series: Series[] = [
     ...(points.some(({ use }) => use.low < use.high) ? [{ look: looks.range, points: band }] : []),
-    ...(old ? [{ look: looks.before, points: old }] : []),
+    ...(old && old.length > 1 ? [{ look: looks.before, points: old }] : []),
     ...(last.ordered === undefined || whatIf
       ? []
       : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
@@ -123,8 +123,14 @@ export function limitChart(
         : []),
       ...[0, 1, 0.5, 0.25, 0.75].map((share) => tick(months * share)),
     ],
-    // The upper end of a wide range would flatten the line.
-    yMost: Math.max(limit * 1.1, last.use.mid, Math.min(1, last.use.high), old?.at(-1)?.y ?? 0),
+    // What comes long after the limit would flatten the lines.
+    yMost: Math.max(
+      limit * 1.1,
+      Math.min(1, last.use.high),
+      ...all.filter(({ month }) => month === 0).map(({ use }) => use.mid * 1.1),
+    ),
+    isCut: true,
+    heightPx: 100,
     yLabel: (share) => percent(share, language),
     limits: [
       {
@@ -138,8 +144,9 @@ export function limitChart(
 }
 
 /** The middle line of a curve on an axis of so many months, cut where the axis ends. */
-function upTo({ points }: LimitCurve, months: number): Point[] {
-  const line = points.map(({ month, use }) => ({ x: month / months, y: use.mid }));
+function upTo({ points, sequel = [] }: LimitCurve, months: number): Point[] {
+  const uses = [...points.map(({ month, use }) => ({ month, use: use.mid })), ...sequel];
+  const line = uses.map(({ month, use }) => ({ x: month / months, y: use }));
   const inside = line.filter(({ x }) => x <= 1);
   const [from, to] = [inside.at(-1), line[inside.length]];
   if (from === undefined || to === undefined) return inside;

@@ -7,12 +7,12 @@ export const whatIfStyle = `
 .what-if .budget :is(.legend, .note) { margin-top: 3px; font-size: 12px; line-height: 1.35; }
 .what-if .later { float: right; margin-left: 12px; }
 .what-if .legend { column-gap: 12px; }
-.what-if header { display: flex; gap: 8px; align-items: center; margin: 8px 0 6px; }
+.what-if header { display: flex; gap: 8px; align-items: center; margin: 6px 0 4px; }
 .what-if header h4 { margin: 0; }
 .what-if header h4 + * { margin-left: auto; }
 .what-if .apply, .what-if .apply:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
 .what-if .act[aria-disabled=true] { border-color: var(--line); background: none; color: var(--faint); cursor: default; }
-.dials { min-height: 122px; padding: 8px 14px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
+.dials { min-height: 114px; padding: 6px 14px 8px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
 .dials .note { margin-top: 4px; font-size: 12px; }
 .sliders, .steppers { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px 22px; }
 .reading { font-weight: 650; font-variant-numeric: tabular-nums; white-space: nowrap; }
@@ -34,16 +34,16 @@ export const whatIfStyle = `
 .slider input:focus-visible::-webkit-slider-thumb { outline: 2px solid var(--focus); outline-offset: 2px; }
 .slider input:focus-visible::-moz-range-thumb { outline: 2px solid var(--focus); outline-offset: 2px; }
 .slider input:active::-webkit-slider-thumb { box-shadow: 0 0 0 4px color-mix(in srgb, var(--link) 22%, transparent); }
-.steppers { margin-top: 4px; }
+.steppers { margin-top: 2px; }
 .stepper { display: grid; grid-template-columns: minmax(0, 1fr) 24px var(--reading, 84px) 24px; align-items: center; }
 .stepper label { line-height: 1.15; }
 .stepper .reading { text-align: center; white-space: normal; line-height: 12px; }
 .stepper button { height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; touch-action: manipulation; }
 .stepper button:hover { border-color: var(--link); }
 .stepper button[aria-disabled=true] { border-color: var(--line); color: var(--faint); opacity: .5; cursor: default; }
-.what-if .outlook { min-height: 76px; margin-top: 8px; }
+.what-if .outlook { min-height: 70px; margin-top: 8px; }
 .what-if .tiles { grid-template-columns: minmax(0, 1.4fr) repeat(2, minmax(0, 1fr)); gap: 8px; margin: 0; }
-.what-if .tiles > div { min-height: 76px; padding: 7px 14px; }
+.what-if .tiles > div { min-height: 70px; padding: 5px 14px; }
 .tiles .after { display: flex; gap: 6px; color: var(--fg); font-size: 16px; font-weight: 650; line-height: 1.3; }
 .tiles .after span::first-letter { text-transform: uppercase; }
 .tiles .after .value { margin: 0; font-size: inherit; }
@@ -64,9 +64,8 @@ export const whatIfStyle = `
   font-size: 11.5px; font-weight: 600; white-space: nowrap; }
 .capacity:not(:has(.what-if .tag)) h4.of-files { display: none; }
 .capacity:not(:has(.what-if .tag)) .tag.of-files { visibility: hidden; }
-.capacity:has(.what-if) > .about { display: inline-block; }
-.tag.of-files { background: color-mix(in srgb, var(--fg) 9%, var(--bg)); color: var(--fg); }
-:not(.about) + .tag.of-files { margin-left: 37px; }
+.capacity { display: flow-root; position: relative; }
+.tag.of-files { position: absolute; top: 5px; left: 37px; margin: 0; padding: 0; background: none; color: var(--faint); font-weight: 400; }
 h4.of-files { padding-top: 12px; border-top: 1px solid var(--line); }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
 main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=status]) { opacity: .35; }
