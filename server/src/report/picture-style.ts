@@ -35,6 +35,11 @@ button.name:hover { color: var(--link); text-decoration: underline; }
 .named > .row { display: flex; flex-wrap: wrap; gap: 0 2px; padding: 2px; border-radius: 6px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
 .named .name { padding: 0 3px; }
 .named .rows { display: block; }
+.card { container: card / inline-size; }
+@container card (max-width: 172px) {
+  .named > .row { flex-flow: column; align-items: center; padding-top: 0; }
+  .named .name { text-align: center; }
+}
 .squares, .machine { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; align-items: start; }
 .squares:has(.machine) { gap: 4px 7px; }
 .many { gap: 6px; }

@@ -42,6 +42,8 @@ export const palette = `
 
 /** The page's style sheet. Meaning never depends on colour alone. */
 export const pageStyle = `${palette}
+/* Some light themes give descriptions the colour of the text. */
+.vscode-light { --faint: oklch(from var(--vscode-descriptionForeground) max(l, .5) c h); }
 * { box-sizing: border-box; }
 html { scroll-padding-top: 130px; }
 [hidden] { display: none !important; }
@@ -111,7 +113,7 @@ h4 + .tiles { margin-top: 0; }
 .tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }
 .tiles .value { margin: 1px 0 3px; color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); font-size: 20px; font-weight: 650; line-height: 1.3; }
 .tiles .value::first-letter, .answer tbody th::first-letter { text-transform: uppercase; }
-.answers { grid-template-columns: repeat(auto-fit, minmax(min(100%, 250px), 1fr)); }
+.answers { grid-template-columns: repeat(auto-fit, minmax(min(100%, 220px), 1fr)); }
 .answers a { display: grid; grid-template-columns: auto 1fr; gap: 3px 8px; align-content: start; color: inherit; font-weight: 600; text-decoration: none; }
 .answers a:hover { border-color: var(--link); }
 .answers small { grid-column: 1 / -1; }
@@ -183,6 +185,12 @@ ${whatIfStyle}
   .tiles > div { padding: 8px 10px; }
   .tiles .value { font-size: 17px; }
   .verdict { font-size: 19px; }
+}
+@media (max-width: 660px) {
+  .tiles { gap: 6px; }
+  .tiles > div { padding: 7px 8px; }
+  .tiles .value { font-size: 15px; }
+  .toolbar .down { flex-basis: 100%; order: 1; }
 }
 @media (max-width: 540px) {
   main { padding: 0 14px 24px; --below-header: 74px; }

@@ -1,7 +1,8 @@
 /** The part of the style sheet for the bars of the budgets. */
 export const barStyle = `
-.budget { margin-top: 18px; }
-.budget h4 { margin: 0 0 6px; }
+.budget { display: flex; flex-wrap: wrap; align-items: baseline; align-content: start; column-gap: 12px; margin-top: 18px; }
+.budget > :not(h4, .later) { flex-basis: 100%; }
+.budget h4 { margin: 0 auto 6px 0; }
 .budget h4 small { font-size: 13px; }
 .budget p { margin-top: 2px; }
 .budget .sign { display: inline-block; font-size: 11px; }
@@ -17,7 +18,7 @@ export const barStyle = `
 .gauge line { stroke: var(--red); stroke-width: 2; }
 .budget + details { border-bottom: 1px solid var(--line); }
 .capacity .budget + details { margin-top: 12px; }
-.later { text-align: right; }
+.later::before { content: ""; display: inline-block; width: 14px; height: 4px; margin-right: 5px; background: var(--blue); vertical-align: middle; }
 .budget .legend { gap: 0 14px; margin-top: 6px; }
 .budget .legend i { width: 10px; height: 10px; margin-right: 5px; border: 1px solid color-mix(in srgb, var(--fg) 30%, var(--bg)); border-radius: 2px; vertical-align: -1px; }
 .shade-0 { background: color-mix(in srgb, var(--blue) 88%, var(--fg)); color: var(--bg); }

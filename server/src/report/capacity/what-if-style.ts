@@ -5,8 +5,7 @@ export const whatIfStyle = `
 .what-if .budget { margin-top: 10px; }
 .what-if .budget h4 { margin-bottom: 3px; }
 .what-if .budget :is(.legend, .note) { margin-top: 3px; font-size: 12px; line-height: 1.35; }
-.what-if .later { float: right; margin-left: 12px; }
-.what-if .legend { column-gap: 12px; }
+.what-if .legend { column-gap: 11px; }
 .what-if header { display: flex; gap: 8px; align-items: center; margin: 6px 0 4px; }
 .what-if header h4 { margin: 0; }
 .what-if header h4 + * { margin-left: auto; }
@@ -59,7 +58,7 @@ export const whatIfStyle = `
 .what-if .line .sign { font-size: 11px; }
 .what-if .below > h4:first-child { float: left; margin: 8px 20px 0 0; }
 .what-if .below > .legend { float: left; margin: 0; padding-top: 9px; }
-.what-if .below > .chart { clear: both; top: 12px; margin-top: 0; margin-bottom: 66px; }
+.what-if .below > .chart { clear: both; top: 10px; margin-top: 0; margin-bottom: 64px; }
 .tag { margin-left: 8px; padding: 0 7px; border-radius: 9px; background: color-mix(in srgb, var(--link) 10%, var(--bg)); color: color-mix(in srgb, var(--link) 80%, var(--fg));
   font-size: 11.5px; font-weight: 600; white-space: nowrap; }
 .capacity:not(:has(.what-if .tag)) h4.of-files { display: none; }
