@@ -47,6 +47,9 @@ const settings = {
   'workbench.tips.enabled': false,
 };
 
+/** The palette is slow to open, and the steps close their editors often. */
+const keybindings = [{ key: 'ctrl+alt+f9', command: 'workbench.action.closeAllEditors' }];
+
 /** A running VS Code with the extension installed, on a copy of the samples. */
 export interface Editor {
   readonly url: string;
@@ -65,6 +68,7 @@ export async function startEditor(vsix: string, samples: string): Promise<Editor
   cpSync(samples, workspace, { recursive: true });
   mkdirSync(join(home, 'user/User'), { recursive: true });
   writeFileSync(join(home, 'user/User/settings.json'), JSON.stringify(settings));
+  writeFileSync(join(home, 'user/User/keybindings.json'), JSON.stringify(keybindings));
   writeFileSync(join(home, 'config.yaml'), '');
 
   const profile = [

@@ -286,8 +286,10 @@ export class Workbench {
   }
 
   async closeAll(): Promise<void> {
-    await this.runCommand('View: Close All Editors');
-    await this.page.locator('.tab').waitFor({ state: 'detached' });
+    await this.untilDone('the editors are not closed', async () => {
+      await this.page.keyboard.press('Control+Alt+F9');
+      await this.page.locator('.tab').first().waitFor({ state: 'detached', timeout: retryMs });
+    });
   }
 
   async screenshot(name: string): Promise<void> {
