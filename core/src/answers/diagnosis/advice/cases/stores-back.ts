@@ -9,7 +9,7 @@ const messages = {
     'zh-cn': '恢复 {stores}。',
   },
   replaced: {
-    en: 'Bring back {stores}. Otherwise their data takes up space on the other stores.',
+    en: 'Bring back {stores}. Otherwise the rebuilt copies take up space on the other stores.',
     'zh-cn': '恢复 {stores}，否则其数据会占用其他 store 的空间。',
   },
   others: {
