@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { Description } from '../description/describe';
-import { type Neighbours, neighboursOf } from './disk/neighbours';
+import type { Neighbours } from '../description/neighbours';
 import type { Fleet, Group } from './fleet';
 
 /** A disk that its neighbours fill keeps this share of its weight, so that the copies always have a place. */
@@ -10,7 +10,7 @@ const leastWeight = 1e-3;
 
 /** The fleet whose disks hold the neighbours' parts of their space budgets. */
 export function withNeighbours(fleet: Fleet, cluster: Description): Fleet {
-  const neighbours = neighboursOf(cluster);
+  const { neighbours } = cluster;
   if (neighbours.size === 0) return fleet;
   const usable = cluster.demand.sheet.value('usable_share')?.mid || 1;
   const groups = fleet.groups.flatMap((group) => {

@@ -31,6 +31,7 @@ import { type Standings, standingsOf } from './facts';
 import { hardwareOf, type NodeHardware } from './hardware';
 import { likelyCluster, unknownFactMessages } from './likely';
 import { messages } from './messages';
+import { besideNeighbours, type Neighbours, neighboursOf } from './neighbours';
 import { deadMembers, type Node, nodesOf } from './nodes';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
@@ -76,6 +77,8 @@ export interface Description {
   /** In the order of the files; the view has them by id. */
   readonly stores: readonly DescribedStore[];
   readonly storeById: ReadonlyMap<number, DescribedStore>;
+  /** What TiDB, PD, TiCDC and monitoring take of the stores' disks, by the store's address. */
+  readonly neighbours: ReadonlyMap<string, Neighbours>;
   readonly schedulers: Schedulers;
   readonly storeLimits: StoreLimits;
   /** Of TiKV. */
@@ -166,8 +169,13 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     splitBytes,
     schedulers: schedulers.running,
   });
+  const dumps = dumpsOf(cluster);
+  const neighbours = neighboursOf({ stores: at.stores, demand });
+  // A measured fill includes the neighbours, and so does an assumed one.
+  const stores =
+    dumps.includes('store') || data.isAssumed ? at.stores : besideNeighbours(at.stores, neighbours);
   const view = clusterView({
-    stores: at.stores.map(({ store }) => store),
+    stores: stores.map(({ store }) => store),
     nowMs: at.nowMs,
     config,
     profile: profileOf(version),
@@ -193,8 +201,9 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     unknownLabels: unknown,
     openIsolation: open,
     view,
-    stores: at.stores,
-    storeById: new Map(at.stores.map((described) => [described.store.id, described])),
+    stores,
+    storeById: new Map(stores.map((described) => [described.store.id, described])),
+    neighbours,
     schedulers,
     storeLimits: storeLimitsOf(cluster),
     diskReserve: diskReserveOf(cluster),
@@ -208,7 +217,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     raftstore: raftstoreOf(cluster),
     requests: requestsOf(cluster, plan),
     snapshotBytesPerSecond: snapshotBytesPerSecond(cluster),
-    dumps: dumpsOf(cluster),
+    dumps,
     ...(isolation === asked.replication.isolationLevel ? {} : { refusedIsolation: isolation }),
     ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
     refusedRules: ruled.assumptions.filter(({ template }) => template === messages.rulesRefused),

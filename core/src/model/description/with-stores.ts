@@ -4,6 +4,7 @@ import { blankStore, type Store } from '../../engines/placement/model/store';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
 import type { Description } from './describe';
 import { messages } from './messages';
+import { besideNeighbours } from './neighbours';
 import { type DescribedStore, filled, plannedFill } from './stores';
 
 /** The same cluster with these stores. */
@@ -46,7 +47,11 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
     });
   const nodes = [...cluster.nodes, ...other.nodes.filter(({ id }) => !known.has(id))];
   const hardware = new Map([...other.hardware, ...cluster.hardware]);
-  return withStores({ ...cluster, nodes, hardware }, [...cluster.stores, ...added]);
+  const neighbours = new Map([
+    ...[...other.neighbours].filter(([id]) => !known.has(id)),
+    ...cluster.neighbours,
+  ]);
+  return withStores({ ...cluster, nodes, hardware, neighbours }, [...cluster.stores, ...added]);
 }
 
 /** With TiKV's disks full to the share `fill`, or with so many Regions. Both outrank the plan and the dumps. */
@@ -70,15 +75,18 @@ export function withAmount(
     isAssumed: fill === undefined && cluster.data.isAssumed,
   };
   const held = plannedFill({ data, copies }, tikv.length);
-  const stores = cluster.stores.map((one) =>
-    tikv.includes(one)
-      ? { ...one, store: { ...one.store, ...filled(capacityOf(one), held, sharing(one)) } }
-      : one,
+  // A given fill is that of the whole disk, and so is an assumed one.
+  const neighbours: Description['neighbours'] =
+    fill === undefined && !data.isAssumed ? cluster.neighbours : new Map();
+  const refilled = besideNeighbours(
+    tikv.map((one) => ({ ...one, store: { ...one.store, ...filled(capacityOf(one), held, sharing(one)) } })),
+    neighbours,
   );
+  const stores = cluster.stores.map((one) => refilled[tikv.indexOf(one)] ?? one);
   const outdated: readonly unknown[] = fill === undefined ? [] : [messages.fillUnknown, messages.evenFill];
   const assumptions = cluster.assumptions.filter(({ template }) => !outdated.includes(template));
   const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
-  return withStores({ ...cluster, data, dumps, assumptions, regions: undefined }, stores);
+  return withStores({ ...cluster, data, dumps, assumptions, neighbours, regions: undefined }, stores);
 }
 
 /** As many as there are, unless TiKV would have split them. */

@@ -303,7 +303,8 @@ export class World {
     // Other stores may share the disk.
     for (const neighbour of this.onDisk[storeIndex] ?? []) {
       const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
-      free -= this.momentOf(neighbour).usedBytes - usedBefore;
+      const other = isCounted ? 0 : (this.otherBytes[neighbour] ?? 0);
+      free -= this.momentOf(neighbour).usedBytes - usedBefore + other;
     }
     return free - (this.foreignBytes.get(storeIndex) ?? 0);
   }

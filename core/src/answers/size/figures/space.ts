@@ -8,8 +8,8 @@ import { namesIn } from '../../../engines/formula/expression';
 import { derived } from '../../../engines/formula/formula';
 import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import { partTitle } from '../../../model/budgets/part-names';
-import { bytesBy, bytesIn, type DiskPart } from '../../../model/capacity/disk/part';
 import type { Figure } from '../../../model/results/size-result';
+import { bytesBy, bytesIn, type DiskPart } from '../../../model/sizing/disk/part';
 import { computed, type FigureContext, figure } from './figure';
 
 const totals = {

@@ -1,10 +1,10 @@
 /** What the copies of Regions take: on the disk of a TiKV or TiFlash store, and in TiFlash's bucket. */
 
 import type { Template } from '../../../base/messages/message';
-import { grownPart } from '../../capacity/disk/grown-part';
-import { type DiskPart, type Factor, formulaPart } from '../../capacity/disk/part';
 import type { Room } from '../../capacity/room';
 import type { Demand } from '../../sizing/demand';
+import { grownPart } from '../../sizing/disk/grown-part';
+import { type DiskPart, type Factor, formulaPart } from '../../sizing/disk/part';
 
 const titles = {
   held: { en: 'This store’s share of all copies', 'zh-cn': '该节点承担的副本比例' },

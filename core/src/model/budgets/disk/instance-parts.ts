@@ -3,11 +3,11 @@
 import { cached } from '../../../base/collections/maps';
 import type { Instance } from '../../../input/cluster/cluster';
 import { placedFleetOf } from '../../capacity/assumed-domains';
-import { ownPartsReader } from '../../capacity/disk/own-parts';
-import type { DiskPart } from '../../capacity/disk/part';
 import { type Room, roomsOf } from '../../capacity/room';
 import type { Description } from '../../description/describe';
 import { componentOf } from '../../sizing/components';
+import { ownPartsReader } from '../../sizing/disk/own-parts';
+import type { DiskPart } from '../../sizing/disk/part';
 import { storeParts } from './copies';
 
 const noRoom: Room = { held: 0, repair: 0 };
@@ -19,7 +19,7 @@ export function partsReader(
 ): (instance: Instance) => readonly DiskPart[] {
   const { demand } = cluster;
   const rooms = roomsOf(placedFleetOf(cluster));
-  const ownParts = ownPartsReader(cluster, month);
+  const ownParts = ownPartsReader(cluster.demand, month);
   const known = new Map<string, DiskPart[]>();
   return (instance) => {
     const component = componentOf(instance);

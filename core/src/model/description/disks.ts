@@ -1,11 +1,18 @@
 /** Which instances write to which disk, and how large it is. */
 
-import { groupBy } from '../../../base/collections/maps';
-import { remembered } from '../../../base/collections/remembered';
-import { sum } from '../../../base/collections/sum';
-import type { Role } from '../../../base/facts/roles';
-import type { Instance } from '../../../input/cluster/cluster';
-import type { Description } from '../../description/describe';
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import type { Role } from '../../base/facts/roles';
+import type { Instance } from '../../input/cluster/cluster';
+import type { Demand } from '../sizing/demand';
+import type { DescribedStore } from './stores';
+
+/** The parts of a description that say who writes to which disk. */
+export interface Writers {
+  readonly stores: readonly DescribedStore[];
+  readonly demand: Demand;
+}
 
 export interface Disk {
   /** In the order of the file. */
@@ -17,7 +24,7 @@ export interface Disk {
 const writers: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'monitoring'];
 
 /** Two instances of a machine share a disk where the plan names the same one for both, or where a dump shows it. */
-export const usedDisks = remembered(({ stores, demand }: Description): Disk[] => {
+export const usedDisks = remembered(({ stores, demand }: Writers): Disk[] => {
   const instances = demand.subject.cluster.instances.filter(({ role }) => writers.includes(role));
   const storeOf = new Map(stores.map((store) => [store.node.id, store]));
   const onMachine = groupBy(instances, ({ host, id }) => host?.value ?? id);

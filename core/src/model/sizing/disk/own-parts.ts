@@ -10,10 +10,10 @@ import type { Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
 import { keptDays } from '../../../input/formats/operator/monitors';
 import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
-import type { Description } from '../../description/describe';
 import type { DiskPartName } from '../../results/budget';
-import { sources } from '../../sizing/assumptions';
-import { value } from '../../sizing/given';
+import { sources } from '../assumptions';
+import type { Demand } from '../demand';
+import { value } from '../given';
 import { grownPart } from './grown-part';
 import { type DiskPart, type Factor, formulaPart } from './part';
 
@@ -22,10 +22,7 @@ const sizeKey = 'storage_retention_size';
 const daySeconds = 86_400;
 
 /** Reads the parts in `month` that do not depend on where PD puts the copies. Not for TiKV, nor TiFlash without S3. */
-export function ownPartsReader(
-  { demand }: Description,
-  month: number,
-): (instance: Instance) => readonly DiskPart[] {
+export function ownPartsReader(demand: Demand, month: number): (instance: Instance) => readonly DiskPart[] {
   const { sheet, subject } = demand;
   const tiflashSettings = instanceSettings(subject.cluster, 'tiflash');
   const known = new Map<string, DiskPart[]>();

@@ -2,9 +2,9 @@
 
 import type { Template } from '../../../base/messages/message';
 import type { DiskPartName } from '../../results/budget';
-import { sources } from '../../sizing/assumptions';
-import type { Demand } from '../../sizing/demand';
-import { type Grower, grown } from '../../sizing/growing';
+import { sources } from '../assumptions';
+import type { Demand } from '../demand';
+import { type Grower, grown } from '../growing';
 import { bytesBy, type DiskPart, type Factor } from './part';
 
 const titles = {

@@ -5,8 +5,8 @@ import type { Template } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { DiskPartName } from '../../results/budget';
-import type { End } from '../../sizing/growing';
-import { lazily } from '../../sizing/intervals';
+import type { End } from '../growing';
+import { lazily } from '../intervals';
 
 /** A number that follows from the cluster, and not from a formula. */
 export interface Factor {
