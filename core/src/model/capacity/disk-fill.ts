@@ -8,7 +8,7 @@ import type { Demand, Outlook } from '../sizing/demand';
 import type { End } from '../sizing/growing';
 import { placedFleetOf } from './assumed-domains';
 import { coarsened } from './coarsen';
-import { firstOfEachKind, withoutOne } from './failures';
+import { failuresOn, firstOfEachKind } from './failures';
 import { fleetInService } from './in-service';
 import { allUp } from './judge';
 import { type Situation, situationOf } from './shares';
@@ -17,8 +17,8 @@ import { excessOf, isBeyond, loadsOf } from './usage';
 
 /** A century. */
 const monthsMost = 1200;
-/** Placing the data anew for more kinds of machine would slow a keystroke. */
-const machinesMost = 8;
+/** Placing the data anew for more kinds of failure would slow a keystroke. */
+const failuresMost = 8;
 
 /** The share of a disk at which PD counts it as low on space. TiKV's placeholder file takes a part of it. */
 export function lowSpaceShare({ subject, sheet }: Demand): number {
@@ -36,34 +36,39 @@ export function monthFilled(cluster: Description, share: number, end: End): numb
 }
 
 export interface Shortage {
-  /** A TiKV on the machine. */
+  /** A TiKV that is lost. */
   readonly store: Node;
   /** The Regions whose copy finds no room, as a share of all. */
   readonly share: number;
 }
 
-/** The machine in service whose copies lack most room below `share` today, once it is lost. Undefined where all find room. */
-export function worstShortage(cluster: Description, share: number, end: End): Shortage | undefined {
+/** The store or machine in service whose copies lack most room below `share` today, once it is lost. Undefined where all find room. */
+export function worstShortage(
+  cluster: Description,
+  unit: 'process' | 'machine',
+  share: number,
+  end: End,
+): Shortage | undefined {
   const fleet = fleetInService(cluster);
   const { groups, rules } = coarsened(fleet);
-  const held = new Map(
-    allUp(fleet).map(({ group, shares }) => [
-      group,
-      sum(shares.map(({ component, room }) => (component === 'tikv' ? room : 0))),
-    ]),
-  );
+  const sharesOf = new Map(allUp(fleet).map(({ group, shares }) => [group, shares]));
   const beyond = (situation: Situation) => copiesBeyond(cluster.demand, situation, share, { month: 0, end });
   // With a store down the others may be too full already. That is not the doing of one more loss.
   const before = beyond(allUp(fleet));
   return firstOfEachKind(groups)
-    .sort((a, b) => (held.get(b) ?? 0) - (held.get(a) ?? 0))
-    .slice(0, machinesMost)
-    .flatMap((group): Shortage[] => {
-      const index = group.processes.find(({ component }) => component === 'tikv')?.index ?? -1;
-      const store = group.machines[0]?.[index];
-      if (store === undefined) return [];
-      const lacking = beyond(situationOf(rules, withoutOne(groups, group), true)) - before;
-      return isBeyond(lacking, 0) ? [{ store, share: Math.min(lacking, held.get(group) ?? 0) }] : [];
+    .flatMap((group) =>
+      failuresOn(groups, group, unit).flatMap(({ lost, survivors }) => {
+        const stores = lost.filter(({ component }) => component === 'tikv');
+        const store = group.machines[0]?.[stores[0]?.index ?? -1];
+        const held = sum(stores.map((one) => sharesOf.get(group)?.[group.processes.indexOf(one)]?.room ?? 0));
+        return store === undefined ? [] : [{ store, held, survivors }];
+      }),
+    )
+    .sort((a, b) => b.held - a.held)
+    .slice(0, failuresMost)
+    .flatMap(({ store, held, survivors }): Shortage[] => {
+      const lacking = beyond(situationOf(rules, survivors, true)) - before;
+      return isBeyond(lacking, 0) ? [{ store, share: Math.min(lacking, held) }] : [];
     })
     .sort((a, b) => b.share - a.share)[0];
 }

@@ -30,28 +30,36 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
     const place = [...lost[0].place].filter(([key, value]) => keys.includes(key) && !isAssumedValue(value));
     return { domain: pathOf(place), survivors: groups.filter((group) => !lost.includes(group)) };
   });
-  const narrow = oneOfEach(groups, kindOf).flatMap((group): SingleFailure[] => {
-    const others = withoutOne(groups, group);
-    const nodes = group.machines[0] ?? [];
-    if (unit === 'machine')
-      return [{ domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others }];
-    return group.processes.map((lost) => {
-      const node = nodes[lost.index];
-      return {
-        domain: node ? processDomain(node.role, node.id, node.name) : '',
-        survivors: [
-          ...others,
-          ...partOf(
-            group,
-            0,
-            1,
-            group.processes.filter((one) => one !== lost),
-          ),
-        ],
-      };
-    });
-  });
+  const narrow = oneOfEach(groups, kindOf).flatMap((group) => failuresOn(groups, group, unit));
   return [...wide, ...narrow];
+}
+
+export interface MachineFailure extends SingleFailure {
+  readonly lost: Group['processes'];
+}
+
+/** The failures on the first machine of a group: of the whole machine, or of each of its processes. */
+export function failuresOn(
+  groups: readonly Group[],
+  group: Group,
+  unit: 'process' | 'machine',
+): MachineFailure[] {
+  const others = withoutOne(groups, group);
+  const { processes } = group;
+  const nodes = group.machines[0] ?? [];
+  if (unit === 'machine')
+    return [
+      { domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others, lost: processes },
+    ];
+  return processes.map((lost) => {
+    const node = nodes[lost.index];
+    const left = processes.filter((one) => one !== lost);
+    return {
+      domain: node ? processDomain(node.role, node.id, node.name) : '',
+      survivors: [...others, ...partOf(group, 0, 1, left)],
+      lost: [lost],
+    };
+  });
 }
 
 /** One group of each kind. The failure of one of its machines stands for that of all others of the kind. */
@@ -60,7 +68,7 @@ export function firstOfEachKind(groups: readonly Group[]): Group[] {
 }
 
 /** The groups without the first machine of one of them. */
-export function withoutOne(groups: readonly Group[], group: Group): Group[] {
+function withoutOne(groups: readonly Group[], group: Group): Group[] {
   return [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
 }
 
