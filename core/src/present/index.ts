@@ -10,6 +10,7 @@ export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
 export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts';
 export { simulateSummary } from './summaries/simulate';
+export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';
 export { sizeSummary } from './summaries/size';
 export {

@@ -14,7 +14,7 @@ import {
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
-import { eventSentence } from '#core/present';
+import { eventSentence, repairBlock } from '#core/present';
 import type { Point, Tick } from './chart';
 import { allCurves, changes, type Shares } from './curves';
 
@@ -22,6 +22,7 @@ const messages = {
   back: { en: 'service is back', 'zh-cn': '服务恢复' },
   repairs: { en: 'repair starts', 'zh-cn': '开始补副本' },
   repaired: { en: 'repair is done', 'zh-cn': '副本补齐' },
+  blocked: { en: 'repair is blocked', 'zh-cn': '补副本受阻' },
   low: { en: 'low on space', 'zh-cn': '空间不足' },
   full: { en: 'full', 'zh-cn': '写满' },
   starts: { en: '{operation} starts', 'zh-cn': '{operation}开始' },
@@ -185,8 +186,8 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
         ...begins.slice(1),
         ...phases('endsMs', messages.ends),
         ...milestone(
-          repair?.bytes && repair.blockedBy.length === 0 ? repair.endsMs : undefined,
-          messages.repaired,
+          repair?.bytes ? repair.endsMs : undefined,
+          repairBlock(result) === undefined ? messages.repaired : messages.blocked,
         ),
         ...milestone(repair?.bytes ? repair.startsMs : undefined, messages.repairs),
         ...milestone(firstLow, messages.low),

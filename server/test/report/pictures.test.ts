@@ -56,12 +56,25 @@ describe('the drawing', () => {
 
 describe('the timeline', () => {
   const hardware = 'hardware: { default: { cpu: 16, memory: 64 GB, disk: 100 GB } }\n';
-  const run = (plan: string) => {
-    const [cluster] = reportData(topologyText(3, 2), { plan, fail: 'host=h3-2' }).clusters;
+  const run = (plan: string, fail = 'host=h3-2') => {
+    const [cluster] = reportData(topologyText(3, 2), { plan, fail }).clusters;
     const [result] = cluster?.simulations ?? [];
     assert.ok(cluster !== undefined && result !== undefined);
     return { result, instances: instancesIn(cluster.topology) };
   };
+
+  for (const [fail, mark] of [
+    ['host=h3-2', 'repair is done'],
+    ['host=h3-2,host=h1-2', 'repair is blocked'],
+  ])
+    it(`marks the end of the repair as the figure does, without ${fail}: ${mark}`, () => {
+      const { result } = run(`workload: { data: 20 GB }\n${hardware}`, fail);
+      const names = eventTicks(result, stopsOf([result]), 'en').map(({ event }) => event ?? '');
+      assert.deepEqual(
+        names.filter((name) => name.startsWith('repair is')),
+        [mark],
+      );
+    });
 
   it('stops at every event and at the worst moment, and names its marks', () => {
     const { result, instances } = run(`workload: { data: 20 GB }\n${hardware}`);
@@ -78,10 +91,10 @@ describe('the timeline', () => {
       momentAt(tMs, result, [], instances, 'en'),
     );
     assert.deepEqual(first?.states, { 11: 'failed' });
-    // The other store of the zone takes all copies.
+    // Every second store shares its disk with PD and TiDB. The other store of the zone takes all copies.
     assert.deepEqual(
       [first?.fills, last?.fills].map((fills) => fills?.replaceAll('-', '').slice(0, 5)),
-      ['22222', '22225'],
+      ['83838', '8383b'],
     );
   });
 

@@ -9,6 +9,7 @@ import type { FailureResult } from '../../model/results/results';
 import { recoveryOf, stopsService } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
+import { blockedRepair } from './blocked-repair';
 import { marked } from './parts';
 
 const messages = {
@@ -27,10 +28,7 @@ const messages = {
   notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
   automatic: { en: 'automatic', 'zh-cn': '自动' },
   together: { en: 'copies may share a machine', 'zh-cn': '副本可能同机' },
-  blocked: { en: 'blocked', 'zh-cn': '受阻' },
-  tiflashBlocked: { en: 'blocked for TiFlash', 'zh-cn': 'TiFlash 副本受阻' },
   tiflashUnknown: { en: 'unknown for TiFlash', 'zh-cn': 'TiFlash 副本未知' },
-  manual: { en: 'manual', 'zh-cn': '需人工处理' },
 } satisfies Record<string, Template>;
 
 /** `✓ stays up`, `✕ 11 % of data down`. `under`: the policies or rules of the data, where it is not the cluster's own. */
@@ -77,12 +75,15 @@ export function repairNote(
 /** `✓ automatic`, `▲ blocked`. It names TiFlash where only its replicas stay missing. */
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
-  if (failure.service.pd === 'lost' || failure.healing.outcome === 'no-quorum')
-    return marked('failed', format(messages.manual));
+  const blocked = (isOfTiflash?: boolean) => {
+    const { status, text } = blockedRepair(language, isOfTiflash);
+    return marked(status, text);
+  };
+  if (failure.service.pd === 'lost') return blocked();
   const recovery = recoveryOf(failure);
   const tiflash = failure.healing.tiflash?.outcome;
   if (tiflash !== undefined && (recovery === 'not-needed' || recovery === 'back')) {
-    if (tiflash === 'blocked') return marked('warning', format(messages.tiflashBlocked));
+    if (tiflash === 'blocked') return blocked(true);
     if (tiflash === 'unknown') return marked('unknown', format(messages.tiflashUnknown));
     return failure.heals
       ? marked('ok', format(messages.automatic))
@@ -98,6 +99,6 @@ export function repairCell(failure: FailureResult, language: Language): Value {
     case 'unknown':
       return marked('unknown', format(messages.unknown));
     case 'missing':
-      return marked('warning', format(messages.blocked));
+      return blocked();
   }
 }

@@ -11,8 +11,9 @@ import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
+import { blockedRepair } from './blocked-repair';
 import { type SummaryOptions, summaryOf } from './parts';
-import { blockReason } from './simulate/block-reason';
+import { repairBlock, withoutQuorum } from './simulate/block-reason';
 import { tiflashValue } from './simulate/tiflash';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
@@ -55,13 +56,6 @@ const messages = {
   noneExpected: { en: 'none expected', 'zh-cn': '预计无' },
   inSync: { en: 'the sites were in sync; check DR_STATE', 'zh-cn': '两个站点此前保持同步，请核对 DR_STATE' },
   repair: { en: 'Repair', 'zh-cn': '副本修复' },
-  noPd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
-  needsQuorum: {
-    en: 'PD cannot repair a Region without a quorum',
-    'zh-cn': 'PD 无法修复失去多数派的 Region',
-  },
-  blocked: { en: 'blocked', 'zh-cn': '受阻' },
-  tiflashBlocked: { en: 'blocked for TiFlash', 'zh-cn': 'TiFlash 副本受阻' },
   notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
   notStarted: { en: 'not started', 'zh-cn': '尚未开始' },
   within: { en: 'within the {time} simulated', 'zh-cn': '在模拟的 {time}内' },
@@ -243,10 +237,6 @@ function downtimeValue(
   return { text, note, status: goal?.ok === false || outage ? 'failed' : undefined };
 }
 
-function withoutQuorum({ unavailable }: SimulateResult): number {
-  return unavailable.at(-1)?.share ?? 0;
-}
-
 function lossValue(result: SimulateResult, language: Language): Value {
   const format = formatIn(language);
   const share = (value: number) => ({ share: percent(value, language) });
@@ -276,20 +266,9 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;
   const time = (ms: number) => ({ time: printDuration(ms, language) });
-  const blockedAs = (why: Template): Value => ({
-    text: format(messages.blocked),
-    status: 'warning',
-    note: format(why),
-  });
-  if (repair === null) return healsMs === undefined ? blockedAs(messages.noPd) : undefined;
-  if (withoutQuorum(result) > 0) return blockedAs(messages.needsQuorum);
-  const [blocked] = repair.blockedBy;
-  if (blocked !== undefined)
-    return {
-      text: format(blocked.tiflash ? messages.tiflashBlocked : messages.blocked),
-      status: 'warning',
-      note: format(blockReason(blocked.reason)),
-    };
+  const block = repairBlock(result);
+  if (block !== undefined) return { ...blockedRepair(language, block.isOfTiflash), note: format(block.why) };
+  if (repair === null) return undefined;
   const open = (text: Template): Value => ({
     text: format(text),
     status: 'warning',

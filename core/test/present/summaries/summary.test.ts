@@ -53,7 +53,7 @@ describe('the summary of survive', () => {
       [
         'one host | ✓ stays up | ✓ automatic | ',
         'one zone | ✓ stays up | ▲ blocked | ',
-        'two hosts | ✕ outage: PD loses its majority | ✕ manual | h10 (z1) + h20 (z2)',
+        'two hosts | ✕ outage: PD loses its majority | ▲ blocked | h10 (z1) + h20 (z2)',
       ],
       'regionwise simulate shop.yaml --fail zone=z1',
     ],
@@ -63,7 +63,7 @@ describe('the summary of survive', () => {
       [
         'one host | ✓ stays up | ✓ automatic | ',
         'one zone | ? stays up if PD does | ▲ blocked | ',
-        'two hosts | ✕ outage: PD loses its majority | ✕ manual | 10.0.1.99 + 10.0.2.99',
+        'two hosts | ✕ outage: PD loses its majority | ▲ blocked | 10.0.1.99 + 10.0.2.99',
       ],
       'Add the zone of 3 PD and 3 TiDB to the plan, as labels of their hosts.',
     ],
