@@ -2,6 +2,7 @@
 
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
+import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
@@ -102,7 +103,7 @@ export function isWorthReading(name: string, text: string): boolean {
 
 /**
  * Of the other files of a folder, those that say something of the cluster that a file describes or is about: the
- * rest of its manifests, the base of a scale-out file, rules and policies, the plans of these, and the scale-out
+ * rest of its manifests, its TidbMonitor, the base of a scale-out file, rules and policies, the plans of these, and the scale-out
  * files that add machines of those plans.
  */
 export function belonging<F extends ReadFile>(own: ReadFile, others: readonly F[]): readonly F[] {
@@ -142,9 +143,16 @@ function clustersFor<F extends ReadFile>(own: ReadFile, beside: readonly F[]): r
   if (kind === 'tiup-scale-out' || isPlacement(own)) return beside.filter(describesCluster);
   const seeds =
     kind === 'plan' ? beside.filter((file) => planOf(file) === own.parsed.path.toLowerCase()) : [];
-  const names = clusterNames([...clusters, ...seeds.flatMap(({ read }) => read.clusters)]);
+  const watched = beside
+    .flatMap(({ read }) => read.clusters)
+    .filter((one) => hasPrometheusOf(one, own.parsed));
+  const about = [...clusters, ...watched, ...seeds.flatMap(({ read }) => read.clusters)];
+  const names = clusterNames(about);
   return beside.filter(
-    (file) => seeds.includes(file) || [...clusterNames(file.read.clusters)].some((name) => names.has(name)),
+    (file) =>
+      seeds.includes(file) ||
+      [...clusterNames(file.read.clusters)].some((name) => names.has(name)) ||
+      about.some((cluster) => hasPrometheusOf(cluster, file.parsed)),
   );
 }
 

@@ -11,6 +11,8 @@ kind: ${kind}
 metadata: { name: ${name} }
 spec: { cluster: { name: ${cluster} }, replicas: 3 }
 `;
+const v1 = (kind: string, name: string, spec: string) =>
+  `apiVersion: pingcap.com/v1alpha1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec: { ${spec} }\n`;
 
 /** One folder, and what is beside it. */
 const folder: Readonly<Record<string, string>> = {
@@ -27,6 +29,10 @@ const folder: Readonly<Record<string, string>> = {
   'k8s/pd.yaml': group('PDGroup', 'pd', 'shop'),
   'k8s/kv.yaml': group('TiKVGroup', 'kv', 'shop'),
   'k8s/bank.yaml': group('TiKVGroup', 'kv', 'bank'),
+  'v1/shop.yaml': v1('TidbCluster', 'shop', 'pd: { replicas: 3 }, tikv: { replicas: 3 }'),
+  'v1/shop.plan.yaml': 'workload: { data: 1 TB }\n',
+  'v1/bank.yaml': v1('TidbCluster', 'bank', 'pd: { replicas: 3 }, tikv: { replicas: 3 }'),
+  'v1/monitor.yaml': v1('TidbMonitor', 'm', 'clusters: [{ name: shop }], prometheus: {}'),
   'two/a.yaml': topology,
   'two/b.yaml': topology,
   'two/rules.json': rules,
@@ -45,6 +51,9 @@ const rows: readonly (readonly [string, readonly string[]])[] = [
   ['grown/a.plan.yaml', ['grown/a.yaml', 'grown/planned.yaml']],
   ['k8s/pd.yaml', ['k8s/kv.yaml']],
   ['k8s/bank.yaml', []],
+  ['v1/shop.yaml', ['v1/monitor.yaml']],
+  ['v1/monitor.yaml', ['v1/shop.yaml', 'v1/shop.plan.yaml']],
+  ['v1/bank.yaml', []],
   ['two/a.yaml', []],
   ['two/b.yaml', ['two/of-b.sql']],
 ];

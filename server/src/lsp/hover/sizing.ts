@@ -5,7 +5,7 @@ import { type Cluster, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
-import { sizeRows } from '../lenses/sizing';
+import { sizedIn, sizeRows } from '../lenses/sizing';
 import { languageOf, type Session } from '../session';
 import { linksTo } from './links';
 
@@ -18,13 +18,14 @@ export function sizingHover(session: Session, document: OpenDocument, position: 
 }
 
 function sectionParagraphs(session: Session, document: OpenDocument, { line }: Position): string[] {
-  const { analysis, clusters, lines } = session.documents.read(document);
+  const { analysis, lines } = session.documents.read(document);
   const language = languageOf(session, document.uri);
   const isHere = (place: Place) => isIn(place, document.path) && toRange(place, lines).start.line === line;
-  const hasRow = ({ sections, instances }: Cluster) =>
+  const hasRow = ({ sections, instances, kubernetes }: Cluster) =>
+    kubernetes?.prometheus?.some(({ section }) => isHere(section.key)) ||
     sections.some(({ key }) => isHere(key)) ||
     instances.some(({ tiflashMode = 'coupled', place }) => tiflashMode !== 'coupled' && isHere(place));
-  return clusters
+  return sizedIn(analysis, document.path)
     .filter(hasRow)
     .flatMap((cluster) => sizeRows(analysis, cluster, document.path, language))
     .filter(({ at }) => isHere(at))

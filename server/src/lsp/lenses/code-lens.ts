@@ -92,7 +92,7 @@ function readingLenses(session: Session, document: OpenDocument, reading: Readin
     const hasTopology = subjectsOf(reading.analysis, document.path).length > 0;
     return hasTopology ? planLenses(document, reading) : designLenses(session, document, reading);
   }
-  if (reading.clusters.length === 0) return [];
+  if (reading.clusters.length === 0) return placeRows(sizingRows(session, document, reading));
   return placeRows([clusterRows, sizingRows, changeRows].flatMap((rows) => rows(session, document, reading)));
 }
 

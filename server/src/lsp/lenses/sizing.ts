@@ -1,7 +1,7 @@
 import type { Language } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type SizeRow, sizeLenses } from '#core/editor';
-import { type Cluster, isIn } from '#core/input';
+import { type Cluster, isDescribedIn, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
@@ -11,14 +11,23 @@ import { type LensRow, linesBetween } from './lens-rows';
 
 /** Above each section its count, disk and memory. A click opens the tab *Capacity*. */
 export function sizingRows(session: Session, { uri, path }: OpenDocument, reading: Reading): LensRow[] {
-  const { analysis, clusters, lines } = reading;
+  const { analysis, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
-  return clusters
+  return sizedIn(analysis, path)
     .flatMap((cluster) => sizeRows(analysis, cluster, path, languageOf(session, uri)))
     .map(({ section, at, figures }) => ({
       lines: linesBetween(toRange(at, lines), toRange(section.place, lines)),
       lenses: figures.map(({ titles }) => ({ titles, command })),
     }));
+}
+
+/** The clusters that have sections in a file. A TidbMonitor may have a file of its own. */
+export function sizedIn({ clusters }: Analysis, path: string): Cluster[] {
+  return clusters.filter(
+    (cluster) =>
+      isDescribedIn(cluster, path) ||
+      cluster.kubernetes?.prometheus?.some(({ section }) => isIn(section.key, path)),
+  );
 }
 
 /** The rows of the sections that stand in a file; none for a template. They take milliseconds, so no worker makes them. */

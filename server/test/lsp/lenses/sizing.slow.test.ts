@@ -30,6 +30,18 @@ describe('language server: sizing', () => {
     return found.map(({ range, command }) => `${lines[range.start.line]} ${command?.title ?? '?'}`);
   };
 
+  it('stands above a TidbMonitor in a file of its own', async () => {
+    const object = (kind: string, spec: string) =>
+      `apiVersion: pingcap.com/v1alpha1\nkind: ${kind}\nmetadata: { name: shop }\nspec:\n  ${spec}\n`;
+    client.openAt(
+      'file:///k/shop.yaml',
+      object('TidbCluster', 'pd: { replicas: 3 }\n  tikv: { replicas: 3, requests: { storage: 1Ti } }'),
+    );
+    const spec = 'clusters: [{ name: shop }]\n  persistent: true\n  storage: 1Gi\n  prometheus: {}';
+    const monitor = client.openAt('file:///k/monitor.yaml', object('TidbMonitor', spec));
+    assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d.]+ of 1 GiB/);
+  });
+
   it('stands above each section, below the verdict on the first line', async () => {
     const withoutMemory = (lens: string) => lens.replace(/Memory [\d.]+/, 'Memory N');
     assert.deepEqual((await lenses(uri)).map(withoutMemory), [

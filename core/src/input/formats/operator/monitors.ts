@@ -43,6 +43,11 @@ export const withMonitorPods = remembered((cluster: Cluster): Cluster => {
   };
 });
 
+/** Whether a file has a TidbMonitor whose Prometheus is sized with the cluster. */
+export function hasPrometheusOf(cluster: Cluster, file: ParsedFile): boolean {
+  return monitorsOf(cluster, [file]).some((root) => prometheusOf(root).length > 0);
+}
+
 function monitorsOf({ kubernetes, name }: Cluster, files: readonly ParsedFile[]): MapNode[] {
   if (kubernetes === undefined) return [];
   return files
