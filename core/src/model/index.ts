@@ -8,7 +8,7 @@ export { type DomainChoice, listDomains, resolveFailure } from './description/fa
 export { type Node, nodesOf } from './description/nodes';
 export { idsIn } from './results/absences';
 export { monthMs, printBytes, printLongDuration, printMonths } from './results/amounts';
-export type { Budget, BudgetPart } from './results/budget';
+export { type Budget, type BudgetPart, budgetMark } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type { CollectResult } from './results/collect-result';
 export {

@@ -123,7 +123,7 @@ export function sizeOutcome(
       horizon,
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
-    ...stateChecks(cluster, needs, language),
+    ...stateChecks(needs, language),
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
   ];

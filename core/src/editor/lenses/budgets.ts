@@ -10,6 +10,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
 import type { SpaceBudget } from '../../model/budgets/disk/space';
 import type { Description } from '../../model/description/describe';
+import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { familiesOf } from '../../model/sizing/families';
 import type { MemoryBudget } from '../../model/sizing/memory/machines';
@@ -174,7 +175,7 @@ function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
 
 /** A budget that holds today and fails within the horizon is a warning. */
 function statusOf(today: OwnBudget, later: OwnBudget): OutcomeStatus {
-  return today.status === 'ok' && later.status === 'failed' ? 'warning' : today.status;
+  return today.status === 'ok' && later.status === 'failed' ? 'warning' : budgetMark(today);
 }
 
 function shareTitles(

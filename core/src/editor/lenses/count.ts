@@ -3,11 +3,12 @@
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { countsOf } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
-import { replacement } from '../../answers/size/verdict/out-of-service';
+import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, type Template } from '../../base/messages/message';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import type { Component } from '../../model/results/size-result';
+import type { Component, OutOfService } from '../../model/results/size-result';
+import { isWorse } from '../../model/results/verdict';
 import type { LensContext, LensFigure } from './figure';
 
 const messages = {
@@ -65,7 +66,9 @@ export function countFigure(
       explain: () => [format(component === 'ticdc' ? messages.changes : messages.fillIn)],
     };
   }
-  const figure = orderFigure(context, order);
+  const { outOfService } = order;
+  const listed = orderFigure(context, order);
+  const figure = outOfService === undefined ? listed : servingFigure(context, order, outOfService, listed);
   if (here === order.present || order.larger !== null) return figure;
   // Several sections share the component.
   const inAll = figure.titles.map((needs) => format(messages.inAll, { needs }));
@@ -74,12 +77,11 @@ export function countFigure(
 
 function orderFigure(context: LensContext, order: Order): LensFigure {
   const { described, format, language } = context;
-  const { component, present, count, because, short, larger, outOfService } = order;
+  const { component, present, count, because, short, larger } = order;
   if (short === null && larger !== null)
     return { status: 'failed', titles: [format(messages.larger, larger), format(messages.cores, larger)] };
   const { guesses, uses } = countsOf(described);
   const args = { count: count.mid, present };
-  if (outOfService !== undefined) return servingFigure(context, order, outOfService);
   const explain = () => [needSentence(order, language, context.today)];
   // A shortage stands whatever else is guessed. "Enough" does not.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
@@ -110,16 +112,21 @@ function orderFigure(context: LensContext, order: Order): LensFigure {
   };
 }
 
-/** Only the nodes in service count. */
+/** Only the nodes in service count. `listed`: the lens for all nodes, which stands where it is unknown or no count helps. */
 function servingFigure(
   { format, language, today }: LensContext,
   order: Order,
-  { count, month }: NonNullable<Order['outOfService']>,
+  outOfService: OutOfService,
+  listed: LensFigure,
 ): LensFigure {
+  const { count } = outOfService;
+  const [own, other = 'ok'] = [serviceStatus(outOfService), listed.status];
+  const status = isWorse(other, own) ? other : own;
+  if (status === 'unknown' || (order.short === null && order.larger !== null)) return listed;
   const needs = format(messages.needs, { count: order.count.mid, present: order.present - count });
   const due = replacement([order], language);
   return {
-    status: month === 0 ? 'failed' : 'warning',
+    status,
     titles: [format(messages.outOfService, { needs, count }), needs],
     explain: () => [needSentence(order, language, today), ...(due ? [render(due.sentence, language)] : [])],
   };

@@ -48,3 +48,13 @@ export interface Budget {
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
 }
+
+/** The components whose disks hold tables, or a cache of them. */
+export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflash-write', 'tiflash-compute'];
+
+/** The mark of a budget. Logs, sort space and metrics are estimates, and their lack stops no query, so it is a warning. */
+export function budgetMark(budget: Pick<Budget, 'resource' | 'status' | 'components'>): OutcomeStatus {
+  const { resource, status, components } = budget;
+  const isSpared = resource === 'disk' && !components.some((one) => storeComponents.includes(one));
+  return status === 'failed' && isSpared ? 'warning' : status;
+}

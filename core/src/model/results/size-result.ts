@@ -101,8 +101,7 @@ export interface Need {
   readonly component: Component;
   /** All that the files list, also those that are out of service. */
   readonly present: number;
-  /** Those of them that are down or leaving, and the month from which the others are too few; null if they never are. */
-  readonly outOfService?: { readonly count: number; readonly month: number | null };
+  readonly outOfService?: OutOfService;
   /** The total at the horizon, those that are there among them. */
   readonly count: Interval;
   readonly each: NodeMachine;
@@ -207,4 +206,13 @@ export interface GrowthLimit {
   readonly lowBytes: number;
   readonly highBytes: number;
   readonly sentence: string;
+}
+
+/** The nodes of a component that are down or leaving. */
+export interface OutOfService {
+  readonly count: number;
+  /** How many of them are down. */
+  readonly down: number;
+  /** From this month on the others are too few; null if they never are. */
+  readonly month: number | null;
 }

@@ -6,7 +6,7 @@ import { formatIn, type Language, type Template } from '../../base/messages/mess
 import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import { partNames } from '../../model/budgets/part-names';
-import type { Budget, BudgetPart } from '../../model/results/budget';
+import { type Budget, type BudgetPart, budgetMark } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
@@ -104,7 +104,8 @@ export function useCell(
 ): Cell {
   const budget = tightest(result.budgetsToday, resource, component);
   if (budget === undefined) return '';
-  const { parts, totalBytes, status } = budget;
+  const { parts, totalBytes } = budget;
+  const status = budgetMark(budget);
   const used = sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
   const text = amountOf(
     budget,

@@ -1,6 +1,7 @@
 /** The summary of `size`: one row for each component. */
 
 import { newDomains } from '../../answers/size/order';
+import { serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -181,7 +182,7 @@ function countCells({ component, present, outOfService, count, short }: Need, la
       ? printNumber(present)
       : {
           text: printNumber(present - outOfService.count),
-          status: outOfService.month === 0 ? 'failed' : 'warning',
+          status: serviceStatus(outOfService) === 'ok' ? undefined : serviceStatus(outOfService),
           note: formatIn(language)(messages.outOfService, { count: outOfService.count }),
         },
     {

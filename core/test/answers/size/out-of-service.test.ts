@@ -1,6 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { size } from '#core/commands/size';
+import { sizeLenses } from '#core/editor/lenses/size';
+import { statusMarks } from '#core/model/results/outcome';
+import { sizeSummary } from '#core/present/summaries/size';
 import { byZone, exampleTopology, grid } from '#core/rules/example';
+import { openWorkspace } from '#core/workspace/workspace';
 
 /** Four stores of 1 TB in each of three zones. One copy takes half of the data's size. */
 function sized(states: Readonly<Record<string, string>>, workload: string) {
@@ -22,7 +26,12 @@ formulas: { compression_ratio: 0.5, space_amplification: 1 }\n`;
   ];
   const answer = size(files, { language: 'en' });
   assert.ok(answer.ok);
-  return answer.result;
+  const { clusters, plans } = openWorkspace(files);
+  const cluster = clusters[0] ?? assert.fail('no cluster');
+  const lenses = sizeLenses(cluster, plans.get(cluster), 'en').map(
+    ({ figures }) => figures[0]?.titles[0] ?? '',
+  );
+  return { result: answer.result, lens: lenses.find((title) => title.includes(' out)')) };
 }
 
 describe('size with nodes that are out of service', () => {
@@ -43,8 +52,20 @@ describe('size with nodes that are out of service', () => {
   ] as const;
   for (const [states, workload, expected] of rows)
     it(`${JSON.stringify(states)}, ${workload}`, () => {
-      const { outcome, answer } = sized(states, workload);
+      const { result, lens } = sized(states, workload);
+      const { outcome, answer } = result;
       assert.equal(`${outcome.status}: ${outcome.headline}`, expected);
       assert.equal(answer.includes('Bring back'), expected.includes('Bring back'));
+      const count = Object.keys(states).length;
+      if (count === 0) return assert.equal(lens, undefined);
+      assert.match(
+        lens ?? '',
+        new RegExp(`^${statusMarks[outcome.status]} Needs \\d+, has \\d+ \\(\\+${count} out\\)$`),
+      );
+      const cells = sizeSummary(result, { language: 'en' }).table?.rows.flat() ?? [];
+      const marks = cells.flatMap((cell) =>
+        typeof cell !== 'string' && cell.note?.endsWith(' out') ? [cell.status ?? 'ok'] : [],
+      );
+      assert.deepEqual(marks, [outcome.status]);
     });
 });

@@ -1,7 +1,7 @@
 /** A budget as a bar: its parts from the left, what is kept for others at the right, and the free room between. */
 
 import { formatIn, type Language, punctuation, type Template } from '#core/base';
-import type { Budget, SizeGlance } from '#core/model';
+import { type Budget, budgetMark, type SizeGlance } from '#core/model';
 import {
   atHorizon,
   budgetScope,
@@ -81,7 +81,7 @@ export function budgetBar(
     budgetScope(budget, language),
     format(messages.today),
   ];
-  const sign = (one: Budget) => (one.status === 'ok' ? undefined : html`${statusSign(one.status)} `);
+  const sign = (one: Budget) => (one.status === 'ok' ? undefined : html`${statusSign(budgetMark(one))} `);
   const laterKey =
     later &&
     html`<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: bytesOf(later, later.neededBytes.mid), month: horizonOf(size) }))}</p>`;

@@ -3,8 +3,9 @@
 import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, type Template } from '../../../base/messages/message';
 import { printBytes, roundedUp } from '../../../base/units/print';
-import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/space';
+import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
+import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
@@ -35,8 +36,6 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-const stores: readonly Component[] = ['tikv', 'tiflash', 'tiflash-write', 'tiflash-compute'];
-
 export interface DiskOrder {
   readonly component: Component;
   /** Enough for each of its nodes whose disk is unknown. Rounded up to three digits. */
@@ -51,7 +50,7 @@ export function diskOrdersOf(cluster: Description, month: number): DiskOrder[] {
   const unknown = spaceBudgetsOf(cluster, month).filter(
     ({ totalBytes, leastBytes }) => totalBytes === null && leastBytes > 0,
   );
-  return stores.flatMap((component) => {
+  return storeComponents.flatMap((component) => {
     const own = unknown.filter(({ components }) => components.includes(component));
     const [most] = own.sort((a, b) => b.leastBytes - a.leastBytes);
     if (most === undefined) return [];
@@ -99,7 +98,6 @@ function missingKeys(cluster: Description, horizon: number): string[] {
   ];
 }
 
-/** Only TiFlash on S3 fails here. Logs, sort space and metrics are estimates, and their lack stops no query. */
 function tooSmall(cluster: Description, horizon: number, ordered: readonly Component[]): Trouble | undefined {
   const fullIn = (month: number) =>
     spaceBudgetsOf(cluster, month).filter(
@@ -107,7 +105,7 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
     );
   const [first] = fullIn(horizon);
   if (first === undefined) return undefined;
-  const failing = fullIn(0).find(isOnS3);
+  const failing = fullIn(0).find((one) => budgetMark(one) === 'failed');
   const { scope, totalBytes, leastBytes } =
     fullIn(horizon).find((one) => one.scope === failing?.scope) ?? first;
   const { subject } = cluster.demand;
@@ -118,8 +116,4 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
     size: printBytes(leastBytes, family),
   };
   return trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
-}
-
-function isOnS3({ components }: SpaceBudget): boolean {
-  return components.every((component) => component === 'tiflash-write' || component === 'tiflash-compute');
 }

@@ -7,7 +7,8 @@ import { fleetInService, outOfService } from '../../../model/capacity/in-service
 import { lacksNodes } from '../../../model/capacity/judge';
 import { onStatedDisks } from '../../../model/capacity/stated-disks';
 import type { Description } from '../../../model/description/describe';
-import type { Need } from '../../../model/results/size-result';
+import type { OutcomeStatus } from '../../../model/results/outcome';
+import type { Need, OutOfService } from '../../../model/results/size-result';
 import { type Check, trouble } from '../../../model/results/verdict';
 import { componentNames, componentOf } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
@@ -38,14 +39,21 @@ export function withOutOfService<Order extends Counted>(
   horizon: number,
 ): Order {
   const { component, present } = order;
-  const count = outOfService(cluster).filter((node) => componentOf(node) === component).length;
+  const out = outOfService(cluster).filter((node) => componentOf(node) === component);
+  const [count, down] = [out.length, out.filter(({ isDown }) => isDown).length];
   if (count === 0) return order;
   // The judge counts neither PD, whose quorum decides, nor monitoring, which takes no load.
   const lacks = (month: number) =>
     component === 'pd'
       ? present - count < order.count.mid
       : lacksNodes(fleetInService(cluster), onStatedDisks(demand), { month, end: 'mid' }, [component]);
-  return { ...order, outOfService: { count, month: fewest(lacks, 0, horizon) ?? null } };
+  return { ...order, outOfService: { count, down, month: fewest(lacks, 0, horizon) ?? null } };
+}
+
+/** The mark of the verdict, the table and the lens. A store that only leaves is no trouble where the others are enough. */
+export function serviceStatus({ down, month }: OutOfService): Exclude<OutcomeStatus, 'unknown'> {
+  if (month === 0) return 'failed';
+  return month !== null || down > 0 ? 'warning' : 'ok';
 }
 
 /** The nodes that must return first, and by when. Undefined where the others are enough until the horizon. */
@@ -60,19 +68,16 @@ export function replacement(
   return { month, sentence: message(month === 0 ? messages.now : messages.later, args) };
 }
 
-/** The condition `states`. A store that only leaves is no trouble where the others are enough. */
-export function stateChecks({ nodes }: Description, orders: readonly Counted[], language: Language): Check[] {
-  const due = replacement(orders, language);
-  if (due !== undefined)
-    return [{ what: 'states', trouble: trouble(due.month === 0 ? 'failed' : 'warning', due.sentence) }];
-  const down = orders.filter(({ component }) =>
-    nodes.some((node) => node.isDown && componentOf(node) === component),
-  );
-  if (down.length === 0) return [];
-  const template = down.every(({ because }) => because !== null) ? messages.spare : messages.down;
-  return [
-    { what: 'states', trouble: trouble('warning', message(template, { nodes: nodesText(down, language) })) },
-  ];
+/** The condition `states`. */
+export function stateChecks(orders: readonly Counted[], language: Language): Check[] {
+  const having = (status: OutcomeStatus) =>
+    orders.filter((order) => order.outOfService && serviceStatus(order.outOfService) === status);
+  const [failed, warned] = [having('failed'), having('warning')];
+  if (failed.length + warned.length === 0) return [];
+  const template = warned.every(({ because }) => because !== null) ? messages.spare : messages.down;
+  const sentence =
+    replacement(orders, language)?.sentence ?? message(template, { nodes: nodesText(warned, language) });
+  return [{ what: 'states', trouble: trouble(failed.length > 0 ? 'failed' : 'warning', sentence) }];
 }
 
 function nodesText(orders: readonly Counted[], language: Language): string {
