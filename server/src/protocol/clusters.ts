@@ -18,7 +18,12 @@ export interface ClustersParams {
 export type JudgedScenarios = Readonly<
   Record<
     string,
-    { readonly passes: boolean; readonly verdict: string; readonly files: ClustersAnswer['files'] }
+    {
+      readonly passes: boolean;
+      readonly hasExpectations?: boolean;
+      readonly verdict: string;
+      readonly files: ClustersAnswer['files'];
+    }
   >
 >;
 

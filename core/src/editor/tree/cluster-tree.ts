@@ -19,7 +19,7 @@ export interface PartRow {
   readonly kind: 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
   readonly detail: string;
-  /** `failed` if all of it is down, `warning` if some of it is. Of scenarios: whether they pass. */
+  /** `failed` if all of it is down, `warning` if some of it is. Of scenarios: whether their expectations are met. */
   readonly status?: OutcomeStatus;
   readonly verdict?: string;
   /** As `--fail` takes it. Absent where the row cannot fail, or is down already. */
@@ -41,8 +41,9 @@ export interface TreeScenario {
   readonly path: string;
   /** What it is about. */
   readonly detail: string;
-  /** Both are absent until it is simulated. */
+  /** The rest is absent until it is simulated. It passes where `simulate` exits with 0, also after an outage that it ends itself. */
   readonly passes?: boolean;
+  readonly hasExpectations?: boolean;
   readonly verdict?: string;
 }
 
@@ -50,8 +51,10 @@ const messages = {
   unplaced: { en: 'Location unknown', 'zh-cn': '位置未知' },
   unscheduled: { en: 'Pods', 'zh-cn': 'Pod（节点待调度）' },
   scenarios: { en: 'Scenarios', 'zh-cn': '场景' },
-  passes: { en: '1 passes', 'zh-cn': '1 个通过' },
-  pass: { en: '{count} pass', 'zh-cn': '{count} 个全部通过' },
+  met: { en: 'Expectations met', 'zh-cn': '符合期望' },
+  unchecked: { en: 'No expectations', 'zh-cn': '未设期望' },
+  someMet: { en: '{count} as expected', 'zh-cn': '{count} 个符合期望' },
+  someUnchecked: { en: '{count} without expectations', 'zh-cn': '{count} 个未设期望' },
   fails: { en: '1 of {count} fails', 'zh-cn': '{count} 个中 1 个未通过' },
   fail: { en: '{failed} of {count} fail', 'zh-cn': '{count} 个中 {failed} 个未通过' },
   down: { en: 'down', 'zh-cn': '宕机' },
@@ -170,22 +173,40 @@ function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] 
 
 function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
   if (scenarios.length === 0) return [];
-  const children = scenarios.map(
-    ({ path, detail, passes, verdict }): PartRow => ({
-      kind: 'scenario',
-      label: sanitizeLine(path.replace(/^.*\/|\.scenario\.ya?ml$/gi, '')),
-      detail: passes === false ? sanitizeLine(verdict ?? detail) : detail,
-      ...(passes !== undefined && { status: passes ? 'ok' : 'failed' }),
-      ...(verdict !== undefined && { verdict: sanitizeLine(verdict) }),
-      at: { path, line: 0, character: 0 },
-      children: [],
-    }),
-  );
-  const row = { kind: 'group' as const, label: messages.scenarios[language], children };
+  const format = formatIn(language);
+  const children = scenarios.map((scenario) => scenarioRow(scenario, language));
+  const row = { kind: 'group' as const, label: format(messages.scenarios), children };
   const count = scenarios.length;
   if (scenarios.some(({ passes }) => passes === undefined)) return [{ ...row, detail: String(count) }];
-  const failed = scenarios.filter(({ passes }) => !passes).length;
-  const [one, several] = failed === 0 ? [messages.passes, messages.pass] : [messages.fails, messages.fail];
-  const detail = formatIn(language)((failed || count) === 1 ? one : several, { count, failed });
-  return [{ ...row, detail, status: failed === 0 ? 'ok' : 'failed' }];
+  const having = (wanted: OutcomeStatus) => children.filter(({ status }) => status === wanted).length;
+  const [failed, met] = [having('failed'), having('ok')];
+  if (failed > 0)
+    return [
+      {
+        ...row,
+        detail: format(failed === 1 ? messages.fails : messages.fail, { count, failed }),
+        status: 'failed',
+      },
+    ];
+  const details = [
+    ...(met > 0 ? [format(messages.someMet, { count: met })] : []),
+    ...(met < count ? [format(messages.someUnchecked, { count: count - met })] : []),
+  ];
+  return [{ ...row, detail: details.join(' · '), ...(met === count && { status: 'ok' }) }];
+}
+
+/** The tick is for the expectations, since the headline may name an outage. Without any, nothing was checked. */
+function scenarioRow(scenario: TreeScenario, language: Language): PartRow {
+  const { path, detail, passes, hasExpectations, verdict } = scenario;
+  const standing = passes ? [(hasExpectations ? messages.met : messages.unchecked)[language]] : [];
+  return {
+    kind: 'scenario',
+    label: sanitizeLine(path.replace(/^.*\/|\.scenario\.ya?ml$/gi, '')),
+    detail: sanitizeLine([...standing, verdict ?? detail].join(' · ')),
+    ...(passes === false && { status: 'failed' }),
+    ...(passes && hasExpectations && { status: 'ok' }),
+    ...(verdict !== undefined && { verdict: sanitizeLine(verdict) }),
+    at: { path, line: 0, character: 0 },
+    children: [],
+  };
 }

@@ -111,3 +111,31 @@ describe('the tree of a cluster', () => {
   for (const [what, [given, expected]] of Object.entries(table))
     it(what, () => assert.deepEqual(rows(given), expected));
 });
+
+describe('the scenarios in the tree', () => {
+  const verdict = 'PD is down for 1 h';
+  const met = { path: 'a.scenario.yaml', detail: '', passes: true, hasExpectations: true, verdict };
+  const bare = { ...met, hasExpectations: false };
+  const missed = { ...met, passes: false };
+  const [metRow, bareRow] = [`✓ a | Expectations met · ${verdict}`, `a | No expectations · ${verdict}`];
+  const cases = [
+    [[met], ['✓ Scenarios | 1 as expected', metRow]],
+    [[bare], ['Scenarios | 1 without expectations', bareRow]],
+    [
+      [met, bare],
+      ['Scenarios | 1 as expected · 1 without expectations', metRow, bareRow],
+    ],
+    [
+      [bare, missed],
+      ['✕ Scenarios | 1 of 2 fails', bareRow, `✕ a | ${verdict}`],
+    ],
+  ] as const;
+  for (const [scenarios, expected] of cases)
+    it(expected[0], () => {
+      const own = rows({ text: zones, scenarios }).slice(-expected.length);
+      assert.deepEqual(
+        own.map((row) => row.trim().replace(/ \| - .*/, '')),
+        expected,
+      );
+    });
+});

@@ -111,8 +111,8 @@ async function judge(
     const answer = await session.longWork.do({ work: 'failure', asked, document, purpose: 'tree', token });
     if (answer === undefined) return undefined;
     if ('problem' in answer) return { passes: false, verdict: answer.problem, files };
-    const { verdict, outcome }: SimulateResult = JSON.parse(answer.played);
-    return { passes: verdict.ok, verdict: outcome.headline, files };
+    const { verdict, outcome, expect }: SimulateResult = JSON.parse(answer.played);
+    return { passes: verdict.ok, hasExpectations: expect.length > 0, verdict: outcome.headline, files };
   });
 }
 

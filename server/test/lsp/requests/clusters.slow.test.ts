@@ -61,7 +61,7 @@ describe('regionwise/clusters', () => {
       judgesScenarios: true,
       judged: Object.fromEntries(failed),
     });
-    assert.deepEqual([before, after, kept].map(detail), ['1', '1 passes', '1 of 1 fails']);
+    assert.deepEqual([before, after, kept].map(detail), ['1', '1 without expectations', '1 of 1 fails']);
     assert.deepEqual([before.hasUnjudged, after.hasUnjudged], [true, false]);
   });
 
