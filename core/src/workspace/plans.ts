@@ -6,6 +6,7 @@ import { message, type Template } from '../base/messages/message';
 import { find } from '../base/text/tree/walk';
 import type { DimensionName } from '../base/units/dimension';
 import {
+  type DiskSpeed,
   type PlannedDisk,
   type PlannedHardware,
   type PlannedHost,
@@ -17,7 +18,14 @@ import { fullLevelName } from '../input/cluster/level-names';
 import type { Sourced } from '../input/cluster/source';
 import { isRegionKey, withSites } from '../input/formats/operator/domains';
 import { planPath } from '../input/formats/plan/edit';
-import type { Disk, Hardware, HostPlan, Plan, Planned } from '../input/formats/plan/plan';
+import {
+  type Disk,
+  type Hardware,
+  type HostPlan,
+  type Plan,
+  type Planned,
+  speedAlone,
+} from '../input/formats/plan/plan';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { scenarioTargets } from './scenario-targets';
 
@@ -189,25 +197,25 @@ function labelsOf({ labels }: HostPlan): PlannedHost['labels'] {
 
 function plannedHost(hardware: Hardware, labels: PlannedHost['labels']): PlannedHost {
   const { cpu, memory, disks, numa } = hardware;
+  const speed = speedAlone(hardware);
   return {
     labels,
     ...(cpu === undefined ? {} : { cpuCores: middle(cpu) }),
     ...(memory === undefined ? {} : { memoryBytes: middle(memory) }),
     ...(numa === undefined ? {} : { numaNodes: numa }),
     disks: disks.flatMap(plannedDisk),
+    ...(speed && { diskSpeed: speedOf(speed) }),
   };
 }
 
-function plannedDisk({ path, size, iops, bandwidth }: Disk): PlannedDisk[] {
+function plannedDisk(disk: Disk): PlannedDisk[] {
+  const { path, size } = disk;
   if (size === undefined) return [];
-  return [
-    {
-      ...(path === undefined ? {} : { path: path.value }),
-      sizeBytes: middle(size),
-      ...(iops === undefined ? {} : { iops: middle(iops) }),
-      ...(bandwidth === undefined ? {} : { bytesPerSecond: middle(bandwidth) }),
-    },
-  ];
+  return [{ ...(path && { path: path.value }), sizeBytes: middle(size), ...speedOf(disk) }];
+}
+
+function speedOf({ iops, bandwidth }: Disk): DiskSpeed {
+  return { ...(iops && { iops: middle(iops) }), ...(bandwidth && { bytesPerSecond: middle(bandwidth) }) };
 }
 
 /** Where the plan gives an interval, the model takes its middle; sizing takes the whole. */

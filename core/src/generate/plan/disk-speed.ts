@@ -6,7 +6,7 @@ import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { asMap, find } from '../../base/text/tree/walk';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
-import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
 import { choice } from '../new/question';
 import { orType, type PlannedCluster, type PlanQuestion, unknown, unknownChoice, writes } from './question';
 
@@ -31,17 +31,15 @@ const kinds = [
 
 type Speed = Readonly<Record<'iops' | 'bandwidth', string>>;
 
-/** A plan gives a speed only beside a size, so the question waits for the sizes. */
+/** The question waits for the sizes, which say which stores share a disk. */
 export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
   const stores = cluster.instances.filter(isTiKV);
   const open = stores.filter(({ resources }) => !(resources.diskIops && resources.diskBytesPerSecond));
   const places = new Map(open.map((store) => placeOfDisks(store, plan)).map((one) => [one.path.join(), one]));
   const isShared = new Set(stores.map(({ host, id }) => host?.value ?? id)).size < stores.length;
-  const lacksSize = [...places.values()].some(({ hardware }) => hardware === undefined);
+  const lacksSize = [...places.values()].some(({ hardware }) => !hasSize(hardware));
   if (open.length === 0 || open.some(({ resources }) => !resources.diskBytes) || (lacksSize && isShared))
     return [];
-  // A store has the smaller of its own volume and the plan's disk.
-  const largest = Math.max(...open.map(({ resources }) => resources.diskBytes?.value ?? 0));
   return [
     {
       id: 'hardware.tikv.disks',
@@ -64,7 +62,7 @@ export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuest
       entries: (answer) => {
         const speed = readSpeed(answer);
         if (speed === undefined) return { ok: false, problem: message(messages.noSpeed) };
-        return writes(...[...places.values()].flatMap((place) => speedEntries(place, speed, largest, plan)));
+        return writes(...[...places.values()].flatMap((place) => speedEntries(place, speed, plan)));
       },
     },
   ];
@@ -78,37 +76,32 @@ interface DiskPlace {
 
 function placeOfDisks({ host, id }: Instance, plan: Plan | undefined): DiskPlace {
   const machine = host?.value ?? id;
+  const ofRole: DiskPlace = { path: ['hardware', 'tikv'], hardware: plan?.hardware.get('tikv') };
   const places: DiskPlace[] = [
     { path: ['hosts', machine], hardware: plan?.hosts.get(machine) },
-    { path: ['hardware', 'tikv'], hardware: plan?.hardware.get('tikv') },
+    ofRole,
     { path: ['hardware', 'default'], hardware: plan?.hardware.get('default') },
   ];
-  return (
-    places.find(({ hardware }) => hardware?.disks.some(({ size }) => size)) ?? { path: ['hardware', 'tikv'] }
-  );
+  return places.find(({ hardware }) => hasSize(hardware)) ?? ofRole;
 }
 
-/** Listed disks get the speeds that they lack. A single `disk` becomes a list of one. */
-function speedEntries(
-  { path, hardware }: DiskPlace,
-  speed: Speed,
-  bytes: number,
-  plan: Plan | undefined,
-): PlanEntry[] {
+function hasSize(hardware: Hardware | undefined): boolean {
+  return hardware?.disks.some(({ size }) => size) ?? false;
+}
+
+/** Listed disks get the speeds that they lack. A single `disk` becomes a list of one. The size of a volume stays in its manifest. */
+function speedEntries({ path, hardware }: DiskPlace, speed: Speed, plan: Plan | undefined): PlanEntry[] {
   const single = find(asMap(find(asMap(find(plan?.root, path[0])?.value), path[1])?.value), 'disk')?.value;
-  if (hardware !== undefined && single === undefined)
-    return hardware.disks.flatMap((disk, at) =>
+  const listed = hardware?.disks.slice(single === undefined ? 0 : 1) ?? [];
+  if (listed.length > 0 && (single === undefined || (hardware && speedAlone(hardware))))
+    return listed.flatMap((disk, at) =>
       (['iops', 'bandwidth'] as const).flatMap((key) =>
         disk[key] === undefined ? { path: [...path, 'disks', at, key], yaml: speed[key] } : [],
       ),
     );
-  const size = single === undefined ? exactSize(bytes) : copyInFlow(single);
-  const yaml = `[{ size: ${size}, iops: ${speed.iops}, bandwidth: ${speed.bandwidth} }]`;
+  const size = single === undefined ? '' : `size: ${copyInFlow(single)}, `;
+  const yaml = `[{ ${size}iops: ${speed.iops}, bandwidth: ${speed.bandwidth} }]`;
   return [{ path: [...path, 'disks'], yaml, ...(single && { insteadOf: 'disk' }) }];
-}
-
-function exactSize(bytes: number): string {
-  return bytes % 1024 ** 3 === 0 ? `${bytes / 1024 ** 3} GiB` : `${Math.ceil(bytes / 1e9)} GB`;
 }
 
 /** `20000 IOPS, 500 MB/s`, in either order. */

@@ -22,14 +22,19 @@ export interface PlannedHost {
   readonly memoryBytes?: Sourced<number>;
   readonly numaNodes?: Sourced<number>;
   readonly disks: readonly PlannedDisk[];
+  /** Stated without a size. It holds for the disks and volumes that have no speed of their own. */
+  readonly diskSpeed?: DiskSpeed;
 }
 
-export interface PlannedDisk {
+export interface DiskSpeed {
+  readonly iops?: Sourced<number>;
+  readonly bytesPerSecond?: Sourced<number>;
+}
+
+export interface PlannedDisk extends DiskSpeed {
   /** Where it is mounted; absent where the plan names only a size. */
   readonly path?: string;
   readonly sizeBytes: Sourced<number>;
-  readonly iops?: Sourced<number>;
-  readonly bytesPerSecond?: Sourced<number>;
 }
 
 /**
@@ -76,8 +81,21 @@ function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | u
     ...(cpuCores === undefined ? {} : { cpuCores }),
     ...(memoryBytes === undefined ? {} : { memoryBytes }),
     ...(numaNodes === undefined ? {} : { numaNodes }),
-    disks: all.find(({ disks }) => disks.length > 0)?.disks ?? [],
+    ...disksOf(all),
   };
+}
+
+/** The disks of the first entry that has some. Each speed comes from the first entry that states it. */
+function disksOf(all: readonly PlannedHost[]): Pick<PlannedHost, 'disks' | 'diskSpeed'> {
+  const sized = all.find(({ disks }) => disks.length > 0);
+  const disks = sized?.disks ?? [];
+  if (all.every(({ diskSpeed }) => diskSpeed === undefined)) return { disks };
+  const speedOf = (disk?: PlannedDisk) => {
+    const stated = all.flatMap((host) => [host === sized ? disk : undefined, host.diskSpeed]);
+    const first = (key: keyof DiskSpeed) => stated.find((one) => one?.[key])?.[key];
+    return present<DiskSpeed>({ iops: first('iops'), bytesPerSecond: first('bytesPerSecond') });
+  };
+  return { disks: disks.map((disk) => ({ ...disk, ...speedOf(disk) })), diskSpeed: speedOf() };
 }
 
 function isStore({ role }: Instance): boolean {
@@ -96,6 +114,8 @@ function missing(instance: Instance, host: PlannedHost): readonly Label[] {
 function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): Resources {
   const { cpuCores, memoryBytes, numaNodes } = host;
   const disk = diskOf(instance, host, stores);
+  // Where the plan lists no disk, the stores of a machine are taken to share one.
+  const speed = disk ?? dividedSpeed(host.diskSpeed, isStore(instance) ? stores.length : 1);
   const limits = instance.resources;
   const diskBytes = smaller(limits.diskBytes, disk?.part);
   return present<Resources>({
@@ -106,8 +126,8 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
     machineDiskBytes: disk?.wholeBytes,
     diskBytes,
     smallFirstDisk: diskBytes === disk?.part ? disk?.smallFirstDisk : undefined,
-    diskIops: disk?.iops,
-    diskBytesPerSecond: disk?.bytesPerSecond,
+    diskIops: speed.iops,
+    diskBytesPerSecond: speed.bytesPerSecond,
     sharedDisk: disk?.shared,
     numaNodes,
   });
@@ -121,11 +141,9 @@ function smaller(
   return a.value < b.value ? a : b;
 }
 
-interface DiskPart extends Pick<Resources, 'smallFirstDisk'> {
+interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
   readonly part: Sourced<number>;
   readonly wholeBytes?: number;
-  readonly iops?: Sourced<number>;
-  readonly bytesPerSecond?: Sourced<number>;
   readonly shared?: string;
 }
 
@@ -136,9 +154,7 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
   const sharers = (disk: PlannedDisk) =>
     isStore(instance) ? stores.filter((store) => mountsOf(store, host).includes(disk)).length : 1;
   const sharing = sharers(mine);
-  const partOf = (whole: Sourced<number>) =>
-    sharing <= 1 ? whole : { ...whole, value: Math.floor(whole.value / sharing) };
-  const first = partOf(mine.sizeBytes);
+  const first = divided(mine.sizeBytes, sharing);
   const all = more.reduce((sum, disk) => sum + Math.floor(disk.sizeBytes.value / sharers(disk)), first.value);
   return {
     // TiFlash needs a tenth of its data on the first of several disks.
@@ -147,9 +163,19 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
     ...(all > 10 * first.value && {
       smallFirstDisk: { path: mine.path ?? '', sizeBytes: first.value, allBytes: all },
     }),
-    ...(mine.iops === undefined ? {} : { iops: partOf(mine.iops) }),
-    ...(mine.bytesPerSecond === undefined ? {} : { bytesPerSecond: partOf(mine.bytesPerSecond) }),
+    ...dividedSpeed(mine, sharing),
     ...(sharing <= 1 ? {} : { shared: `${instance.host?.value ?? ''} ${mine.path ?? ''}` }),
+  };
+}
+
+function divided(whole: Sourced<number>, sharing: number): Sourced<number> {
+  return sharing <= 1 ? whole : { ...whole, value: Math.floor(whole.value / sharing) };
+}
+
+function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, sharing = 1): DiskSpeed {
+  return {
+    ...(iops && { iops: divided(iops, sharing) }),
+    ...(bytesPerSecond && { bytesPerSecond: divided(bytesPerSecond, sharing) }),
   };
 }
 

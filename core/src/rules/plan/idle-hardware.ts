@@ -2,7 +2,7 @@
 
 import type { Template } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { Hardware, Plan } from '../../input/formats/plan/plan';
+import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
 import { type IdleKey, reasons } from './idle-reasons';
 
 /** Of components that the topology has. A host is described as it is, so only its incomplete disks are told. */
@@ -27,10 +27,12 @@ function ofOthers(path: readonly string[], hardware: Hardware): IdleKey[] {
   return [numa, ...sizeless(path, hardware), ...speeds];
 }
 
-function sizeless(path: readonly string[], { disks }: Hardware): IdleKey[] {
-  if (disks.every(({ size }) => size !== undefined)) return [];
-  return disks.flatMap((_, at) =>
-    ['path', 'iops', 'bandwidth'].map((key) => ({
+function sizeless(path: readonly string[], hardware: Hardware): IdleKey[] {
+  const { disks } = hardware;
+  const speed = speedAlone(hardware);
+  if (disks.every((disk) => disk.size !== undefined || disk === speed)) return [];
+  return disks.flatMap((disk, at) =>
+    (disk === speed ? [] : ['path', 'iops', 'bandwidth']).map((key) => ({
       path: [...path, 'disks', at, key],
       reason: reasons.without,
       other: 'size',

@@ -80,7 +80,7 @@ function disksUnder(instance: EffectiveInstance, plan: Plan): readonly Disk[] | 
     plan.hardware.get('tiflash'),
     plan.hardware.get('default'),
   ];
-  const planned = levels.find((level) => level !== undefined && level.disks.length > 0)?.disks ?? [];
+  const planned = levels.find((level) => level?.disks.some(({ size }) => size))?.disks ?? [];
   const found = dirs.flatMap((dir) => {
     const under = planned.filter(({ path }) => path !== undefined && isUnder(dir.trim(), path.value));
     const [longest] = under.sort((a, b) => (b.path?.value ?? '').length - (a.path?.value ?? '').length);

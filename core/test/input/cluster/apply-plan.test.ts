@@ -43,3 +43,39 @@ describe('the hardware of a plan on a cluster', () => {
     ]);
   });
 });
+
+describe('the speed of a disk, stated without its size', () => {
+  const one = 'tikv_servers: [{ host: a }]\n';
+  const two = 'tikv_servers: [{ host: a }, { host: a, port: 20161, status_port: 20181 }]\n';
+  const volume = (size: string) => `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: c }
+spec: { pd: { replicas: 3 }, tikv: { replicas: 3, requests: { storage: ${size} } } }\n`;
+  const speed = 'disks: [{ iops: 9000 }]';
+  // The files, and the GB and IOPS of the first store.
+  const rows = [
+    [volume('1T'), `hardware: { tikv: { ${speed} } }`, '1000 9000'],
+    [volume('4T'), `hardware: { tikv: { ${speed} } }`, '4000 9000'],
+    [one, `hardware: { tikv: { ${speed} } }`, '? 9000'],
+    [two, `hardware: { tikv: { ${speed} } }`, '? 4500'],
+    [two, `hardware: { tikv: { disk: 2 TB, ${speed} } }`, '1000 4500'],
+    [one, `hardware: { default: { disk: 2 TB }, tikv: { ${speed} } }`, '2000 9000'],
+    [one, `hardware: { default: { ${speed} }, tikv: { disks: [{ size: 2 TB, iops: 50 }] } }`, '2000 50'],
+    [
+      one,
+      `hardware: { tikv: { disks: [{ size: 2 TB, iops: 50 }] } }\nhosts: { a: { ${speed} } }`,
+      '2000 9000',
+    ],
+    [one, 'hardware: { tikv: { disks: [{ path: /data, iops: 9000 }] } }', '? ?'],
+  ] as const;
+  for (const [text, planText, expected] of rows)
+    it(`${planText}: ${expected}`, () => {
+      const { clusters } = openWorkspace([
+        { path: 'a.yaml', text },
+        { path: 'a.plan.yaml', text: planText },
+      ]);
+      const { diskBytes, diskIops } =
+        clusters[0]?.instances.find(({ role }) => role === 'tikv')?.resources ?? {};
+      assert.equal(`${diskBytes ? diskBytes.value / 1e9 : '?'} ${diskIops?.value ?? '?'}`, expected);
+    });
+});

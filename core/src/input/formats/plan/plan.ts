@@ -210,3 +210,8 @@ export interface PlannedFormula {
   readonly expression: string | { readonly low: string; readonly mid: string; readonly high: string };
   readonly at: Place;
 }
+
+/** The entry of `disks` that states a speed alone: the first with neither a size nor a path. */
+export function speedAlone({ disks }: Hardware): Disk | undefined {
+  return disks.find(({ size, path }) => size === undefined && path === undefined);
+}

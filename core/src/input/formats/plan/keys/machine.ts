@@ -28,7 +28,10 @@ export function machine(path: string): KeySpec[] {
     {
       path: `${path}.disks`,
       type: { kind: 'list' },
-      description: { en: 'The data disks of the machine.', 'zh-cn': '机器的数据盘列表。' },
+      description: {
+        en: 'The data disks of the machine. `[{ iops: 20000 }]` states the speed alone, for a size that stands elsewhere.',
+        'zh-cn': '机器的数据盘列表。容量已在别处给出时，可用 `[{ iops: 20000 }]` 只写性能。',
+      },
     },
     {
       path: `${path}.disks[]`,
