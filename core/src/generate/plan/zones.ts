@@ -8,7 +8,7 @@ import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
-import { unnamedZoneSpread, withSites } from '../../input/formats/operator/domains';
+import { takesSites } from '../../input/formats/operator/domains';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
 import { placedRoles, zonesBySubnet } from '../../rules/labels/subnet-zones';
@@ -143,10 +143,7 @@ function zonesChoice(count: number) {
 }
 
 function sitesQuestions(cluster: Cluster): PlanQuestion[] {
-  const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
-  // Names alone place no Pod if PD has other levels than the zone and the host.
-  if (!isUnnamed || withSites(cluster, [{ zone: 'any', at: cluster.place }]).instances === cluster.instances)
-    return [];
+  if (!takesSites(cluster)) return [];
   return [
     {
       id: 'sites',

@@ -17,9 +17,9 @@ type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
 
 const messages = {
   labels: {
-    en: 'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. List the zones under `sites` in the plan.',
+    en: 'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. If the manifest spreads the Pods evenly, list the zones under `sites` in the plan.',
     'zh-cn':
-      '标签 {labels} 来自 Kubernetes Node，文件中没有：假设副本按没有这些标签放置。可用 `kubectl get nodes --show-labels` 查看，并在规划文件的 `sites` 中列出可用区。',
+      '标签 {labels} 来自 Kubernetes Node，文件中没有：假设副本按没有这些标签放置。可用 `kubectl get nodes --show-labels` 查看。若清单已将 Pod 均匀分布，请在规划文件的 `sites` 中列出可用区。',
   },
   isolation: {
     en: 'Whether isolation-level {level} leaves places for the missing copies is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',

@@ -26,7 +26,19 @@ describe('the chips for a firm answer', () => {
       `${machines}, TiCDC machine ?`,
     ],
     TidbCluster: [`${workload}, zones of the Nodes ?`, 'TiKV cores ?, TiDB Pod ?'],
+    'Operator v2': [workload, 'TiKV Pod ?, TiDB Pod ?'],
+    'Operator v2 without zones': [workload, 'TiKV Pod ?, TiDB Pod ?'],
+    'TidbCluster without zones': [workload, 'TiKV cores ?, TiDB Pod ?'],
+    'no PD': ['zones of 3 TiDB ?'],
+    'only stores': [],
     import: ['zones of 3 PD and 3 TiDB ?'],
+  };
+  /** Where no key of the plan can help, the next step says what the file lacks. */
+  const steps: Partial<typeof pages> = {
+    'Operator v2 without zones': ['schedulePolicies'],
+    'TidbCluster without zones': ['topologySpreadConstraints'],
+    'no PD': ['pd_servers'],
+    'only stores': ['pd_servers'],
   };
   for (const name of Object.keys(pasted) as (keyof typeof pasted)[])
     it(`lead from ${name} to verdicts of survive and size`, () => {
@@ -39,7 +51,13 @@ describe('the chips for a firm answer', () => {
         page = read(files);
       }
       assert.deepEqual(seen, pages[name]);
-      for (const { outcome } of [page.survival, page.size])
+      const lacking = steps[name];
+      if (lacking)
+        assert.deepEqual(
+          page.survival.next.map(({ title }) => /`(\w+)`/.exec(title)?.[1]),
+          lacking,
+        );
+      for (const { outcome } of lacking ? [page.size] : [page.survival, page.size])
         assert.notEqual(outcome.status, 'unknown', outcome.headline);
     });
 

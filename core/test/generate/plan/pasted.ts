@@ -39,6 +39,28 @@ spec:
   tidb: { replicas: 3, config: {} }
 `;
 
+const group = (kind: string, spread: string, spec: string) => `---
+apiVersion: core.pingcap.com/v1alpha1
+kind: ${kind}Group
+metadata: { name: ${kind.toLowerCase()} }
+spec:
+  cluster: { name: ledger }
+  replicas: 3
+  ${spread}
+  template:
+    spec: { version: v8.5.0, ${spec} }
+`;
+const volume = (size: string) => `volumes: [{ name: data, mounts: [{ type: data }], storage: ${size} }]`;
+const topologies = zones.map((zone) => `{ topology: { topology.kubernetes.io/zone: z${zone} } }`);
+const evenly = `schedulePolicies: [{ type: EvenlySpread, evenlySpread: { topologies: [${topologies.join()}] } }]`;
+const groups = (spread: string) =>
+  [
+    'apiVersion: core.pingcap.com/v1alpha1\nkind: Cluster\nmetadata: { name: ledger }\nspec: {}\n',
+    group('PD', spread, `${volume('20Gi')}, config: 'replication.location-labels = ["zone", "host"]'`),
+    group('TiKV', spread, volume('1Ti')),
+    group('TiDB', spread, ''),
+  ].join('');
+
 const displayed = (role: string, port: number, last: number) =>
   zones.map(
     (zone) =>
@@ -100,6 +122,11 @@ export const pasted = {
     `${tiup}tiflash_servers:\n${hosts(5, [1, 2])}cdc_servers:\n${hosts(6, [1, 2])}monitoring_servers:\n${hosts(7, [3])}`,
   ),
   TidbCluster: alone(manifest),
+  'Operator v2': alone(groups(evenly)),
+  'Operator v2 without zones': alone(groups('')),
+  'TidbCluster without zones': alone(manifest.replace(/.*topologySpread.*\n/, '')),
+  'no PD': alone(`${levels('zone, host')}tidb_servers:\n${hosts(9)}tikv_servers:\n${inZones}`),
+  'only stores': alone(`${levels('zone, host')}tikv_servers:\n${inZones}`),
   import: () => imported(display, dumped),
 } satisfies Record<string, () => InputFile[]>;
 

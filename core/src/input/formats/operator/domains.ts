@@ -30,6 +30,15 @@ export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
   return placePods({ ...cluster, kubernetes: { ...kubernetes, podSets } }, regions);
 }
 
+/** Whether `sites` in a plan would place the stores. Names alone do not, if PD has other levels than the zone and the host. */
+export function takesSites(cluster: Cluster): boolean {
+  const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
+  return (
+    isUnnamed === true &&
+    withSites(cluster, [{ zone: 'any', at: cluster.place }]).instances !== cluster.instances
+  );
+}
+
 /** The constraint that spreads Pods over zones that nothing names. A skew above 1 does not say how many each zone gets. */
 export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Spread | undefined {
   return zones === undefined ? spread.find((one) => isZoneSpread(one) && one.maxSkew === 1) : undefined;
