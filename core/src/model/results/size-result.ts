@@ -175,7 +175,7 @@ export interface LimitCurve extends DecidingLimit {
     readonly use: Interval;
     readonly ordered?: number;
   }[];
-  /** The middle use after the last point, as far as any curve reaches. Only the "before" of a what-if has it. */
+  /** The middle use after the last point, as far as the longest curve reaches. Only the "before" of a what-if has it. */
   readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }
 
