@@ -24,10 +24,12 @@ export class ChangePanels implements WebviewPanelSerializer {
   }
 
   async open(plan: ChangePlan): Promise<void> {
+    // From the report, a third column would leave all three too narrow.
+    const viewColumn = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
     const panel = window.createWebviewPanel(
       viewType,
       plan.title,
-      { viewColumn: ViewColumn.Beside, preserveFocus: true },
+      { viewColumn, preserveFocus: true },
       { retainContextWhenHidden: true, enableFindWidget: true },
     );
     const key = `${viewType}:${globalThis.crypto.randomUUID()}`;

@@ -1,12 +1,26 @@
 import { strict as assert } from 'node:assert';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
 /** The report follows the active file and its text. */
-export async function following(workbench: Workbench, tally: Tally): Promise<void> {
+export async function following(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const report = workbench.webview();
   const current = (words: string | RegExp) =>
     report.locator('main:not([data-stale]) .panel.open', { hasText: words }).waitFor();
+
+  await tally.step('the report follows a plan that changes on disk', async () => {
+    const path = join(editor.workspace, 'scenarios/topology.plan.yaml');
+    const plan = readFileSync(path, 'utf8');
+    await workbench.closeAll();
+    await workbench.openFile('scenarios/topology.yaml');
+    await workbench.runCommand('Regionwise: Show Report');
+    await current(/Recovers within/);
+    writeFileSync(path, plan.replace('  rto: 2 min\n', ''));
+    await current(/^(?!.*Recovers within).*Objectives/s).finally(() => writeFileSync(path, plan));
+  });
 
   await tally.step('the report turns to the cluster of the active file, with all its findings', async () => {
     await workbench.closeAll();

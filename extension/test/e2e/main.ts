@@ -34,7 +34,7 @@ async function main(): Promise<void> {
     await journey(workbench, editor, tally);
     await outcomes(workbench, editor, tally);
     await palette(workbench, editor, tally);
-    await following(workbench, tally);
+    await following(workbench, editor, tally);
     await acts(workbench, editor, tally);
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);

@@ -27,10 +27,10 @@ export function holdPlace(clicked: HTMLElement): () => void {
 
 /** Scrolls until a part is so far from the top of the window, and adds room where the page ends too early. */
 function bringTo(part: HTMLElement, topPx: number): void {
-  const [drawing, main] = [part.closest<HTMLElement>('.topology'), part.closest('main')];
-  if (drawing === null || main === null) return;
+  const [title, main] = [part.closest('.topology')?.previousElementSibling, part.closest('main')];
+  if (!(title instanceof HTMLElement) || main === null) return;
   const top = scrollY + part.getBoundingClientRect().top - topPx;
-  if (top < 0) drawing.style.marginTop = `${-top}px`;
+  if (top < 0) title.style.paddingTop = `${-top}px`;
   else main.style.minHeight = `${top + innerHeight}px`;
   scrollTo({ top, behavior: 'instant' });
 }

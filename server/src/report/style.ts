@@ -44,6 +44,8 @@ export const palette = `
 export const pageStyle = `${palette}
 /* Some light themes give descriptions the colour of the text. */
 .vscode-light { --faint: oklch(from var(--vscode-descriptionForeground) max(l, .5) c h); }
+/* Some dark themes give borders and widgets nearly the colour of the editor. */
+.vscode-dark { --line: color-mix(in srgb, var(--fg) 20%, var(--bg)); --raised: color-mix(in srgb, var(--fg) 6%, var(--bg)); }
 * { box-sizing: border-box; }
 html { scroll-padding-top: 130px; }
 [hidden] { display: none !important; }
@@ -108,7 +110,9 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .about { margin-left: 37px; }
 .tiles, .answers { display: grid; gap: 10px; margin-top: 14px; }
 .tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
-h4 + .tiles { margin-top: 0; }
+.simulation .tiles { margin-top: 10px; }
+.assumptions + div > .timeline > h4:first-child { margin-top: 12px; }
+.simulation h4 + .tiles, h4 + .tiles { margin-top: 0; }
 .tiles > div, .answers a { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
 .tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }
 .tiles .value { margin: 1px 0 3px; color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); font-size: 20px; font-weight: 650; line-height: 1.3; }

@@ -15,7 +15,7 @@ const messages = {
   was: { en: 'was {before}', 'zh-cn': '原为 {before}' },
   wasVerdict: { en: 'was: {before}', 'zh-cn': '原为：{before}' },
   unknown: { en: 'unknown', 'zh-cn': '未知' },
-  noPrices: { en: 'The plan lacks some prices.', 'zh-cn': '规划文件中缺少部分机器的价格。' },
+  noPrices: { en: 'The plan lacks some prices.', 'zh-cn': '规划文件缺少部分价格。' },
 } satisfies Record<string, Template>;
 
 /** One figure of a cluster after a change. */

@@ -23,8 +23,8 @@ export const barStyle = `
 .budget .legend i { width: 10px; height: 10px; margin-right: 5px; border: 1px solid color-mix(in srgb, var(--fg) 30%, var(--bg)); border-radius: 2px; vertical-align: -1px; }
 .shade-0 { background: color-mix(in srgb, var(--blue) 88%, var(--fg)); color: var(--bg); }
 .shade-1 { background: color-mix(in srgb, var(--blue) 50%, var(--bg)); }
-.shade-2 { background: color-mix(in srgb, var(--blue) 32%, var(--bg)); }
-.shade-3 { background: color-mix(in srgb, var(--blue) 16%, var(--bg)); }
+.shade-2 { background: color-mix(in srgb, var(--blue) 36%, var(--bg)); }
+.shade-3 { background: color-mix(in srgb, var(--blue) 22%, var(--bg)); }
 .shade-4 { background: color-mix(in srgb, var(--purple) 45%, var(--bg)); }
 .shade-5 { background: color-mix(in srgb, var(--purple) 28%, var(--bg)); }
 .shade-6 { background: color-mix(in srgb, var(--purple) 14%, var(--bg)); }

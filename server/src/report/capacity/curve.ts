@@ -14,7 +14,7 @@ const messages = {
   reached: { en: 'over the limit', 'zh-cn': '超过上限' },
   before: { en: 'The files: {nodes}', 'zh-cn': '当前文件：{nodes}' },
   beforeOther: { en: 'The files: {title}, limit {share}', 'zh-cn': '当前文件：{title}，上限 {share}' },
-  after: { en: 'What if: {nodes}', 'zh-cn': '假设：{nodes}' },
+  after: { en: 'What if: {nodes}', 'zh-cn': '假设分析：{nodes}' },
   reachedBefore: { en: 'the files', 'zh-cn': '当前文件' },
 } satisfies Record<string, Template>;
 

@@ -17,6 +17,9 @@ const messages = {
   refusal: { en: '{label}: {reason}', 'zh-cn': '{label}：{reason}' },
 } satisfies Record<string, Template>;
 
+/** A longer label takes room from its value. */
+const lettersMost = 12;
+
 /** The title with *Reset* and *Apply*, the sliders of the workload, and − and + for the rest. */
 export function dialPanel(controls: readonly WhatIfControl[], view: View): Markup {
   const { id, language, cluster } = view;
@@ -48,7 +51,7 @@ function stepper(control: WhatIfControl, { id, language }: View): Markup {
   const refused = refusal && html` aria-disabled="true" aria-describedby="${id}-${key}-refusal"`;
   const button = (way: 'less' | 'more') =>
     html`<button type="button" id="${id}-${key}-${way}" data-step="${way === 'less' ? -1 : 1}" aria-label="${format(messages[way], { label })}"${refused}>${way === 'less' ? '−' : '+'}</button>`;
-  return html`<div class="stepper" ${dial(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
+  return html`<div class="stepper${label.length > lettersMost ? ' wordy' : ''}" ${dial(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
 }
 
 function dial(control: WhatIfControl): Markup {

@@ -5,7 +5,7 @@ export const whatIfStyle = `
 .what-if .budget { margin-top: 10px; }
 .what-if .budget h4 { margin-bottom: 3px; }
 .what-if .budget :is(.legend, .note) { margin-top: 3px; font-size: 12px; line-height: 1.35; }
-.what-if .legend { column-gap: 11px; }
+.what-if .legend { column-gap: 9px; }
 .what-if header { display: flex; gap: 8px; align-items: center; margin: 6px 0 4px; }
 .what-if header h4 { margin: 0; }
 .what-if header h4 + * { margin-left: auto; }
@@ -35,6 +35,7 @@ export const whatIfStyle = `
 .slider input:active::-webkit-slider-thumb { box-shadow: 0 0 0 4px color-mix(in srgb, var(--link) 22%, transparent); }
 .steppers { margin-top: 2px; }
 .stepper { display: grid; grid-template-columns: minmax(0, 1fr) 24px var(--reading, 84px) 24px; align-items: center; }
+@container (min-width: 601px) { .wordy { --reading: 44px; font-size: 12px; } }
 .stepper label { line-height: 1.15; }
 .stepper .reading { text-align: center; white-space: normal; line-height: 12px; }
 .stepper button { height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; touch-action: manipulation; }
@@ -64,7 +65,9 @@ export const whatIfStyle = `
 .capacity:not(:has(.what-if .tag)) h4.of-files { display: none; }
 .capacity:not(:has(.what-if .tag)) .tag.of-files { visibility: hidden; }
 .capacity { display: flow-root; position: relative; }
+.capacity > .actions { margin-top: 22px; }
 .tag.of-files { position: absolute; top: 5px; left: 37px; margin: 0; padding: 0; background: none; color: var(--faint); font-weight: 400; }
+.what-if .budget + details { border-bottom: 0; }
 h4.of-files { padding-top: 12px; border-top: 1px solid var(--line); }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
 main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=status]) { opacity: .35; }

@@ -12,7 +12,7 @@ import { comparedPicture, limitPicture } from './curve';
 import { dialPanel } from './dials';
 
 const messages = {
-  tag: { en: 'What if', 'zh-cn': '假设' },
+  tag: { en: 'What if', 'zh-cn': '假设分析' },
   hint: {
     en: 'Move a slider, or press − or +. No file changes until you press Apply.',
     'zh-cn': '拖动滑块，或点击 −、+。点击“应用”之前不会修改任何文件。',
