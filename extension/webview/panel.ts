@@ -160,16 +160,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     const { host } = this;
     this.panel = panel;
     panel.iconPath = Uri.joinPath(this.extensionUri, 'extension/icons/regionwise.png');
-    // A file that is not open changes without an edit, as after `git pull`.
-    const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql}');
-    const changed = (uri: Uri) => {
-      if (this.isSource({ uri }) || folderOf(uri) === folderOf(this.uri)) host.refreshSoon();
-    };
     const subscriptions = [
-      watcher,
-      watcher.onDidChange(changed),
-      watcher.onDidCreate(changed),
-      watcher.onDidDelete(changed),
       panel.webview.onDidReceiveMessage((value: unknown) => {
         const message = readMessage(value);
         if (message !== undefined) host.hear(message);
@@ -222,7 +213,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     });
   }
 
-  private isSource({ uri }: Pick<TextDocument, 'uri'>): boolean {
+  private isSource({ uri }: TextDocument): boolean {
     const { page, shown } = this.host;
     const sources = [this.host.uri, shown?.scenario, shown?.compared?.scenario, ...(page?.sources ?? [])];
     return sources.some((one) => one !== undefined && Uri.parse(one).toString() === uri.toString());

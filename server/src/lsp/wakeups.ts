@@ -155,7 +155,11 @@ function readFolderAgain(session: Session, folder: string): void {
 
 function companionChanged(session: Session, neighbour: Neighbour): void {
   watchBeside(session);
-  for (const dependant of session.documents.dependants(neighbour)) schedule(session, dependant);
+  for (const dependant of session.documents.dependants(neighbour)) {
+    // The editor saw no edit, so only a status makes it renew its report.
+    session.statusSent.delete(dependant.uri);
+    schedule(session, dependant);
+  }
   showAnew(session);
 }
 
