@@ -194,6 +194,7 @@ ${whatIfStyle}
   .tiles { gap: 6px; }
   .tiles > div { padding: 7px 8px; }
   .tiles .value { font-size: 15px; }
+  .toolbar h3 { flex-basis: 100%; }
   .toolbar .down { flex-basis: 100%; order: 1; }
 }
 @media (max-width: 540px) {
@@ -205,7 +206,6 @@ ${whatIfStyle}
   .about { margin-left: 34px; }
   .actions:has(.act) { max-width: 40%; }
   .toolbar { margin-bottom: -8px; }
-  .toolbar h3 { flex-basis: 100%; }
   .tiles { grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px; }
   .answer thead, .answer td:empty { display: none; }
   .answer tbody tr { display: block; padding: 8px 0; }
