@@ -53,7 +53,9 @@ describe('the capacity in the report', () => {
       ]);
       const [cluster] = workspace.clusters;
       assert.ok(cluster);
-      const tried = toEnd(new WhatIf(workspace, cluster, { language: 'en' }).comparing({ data, growth: 0.2 }));
+      const tried = toEnd(
+        new WhatIf(workspace, cluster, { language: 'en' }).comparing({ data, growth: 0.2 }),
+      );
       assert.ok(tried.ok && tried.result.after.size?.curve);
       const before = tried.result.before.size?.curve ?? undefined;
       const chart = limitChart(tried.result.after.size.curve, 'en', { before });
