@@ -77,7 +77,8 @@ describe('the curve of the limit that decides', () => {
   });
 
   it('gives a year of growth its headline', () => {
-    const workload = 'data: 1 TB, growth: 8 GB/day, qps: 100';
+    // PD and TiDB share these disks. With 8 GB a day, one is full before the year ends.
+    const workload = 'data: 1 TB, growth: 7 GB/day, qps: 100';
     const scenario = {
       path: 'year.scenario.yaml',
       text: 'topology: topology.yaml\nwrites: plan\nuntil: 1 year\n',
