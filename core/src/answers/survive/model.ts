@@ -182,7 +182,9 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     .map((rule) => rulePart(rule, engine.stores, locationsFor, config.schedule.enableWitness))
     .sort((a, b) => Number(b.votes) - Number(a.votes));
   const voting = parts.filter(({ votes }) => votes);
-  const isSampled = copysets === undefined && !labelsUnknown && !isClosed(parts, engine.stores, counts);
+  // Without a dump, what else is on a disk is an estimate. It limits a repair, but is no reason to give up exact shares.
+  const compared = cluster.dumps.includes('store') ? engine.stores : engine.stores.map(withFreeDisk);
+  const isSampled = copysets === undefined && !labelsUnknown && !isClosed(parts, compared, counts);
   const { stores, dataBytes, peers } = engine;
   const canSample = isSampled && stores.length > 0 && stores.length <= sampledStoresMax;
   const sample = { config, stores, rules, dataBytes, peers, down };
@@ -241,6 +243,10 @@ function isClosed(parts: readonly RulePart[], stores: readonly Store[], counts: 
     }
   }
   return true;
+}
+
+function withFreeDisk(store: Store): Store {
+  return { ...store, availableBytes: store.capacityBytes, averageAvailableBytes: store.capacityBytes };
 }
 
 function kindAt(stores: readonly Store[], at: number): string {
