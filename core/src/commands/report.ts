@@ -1,7 +1,7 @@
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { surviving } from '../answers/survive/survive';
-import { render } from '../base/messages/message';
+import { message, render, type Template } from '../base/messages/message';
 import { toEnd } from '../base/steps';
 import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
@@ -16,12 +16,18 @@ import { seenNodes } from '../model/description/seen-nodes';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { CheckedFile, Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
-import { missedBesides } from '../rules/plan/judged';
+import { followsVerdict, missedBesides } from '../rules/plan/judged';
 import { filesAbout } from '../workspace/files-about';
 import { withJoining, withoutLaterStates } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
 import { orderFix } from './order-fix';
 import { sizeDescribed } from './size';
+
+/** Says why an objective has a warning below a verdict that has a tick. */
+const runsShort: Template = {
+  en: 'Holds today, but capacity runs short. {why}',
+  'zh-cn': '当前满足，但容量将不足。{why}',
+};
 
 export interface ReportOptions {
   readonly title: string;
@@ -97,12 +103,15 @@ function* clusterReport(
   const survive = described && checked(yield* surviving(described, asked));
   const judged = described && survive?.errors === undefined ? yield* judgingObjectives(described, 0) : [];
   const objectives = judged.map((one) => {
+    const key = one.objective;
     const missed = missedBesides(cluster, plans.get(cluster), one);
-    return {
-      key: one.objective,
-      status: missed ? 'warning' : judgedOutcome(one, one.objective, language).status,
-      headline: render((missed ?? one).message, language),
-    };
+    if (missed !== undefined) {
+      const why = missed.cause === 'capacity' ? message(runsShort, { why: missed.message }) : missed.message;
+      return { key, status: 'warning' as const, headline: render(why, language) };
+    }
+    if (survive && survive.outcome.status !== 'ok' && followsVerdict(plans.get(cluster), one))
+      return { key, status: survive.outcome.status, headline: survive.outcome.headline };
+    return { key, status: judgedOutcome(one, key, language).status, headline: render(one.message, language) };
   });
   // Errors that stop a deployment take the order out of the headline.
   const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
@@ -114,6 +123,7 @@ function* clusterReport(
     path: filesOf(cluster).includes(file.path) ? file.path : cluster.path,
     kind: cluster.kind,
     version: cluster.version.value,
+    ...(cluster.version.origin === 'default' && { isVersionAssumed: true }),
     topology: topologyOf(cluster, lines),
     ...(described && { seen: seenNodes(cluster, described) }),
     ...(template === undefined ? {} : { unfilled: render(template, language) }),

@@ -3,4 +3,4 @@
 export { catalogue } from './catalogue';
 export { describedBy, documented } from './documented';
 export { valueSlip } from './labels/value-slip';
-export { missedBesides } from './plan/judged';
+export { followsVerdict, missedBesides } from './plan/judged';

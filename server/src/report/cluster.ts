@@ -26,6 +26,7 @@ export const tabNames: Readonly<Record<ReportTab, Template>> = {
 const messages = {
   fragment: { en: 'This file is only a part of a cluster', 'zh-cn': '该文件只是集群的一部分' },
   noSize: { en: 'Cannot tell what it needs', 'zh-cn': '无法判断所需资源' },
+  assumed: { en: ' (assumed)', 'zh-cn': '（假设）' },
   all: { en: 'All clusters', 'zh-cn': '全部集群' },
   objectives: { en: 'Objectives of the plan', 'zh-cn': '规划目标' },
   instances: { en: 'Instances', 'zh-cn': '实例' },
@@ -97,7 +98,7 @@ export function clusterSection(
   );
   const back = isAlone ? undefined : html`<a class="back" href="#clusters">← ${messages.all[language]}</a>`;
   return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${back}
-<header><h2>${cluster.name} <small>${cluster.version}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
+<header><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && messages.assumed[language]}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
 ${bodies}</section>`;
 }
 

@@ -109,7 +109,22 @@ describe('the capacity in the report', () => {
     const plan = 'data: 100 GB, growth: 50 GB/day';
     assert.match(
       textOf(reportPage(dataOf(plan, 'objectives: { survive: zone }\n'))),
-      /Objectives of the plan ▲ survive .+disk space/,
+      /Objectives of the plan ▲ survive Holds today, but capacity runs short\. .+disk space/,
     );
   });
+
+  for (const [hosts, expected] of [
+    [
+      ['10.9.0.1', '10.9.0.2'],
+      'unknown: Survives the loss of any one zone, if enough TiFlash nodes are elsewhere',
+    ],
+    [['10.0.1.2'], 'warning: Survives the loss of any one zone, but TiFlash queries fail'],
+    [[], 'ok: Survives the loss of any one zone'],
+  ] as const)
+    it(`gives the objective the mark of the verdict, with ${hosts.length} TiFlash`, () => {
+      const text = `${topologyText(3, 2)}tiflash_servers: ${JSON.stringify(hosts.map((host) => ({ host })))}\n`;
+      const [cluster] = reportData(text, { plan: 'objectives: { survive: zone }\n' }).clusters;
+      for (const shown of [cluster?.survive?.outcome, cluster?.objectives?.[0]])
+        assert.equal(`${shown?.status}: ${shown?.headline}`, expected);
+    });
 });

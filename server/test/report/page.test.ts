@@ -100,6 +100,12 @@ describe('the report page', () => {
     });
   }
 
+  it('says in the header where the version is assumed', () => {
+    const header = (markup: string) => textOf(/<h2>.*?<\/h2>/.exec(markup)?.[0] ?? '');
+    assert.match(header(page), / v[\d.]+ \(assumed\)$/);
+    assert.match(header(reportPage(reportData(healthy, { plan: 'version: v8.1.0\n' }))), / v8\.1\.0$/);
+  });
+
   it('opens on the tab that is asked for, else on a simulation, the only cluster or the list', () => {
     const idle = data.clusters.map((cluster) => ({ ...cluster, simulations: [] }));
     for (const [clusters, tab, wanted] of [

@@ -82,9 +82,20 @@ export function locationAssumption({ isKubernetes }: Description): Assumption {
   return { sources: [isKubernetes ? 'sites' : 'hosts'] };
 }
 
-/** The components whose CPU use is neither measured nor modelled are taken to have room. */
-export function loadAssumption(cluster: Description): Assumption[] {
-  const roles = cpuUnchecked(cluster);
+/**
+ * The components whose CPU use is neither measured nor modelled are taken to have room, unless they are only ever lost as a
+ * whole. `left`: how many nodes of one are left after each failure.
+ */
+export function loadAssumption(
+  cluster: Description,
+  left: (role: 'tidb' | 'tiflash') => readonly number[],
+): Assumption[] {
+  const roles = cpuUnchecked(cluster).filter((role) => {
+    if (role !== 'tidb' && role !== 'tiflash') return true;
+    const all = cluster.nodes.filter((node) => node.role === role).length;
+    const fewer = left(role).filter((count) => count < all);
+    return fewer.length === 0 || fewer.some((count) => count > 0);
+  });
   if (roles.length === 0) return [];
   const scopes = localized((language) => joinList(roles.map(scopeName), language));
   const clause = message(messages.withSource, {

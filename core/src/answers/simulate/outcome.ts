@@ -272,7 +272,10 @@ function loadCheck(
 ): Check {
   const isAllUp = stage.periods.every(({ serving }) => serving.length >= cluster.nodes.length);
   const [busy] = load.filter(({ peak }) => peak > busyShare).sort((a, b) => b.peak - a.peak);
-  const check = { what: 'load', rests: loadAssumption(cluster) };
+  const rests = loadAssumption(cluster, (role) =>
+    stage.periods.map(({ serving }) => serving.filter((node) => node.role === role).length),
+  );
+  const check = { what: 'load', rests };
   if (busy !== undefined && busy.peak > 1)
     return {
       ...check,

@@ -6,10 +6,12 @@ import { remembered } from '../../base/collections/remembered';
 import type { Language } from '../../base/messages/message';
 import { roundedUp } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { leastDiskOf } from '../../model/budgets/disk/space';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
+import { levelName } from '../../model/results/names';
 import type { Resource } from '../../model/results/resource';
 import type { Component, Need, NodeMachine } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
@@ -85,6 +87,13 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     ? (fewest((tried) => lacks(search.today, tried).length > 0, 0, horizon) ?? horizon)
     : undefined;
   const add = newNodesOf(cluster, counts, component);
+  // The furthest beyond its limit comes first.
+  const failures = (month === undefined ? [] : lacks(search.today, month)).flatMap((lack) =>
+    'resource' in lack && lack.resource === because ? [lack.failure] : [],
+  );
+  const allUp = failures.includes(undefined);
+  const [worst] = because === 'disk-space' && !allUp ? failures : [];
+  const lost = worst === undefined ? undefined : widerLoss(cluster, component, worst);
   return {
     component,
     present,
@@ -92,17 +101,20 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     add,
     each: eachOf(demand, component, add[0]?.like),
     because,
-    short:
-      month === undefined
-        ? null
-        : {
-            month,
-            allUp: lacks(search.today, month).some(
-              (lack) => 'resource' in lack && lack.resource === because && lack.failure === undefined,
-            ),
-          },
+    short: month === undefined ? null : { month, allUp, ...(lost && { lost }) },
     larger: null,
   };
+}
+
+/** The level of a failure that the judge has tried. Undefined where it takes only one store. */
+function widerLoss(cluster: Description, component: Component, failure: string): string | undefined {
+  const { unit, keys } = placedFleetOf(cluster).tolerance;
+  if (unit !== 'machine') return undefined;
+  const level = keys.at(-1);
+  if (level !== undefined && !isMachineLevel(level) && !failure.startsWith('machine='))
+    return levelName(level);
+  const stores = cluster.nodes.filter(({ role }) => role === roleOf(component));
+  return new Set(stores.map(({ machine }) => machine)).size < stores.length ? 'machine' : undefined;
 }
 
 /** What the judge finds lacking with one machine fewer. */

@@ -75,12 +75,12 @@ const messages = {
     'zh-cn': '若发生故障，{name} 从{when}起会达到上限（瓶颈：{resource}）。',
   },
   repairNow: {
-    en: 'A lost store could not be repaired within the usable disk space.',
-    'zh-cn': '若有节点故障，可用磁盘空间不足以补齐其副本。',
+    en: 'A lost {lost} could not be repaired within the usable disk space.',
+    'zh-cn': '若有 {lost} 故障，可用磁盘空间不足以补齐其副本。',
   },
   repairLater: {
-    en: 'From {when}, a lost store could not be repaired within the usable disk space.',
-    'zh-cn': '{when}起，若有节点故障，可用磁盘空间不足以补齐其副本。',
+    en: 'From {when}, a lost {lost} could not be repaired within the usable disk space.',
+    'zh-cn': '{when}起，若有 {lost} 故障，可用磁盘空间不足以补齐其副本。',
   },
   faster: { en: 'Faster disks would also help.', 'zh-cn': '也可更换更快的磁盘。' },
   failures: { en: 'Fewer would not survive a failure.', 'zh-cn': '更少的节点无法承受一次故障。' },
@@ -97,6 +97,11 @@ export function isEnough(needs: readonly Order[]): boolean | undefined {
 /** Whether the data fits with all nodes up, and only the copies of a failure find no room. */
 export function lacksRepairRoom({ because, short }: Order): boolean {
   return because === 'disk-space' && short?.allUp === false;
+}
+
+/** What is lost in that failure: `store`, `machine`, or a level such as `zone`. */
+export function lossOf({ short }: Order): string {
+  return short?.lost ?? 'store';
 }
 
 function loaded<One extends Order>(needs: readonly One[]): One[] {
@@ -200,7 +205,7 @@ export function reasons(order: Order, today: string | undefined): Message[] {
   const { month, allUp } = short;
   const when = monthName({ month, date: dateAfter(today, month) });
   if (lacksRepairRoom(order))
-    return [message(month === 0 ? messages.repairNow : messages.repairLater, { when })];
+    return [message(month === 0 ? messages.repairNow : messages.repairLater, { when, lost: lossOf(order) })];
   const [now, later] = allUp ? [messages.now, messages.later] : [messages.failedNow, messages.failedLater];
   const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
   const isDisk = because === 'iops' || because === 'disk-bandwidth';

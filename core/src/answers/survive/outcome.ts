@@ -149,7 +149,7 @@ export function surviveOutcome(
     quorumCheck(judged),
     ...serviceChecks(judged, model),
     ...tiflashChecks(cluster, tiflashFailures(judged, model)),
-    loadCheck(judged, level),
+    loadCheck(judged, model, level),
     repairCheck(judged),
     ...objectiveChecks(judged, wanted, from >= 0),
   ];
@@ -280,7 +280,7 @@ function tiflashFailures({ levels }: Judged, { where: { tiflash }, gone }: Survi
 }
 
 /** The nodes that are left carry the load, and the disks hold the data. */
-function loadCheck(judged: Judged, level: string): Check {
+function loadCheck(judged: Judged, { where, gone }: SurvivalModel, level: string): Check {
   const { cluster, levels, safety } = judged;
   const overload = harmOf(
     judged,
@@ -293,6 +293,11 @@ function loadCheck(judged: Judged, level: string): Check {
     !service.ok && service.pd === 'quorum' && service.tidb > 0 && range.high === 0;
   const open = safety === undefined ? levels.find(({ failures }) => failures.some(isOpen))?.name : undefined;
   const doubt = open !== undefined || mayBeOverloaded(cluster) ? cannotTell(open ?? level) : undefined;
+  const assumed = loadAssumption(cluster, (role) =>
+    levels
+      .flatMap(({ own }) => own?.domains ?? [])
+      .map((domain) => where[role].length - new Set([...gone[role], ...domain[role]]).size),
+  );
   return {
     what: 'load',
     trouble:
@@ -301,7 +306,7 @@ function loadCheck(judged: Judged, level: string): Check {
         : overload
           ? { ...overload, weight: 0 }
           : doubt,
-    rests: [...loadAssumption(cluster), ...(doubt ? [{ sources: ['hardware'] }] : [])],
+    rests: [...assumed, ...(doubt ? [{ sources: ['hardware'] }] : [])],
   };
 }
 

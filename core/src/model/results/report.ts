@@ -42,6 +42,8 @@ export interface ClusterReport {
   readonly kind: DocumentKind;
   /** As written, `v8.5.0`. */
   readonly version: string;
+  /** No file gives the version: the newest LTS is taken. */
+  readonly isVersionAssumed?: true;
   readonly topology: TopologyNode;
   /** The nodes that are known not to be up, and the stores whose fill was measured. */
   readonly seen?: readonly SeenNode[];

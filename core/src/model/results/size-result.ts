@@ -110,7 +110,12 @@ export interface Need {
   /** `failures`: fewer would not survive one; null: the load is not known, and those that are there are counted. */
   readonly because: Resource | 'failures' | null;
   /** Since when those that are there are too few, and whether even with all of them up; null where they are enough. */
-  readonly short: { readonly month: number; readonly allUp: boolean } | null;
+  readonly short: {
+    readonly month: number;
+    readonly allUp: boolean;
+    /** The loss whose copies find no room, where it is more than a store: `machine`, or a level such as `zone`. */
+    readonly lost?: string;
+  } | null;
   /** What each must have where more of them are no help: one PD leads. Null where it has it. */
   readonly larger: { readonly cores: number } | null;
   /** USD for its machines. A shared machine counts for its most expensive component. Null without prices. */

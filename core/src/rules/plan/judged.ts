@@ -64,6 +64,11 @@ export function missedBesides(
   return openObjectives(cluster, plan).find((open) => open.status === 'missed' && open.at === line);
 }
 
+/** A met `objectives.survive` has no tick that the verdict of `survive` lacks, as where TiFlash may fail. */
+export function followsVerdict(plan: Plan | undefined, { objective, status }: ObjectiveJudgement): boolean {
+  return objective === 'survive' && status === 'met' && plan?.objectives.survive?.unit !== 'nothing';
+}
+
 function mayLoseQuorum(cluster: Description): boolean {
   const wanted = cluster.demand.subject.plan?.objectives.survive;
   if (wanted === undefined || wanted.unit === 'nothing') return false;

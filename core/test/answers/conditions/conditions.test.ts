@@ -107,6 +107,19 @@ describe('the conditions of a verdict', () => {
     }
   });
 
+  for (const [tiflash, named] of [
+    [[1], 'TiDB and TiKV'],
+    [[1, 2], 'TiDB, TiKV and TiFlash'],
+  ] as const) {
+    it(`assumes that ${named} carry the load, with ${tiflash.length} TiFlash`, () => {
+      const files = filesOf({ ...usual, tiflash }, 'load');
+      for (const answer of [survive(files), simulate(files, { fail: 'zone=z1', untilMs: 120_000 })]) {
+        assert.ok(answer.ok);
+        assert.equal(/the remaining (.*) can carry/.exec(answer.result.outcome.assumes ?? '')?.[1], named);
+      }
+    });
+  }
+
   it('keeps an unchecked load in view', () => {
     const answer = survive(filesOf(usual, 'load'));
     assert.ok(answer.ok);

@@ -67,6 +67,31 @@ describe('the headline of size on disks', () => {
       assert.equal(`${status}: ${headline}`, expected);
     });
 
+  const paired = [1, 2, 3].flatMap((zone) =>
+    [1, 2, 3].flatMap((host) =>
+      [20160, 20161].map((port) =>
+        serverAt(
+          `10.1.${zone}.${host}`,
+          `port: ${port}`,
+          `status_port: ${port + 20}`,
+          `data_dir: /disk${port}/tikv`,
+          `config: { server.labels: { zone: z${zone} } }`,
+        ),
+      ),
+    ),
+  );
+  for (const [lost, data, survive, parts] of [
+    ['store', '3 TB', 'zone', nine],
+    ['zone', '3 TB', 'zone', { levels: 'zone', tikv: nine.tikv }],
+    ['machine', '3 TB', 'host', { ...nine, tikv: paired }],
+  ] as const)
+    it(`names a lost ${lost} where that decides`, () => {
+      const more = `${disks('1 TB')}\nobjectives: { survive: ${survive} }`;
+      const { outcome, answer } = sized(`data: ${data}`, more, exampleTopology(parts));
+      assert.match(outcome.headline, new RegExp(`no disk space to repair a lost ${lost}$`));
+      assert.match(answer, new RegExp(`A lost ${lost} could not be repaired`));
+    });
+
   it('takes no count and no date from an unknown disk, and names a size that is enough', () => {
     const workload = 'data: 5 TB, growth: 60 %/year';
     const { needs, additions, uses } = sized(workload);

@@ -13,13 +13,14 @@ import {
   verdictOf,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
-import { missedBesides } from '#core/rules';
+import { followsVerdict, missedBesides } from '#core/rules';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
+import { survival } from './survival';
 
 /** What a lens of a plan answers: what the workload needs, or whether an objective is met. */
 export type PlanQuestion = 'needs' | JudgedObjective;
@@ -78,7 +79,8 @@ export function* plan(
     judgingObjectives(describeCluster(cluster, own), 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
-  const missed = missedBesides(cluster, own, { ...judgement, objective: question });
+  const judged = { ...judgement, objective: question };
+  const missed = missedBesides(cluster, own, judged);
   if (missed !== undefined) {
     const what = `objectives.${missed.objective}`;
     const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], [], language);
@@ -86,6 +88,17 @@ export function* plan(
     if (answer.tab === 'findings') return answer;
     const titles = [...answer.titles.slice(0, -1), messages.runsShort[language], ...answer.titles.slice(-1)];
     return { ...answer, titles, tab: 'capacity' };
+  }
+  const verdict = followsVerdict(own, judged)
+    ? yield* survival(analysis, { path, language, cluster: index })
+    : undefined;
+  if (verdict !== undefined && verdict.status !== 'ok') {
+    const { status, headline, titles, tab } = verdict;
+    return {
+      titles: [headline, ...titles.slice(0, 1), `${statusMarks[status]} ${question}`],
+      markdown: inlineMarkdown(headline),
+      tab,
+    };
   }
   const fail = question === 'rto' ? judgement.failure : undefined;
   return {

@@ -82,6 +82,17 @@ describe('language server: the lenses of a plan', () => {
     }
   });
 
+  it('have no tick that the verdict lacks', async () => {
+    for (const [tiflash, expected] of [
+      ['[{ host: 10.9.0.1 }]', /^objectives: ▲ Survives.* TiFlash/],
+      ['[]', /^objectives: ✓ Survives/],
+    ] as const) {
+      const topology = `${healthy}tiflash_servers: ${tiflash}\n`;
+      const [lens = ''] = await lenses(open('objectives: { survive: host }\n', topology));
+      assert.match(lens, expected);
+    }
+  });
+
   it('say it of the data that fares worst', async () => {
     files.set('file:///policies/topology.yaml', sample('policies/topology.yaml'));
     files.set('file:///policies/policies.sql', sample('policies/policies.sql'));

@@ -8,7 +8,7 @@ import { resourceNames } from '../../../model/results/resource';
 import type { Addition } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import { monthName } from '../dates';
-import { lacksRepairRoom, type Order } from '../order';
+import { lacksRepairRoom, lossOf, type Order } from '../order';
 
 const messages = {
   now: { en: 'Add {nodes} now', 'zh-cn': '现在需增加 {nodes}' },
@@ -18,7 +18,7 @@ const messages = {
   because: { en: '{order}: {reason}', 'zh-cn': '{order}，{reason}' },
   bare: { en: '{order}', 'zh-cn': '{order}', short: { en: '{start}', 'zh-cn': '{start}' } },
   limited: { en: 'limited by {reasons}', 'zh-cn': '瓶颈：{reasons}' },
-  repair: { en: 'no disk space to repair a lost store', 'zh-cn': '否则没有磁盘空间补齐故障节点的副本' },
+  repair: { en: 'no disk space to repair a lost {lost}', 'zh-cn': '否则 {lost} 故障后没有磁盘空间补齐副本' },
   named: { en: '{more} {name}', 'zh-cn': '{more} 个 {name}' },
   total: { en: '{more} {name} ({total} in all)', 'zh-cn': '{more} 个 {name}（共 {total} 个）' },
   more: { en: '{more} more', 'zh-cn': '{more} 个' },
@@ -77,7 +77,9 @@ export function orderHeadlines(
         ];
   const reasons = [...new Set(short.map((order) => reasonOf(order)[language]))].join(comma);
   const limited = message(messages.limited, { reasons });
-  const wordings = short.every(lacksRepairRoom) ? [message(messages.repair), limited] : [limited];
+  const [lost, other] = new Set(short.map(lossOf));
+  const isRepair = short.every(lacksRepairRoom) && lost !== undefined && other === undefined;
+  const wordings = isRepair ? [message(messages.repair, { lost }), limited] : [limited];
   const full = wordings.flatMap((reason) =>
     orders.map((order) => message(messages.because, { order, reason })),
   );
