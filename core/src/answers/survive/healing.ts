@@ -160,7 +160,8 @@ function repairByDomains(model: SurvivalModel, hit: Hit, language: Language): Re
 /** The worst of what becomes of each rule's copies. */
 function repairOf(model: SurvivalModel, hit: Hit, language: Language): Repair {
   const parts = model.parts.filter(({ votes }) => votes);
-  const repairs = parts.map((part) => repairOfRule(model, part, hit, language));
+  const gone = noTargets(model, parts, hit);
+  const repairs = parts.map((part) => repairOfRule(model, part, gone, language));
   const after = printDuration(patienceMs(model.cluster), language);
   const copies = repairs.reduce((sum, repair) => sum + repair.copies, 0);
   const rank = ({ outcome }: Repair) => outcomes.indexOf(outcome);
@@ -170,7 +171,7 @@ function repairOf(model: SurvivalModel, hit: Hit, language: Language): Repair {
     why: message(messages.full, { after }),
   });
   const wanted = parts.reduce((sum, part) => sum + part.copies, 0);
-  const found = copiesWithStores(parts, new Set([...hit.stores, ...model.leaving]));
+  const found = copiesWithStores(parts, gone);
   if (worst.outcome !== 'blocked' && found < wanted) {
     const args = { copies: found, replicas: wanted };
     return { outcome: 'blocked', copies: Math.min(copies, found), why: message(messages.stores, args) };
@@ -181,6 +182,17 @@ function repairOf(model: SurvivalModel, hit: Hit, language: Language): Repair {
   const part = parts[repairs.indexOf(worst)];
   if (part === undefined || parts.length === 1) return { ...worst, copies };
   return { ...worst, copies, why: message(messages.ofRule, { rule: ruleWords(part.rule), why: worst.why }) };
+}
+
+/**
+ * The failed stores, and the Offline stores of the rules that lose copies. PD replaces a rule's Offline peer before its Down
+ * peer, and stops if it finds no store. In other rules an Offline store that cannot leave keeps its copies.
+ * Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
+ */
+function noTargets({ leaving }: SurvivalModel, parts: readonly RulePart[], { stores }: Hit): Set<number> {
+  const losing = parts.filter(({ members }) => [...stores].some((store) => members.has(store)));
+  const offline = [...leaving].filter((store) => losing.some(({ members }) => members.has(store)));
+  return new Set([...stores, ...offline]);
 }
 
 /** Two stores of a machine that is left can have copies of two rules. */
@@ -199,14 +211,13 @@ function mayMeet({ where }: SurvivalModel, parts: readonly RulePart[], { stores 
   return [...users.values()].some((user) => user.rules.size > 1 && user.stores.size > 1);
 }
 
+/** `gone`: the stores that take no copy. */
 function repairOfRule(
   model: SurvivalModel,
   { tree, spreads, copies: replicas, placed, locations, members, rule }: RulePart,
-  { stores }: Hit,
+  gone: ReadonlySet<number>,
   language: Language,
 ): Repair {
-  // A store that is taken out gets nothing more, and gives away what it has.
-  const gone = new Set([...stores, ...model.leaving]);
   const hit = hitOf(tree, gone);
   const survivors = survivorsOf(tree, tree.root, hit);
   const copies = Math.min(replicas, survivors.room);

@@ -4,7 +4,7 @@ import { type Language, type Message, message } from '../../base/messages/messag
 import type { Description } from '../../model/description/describe';
 import { percent } from '../../model/results/percent';
 import type { Refill, Shortfall } from '../../simulator/pd/refill';
-import { togetherMessage, togetherShare } from '../../simulator/pd/together';
+import { togetherMessage } from '../../simulator/pd/together';
 import { standing } from '../diagnosis/messages/reasons';
 import { repairWords } from '../diagnosis/messages/repair';
 import { obstaclesOf } from '../diagnosis/repair-obstacles';
@@ -40,18 +40,17 @@ export function heldUp(
   const known = answers.get(refill) ?? new Map<string, HeldUp | undefined>();
   answers.set(refill, known);
   const key = JSON.stringify([gone, [...data.parts], language]);
-  if (!known.has(key)) known.set(key, played(cluster, refill, refill.after(gone, data.parts), language));
+  if (!known.has(key)) known.set(key, played(cluster, refill.after(gone, data.parts), language));
   return known.get(key);
 }
 
 function played(
   cluster: Description,
-  { layout }: Refill,
-  { world, lacking, regions }: Shortfall,
+  { world, lacking, regions, together }: Shortfall,
   language: Language,
 ): HeldUp | undefined {
   if (lacking.length === 0) {
-    const [why] = togetherMessage(togetherShare(cluster, layout.regions, world.regions), language);
+    const [why] = togetherMessage(together, language);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
   const [first] = obstaclesOf(cluster, world, lacking, language, 1);

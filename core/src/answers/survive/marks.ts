@@ -7,6 +7,7 @@ import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
 import { fleetOf } from '../../model/capacity/fleet';
 import { isHardLimit, usualLoad } from '../../model/capacity/serving-load';
+import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { Whereabouts } from '../../model/description/failures/whereabouts';
@@ -37,12 +38,12 @@ export function signsOf(
   rules: readonly Rule[],
   counts: readonly number[],
 ): readonly string[] {
-  return numbered(
-    stores.map((store, at) => {
-      const matching = rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0'));
-      return `${matching.join('')} ${kindOf(store)} ${counts[at]}`;
-    }),
-  );
+  return numbered(stores.map((store, at) => `${matchingRules(store, rules)} ${kindOf(store)} ${counts[at]}`));
+}
+
+/** A digit for each rule: 1 if it may use the store. */
+function matchingRules(store: Store, rules: readonly Rule[]): string {
+  return rules.map((rule) => (matchesConstraints(store, rule.labelConstraints) ? '1' : '0')).join('');
 }
 
 /** Rounds after which stores that still look alike are taken to be: more tell nothing new in practice. */
@@ -140,7 +141,10 @@ export function marksOf(
 /** For each member, what sets it apart from the others of its kind; empty where nothing sets any apart. */
 export type MemberSigns = { readonly [Kind in keyof Members]: readonly string[] };
 
-/** The loss of a large node is not that of a small one, and one that is gone already cannot fail again. */
+/**
+ * The loss of a large node is not that of a small one, and one that is gone already cannot fail again. Data under other rules
+ * takes room on the stores that those rules match, so it decides a repair too.
+ */
 export function memberSigns(where: Whereabouts, cluster: Description, gone: FailureDomain): MemberSigns {
   const groups = usualLoad(cluster).some(isHardLimit) ? fleetOf(cluster).groups : [];
   const hardware = new Map(
@@ -151,11 +155,20 @@ export function memberSigns(where: Whereabouts, cluster: Description, gone: Fail
       node.role === 'tiflash' ? [[node.id, store.capacityBytes]] : [],
     ),
   );
+  const rules = cluster.classes.flatMap((one) => one.rules).filter((rule) => !isForTiflash(rule));
+  const matching = new Map(cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]));
   const of = (kind: keyof Members) => {
     const [certain, perhaps] = [new Set(gone[kind]), new Set(gone.perhaps[kind])];
     return numbered(
       where[kind].map(({ id, tiflashMode }, at) =>
-        [certain.has(at), perhaps.has(at), hardware.get(id), tiflashMode, tiflashDisks.get(id)].join(),
+        [
+          certain.has(at),
+          perhaps.has(at),
+          hardware.get(id),
+          tiflashMode,
+          tiflashDisks.get(id),
+          matching.get(id),
+        ].join(),
       ),
     );
   };

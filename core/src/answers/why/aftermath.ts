@@ -5,7 +5,6 @@ import type { Description } from '../../model/description/describe';
 import { roomUpTo, withAnyRoom } from '../../simulator/pd/any-room';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
-import { togetherShare } from '../../simulator/pd/together';
 import { World } from '../../simulator/pd/world';
 import { type Census, censusOf, type Judged, judged } from '../diagnosis/census';
 import { blocked, type Circumstances } from '../diagnosis/want';
@@ -29,7 +28,10 @@ export function aftermathOf(
 ): Aftermath {
   const cluster = withAnyRoom(whole);
   const places = [...cluster.stores.keys()].filter((at) => failed.has(cluster.stores[at]?.store.id ?? 0));
-  const { world, lacking } = new Refill(cluster, layout).after(places, new Set(whole.classes.keys()));
+  const { world, lacking, together } = new Refill(cluster, layout).after(
+    places,
+    new Set(whole.classes.keys()),
+  );
   const short = new Set(lacking.map(({ id }) => id));
   const later = function* (): Generator<Judged, void, undefined> {
     for (const one of judged(world.now, world.regions, circumstances)) {
@@ -47,7 +49,7 @@ export function aftermathOf(
   return {
     census: censusOf(later(), layout.weight),
     cluster: { ...cluster, view: world.now },
-    together: togetherShare(whole, layout.regions, world.regions),
+    together,
     ...(fill === undefined ? {} : { roomUpTo: fill }),
   };
 }

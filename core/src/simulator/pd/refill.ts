@@ -11,14 +11,17 @@ import { elect, reportDown } from './outage';
 import { InTurns } from './pace';
 import { Patrol } from './patrol';
 import { SureRoom } from './sure-room';
+import { togetherShare } from './together';
 import { World } from './world';
 
-/** The Regions that still lack a copy after the repair. */
+/** What the repair leaves of the Regions that were asked about. */
 export interface Shortfall {
   readonly world: World;
   /** Regions that keep their quorum and have fewer copies than before. */
   readonly lacking: readonly Region[];
   readonly regions: number;
+  /** The share of the Regions that have come to have several copies on one machine. */
+  readonly together: number;
 }
 
 /** Turns of balancing: after these disks are as even as they get. */
@@ -78,7 +81,8 @@ export class Refill {
     const asked = world.regions.filter(isAsked);
     const lacking = asked.filter(isShort);
     world.hear();
-    return { world, lacking, regions: asked.length };
+    const together = togetherShare(cluster, layout.regions.filter(isAsked), asked);
+    return { world, lacking, regions: asked.length, together };
   }
 }
 

@@ -10,7 +10,7 @@ const messages: Template = {
   'zh-cn': '此后 {share} 的 Region 有两个副本位于同一台机器。',
 };
 
-/** Share of the Regions that have come to have more copies than one on a machine, beyond those that had before. */
+/** By how much the share of Regions with several copies on one machine has grown. Both lists have the same order. */
 export function togetherShare(
   { stores, storeById }: Description,
   before: readonly Region[],
@@ -21,10 +21,12 @@ export function togetherShare(
     return new Set(machines).size < machines.length;
   };
   if (new Set(stores.map(({ node }) => node.machine)).size === stores.length) return 0;
-  // Where rules allow it some always are; how many changes by chance as copies move.
-  const usual = before.filter(isTogether).length;
-  const more = after.filter(isTogether).length - usual;
-  return more > 3 * Math.sqrt(2 * usual) ? more / before.length : 0;
+  const [was, is] = [before.map(isTogether), after.map(isTogether)];
+  const joined = is.filter((together, at) => together && !was[at]).length;
+  const parted = was.filter((together, at) => together && !is[at]).length;
+  // Where rules allow it, balancing joins and parts some by chance. That is up to three standard deviations (McNemar's test).
+  const chance = was.includes(true) ? 3 * Math.sqrt(joined + parted) : 0;
+  return joined - parted > chance ? (joined - parted) / before.length : 0;
 }
 
 /** Nothing where it is none. */

@@ -14,7 +14,7 @@ export interface Question {
  */
 type Setup = 'plain' | 'shared' | 'leaving' | 'kubernetes';
 
-interface Drawn {
+export interface Drawn {
   readonly setup: Setup;
   /** Stores of each zone. */
   readonly zones: readonly number[];
@@ -59,7 +59,9 @@ const drawn: fc.Arbitrary<Drawn> = fc.record({
 
 export const regions = 600;
 
-export const questions: fc.Arbitrary<Question> = drawn.map((cluster) => {
+export const questions: fc.Arbitrary<Question> = drawn.map(questionOf);
+
+export function questionOf(cluster: Drawn): Question {
   const { setup, zones, level, at } = cluster;
   const machines = zones.flatMap((count, zone) =>
     Array.from({ length: count }, (_, host) => ({
@@ -86,7 +88,7 @@ export const questions: fc.Arbitrary<Question> = drawn.map((cluster) => {
     ...(cluster.policy === 'none' ? [] : [{ path: 'policies.sql', text: policies[cluster.policy] }]),
   ];
   return { files, fail: `zone=${fails?.zone}${level === 'zone' ? '' : `/host=${fails?.host}`}` };
-});
+}
 
 interface Machine {
   readonly address: string;

@@ -18,6 +18,8 @@ const archiveShare = 0.25;
 /** What one command says of a failure. */
 interface Answer {
   readonly unavailable: number;
+  /** The give or take that `survive` states where the share comes from a sample. */
+  readonly spread: number;
   /** Copies stay missing. */
   readonly isBlocked: boolean;
   /** Where disks only just fill up a few Regions lack one in one sample, and none in another. */
@@ -35,7 +37,7 @@ function entryOf(levels: readonly LevelResult[], fail: string): FailureResult | 
 }
 
 /** Throws if `survive` has no entry for the failure. */
-function survives({ files, fail }: Question): Answer {
+export function survives({ files, fail }: Question): Answer {
   const answer = survive(files, { language, all: true });
   if (!answer.ok) throw new Error('survive has no answer');
   const { levels, classes = [] }: SurviveResult = answer.result;
@@ -51,6 +53,7 @@ function survives({ files, fail }: Question): Answer {
     isBlocked(entry) ? (entry?.healing.lacking ?? 1) : 0;
   return {
     unavailable: main.unavailable * (1 - share) + (other?.unavailable ?? 0) * share,
+    spread: (main.spread ?? 0) * (1 - share) + (other?.spread ?? 0) * share,
     isBlocked: isBlocked(main) || isBlocked(other),
     isHardlyBlocked: staysOf(main) * (1 - share) + staysOf(other) * share <= tolerance,
     isTiflashBlocked: [main, other].some((entry) => entry?.healing.tiflash?.outcome === 'blocked'),
@@ -72,7 +75,7 @@ export function contradiction(question: Question): string | undefined {
   const said = `${fail}: simulate ${gone} unavailable, ${missing} missing, ${JSON.stringify(repair?.blockedBy)}; survive ${JSON.stringify(told)}; why ${reason.result.verdict.ok}`;
   const tiflashRegions = sum((repair?.blockedBy ?? []).map((one) => (one.tiflash ? one.regions : 0)));
   const agree =
-    Math.abs(gone - told.unavailable) < 1e-3 &&
+    Math.abs(gone - told.unavailable) < 1e-3 + told.spread &&
     (missing <= tolerance || ((told.isBlocked || told.isTiflashBlocked) && !reason.result.verdict.ok)) &&
     (tiflashRegions <= tolerance * regions || told.isTiflashBlocked || told.isBlocked) &&
     (missing > 0 || told.unavailable > 0 || !told.isTiflashBlocked) &&

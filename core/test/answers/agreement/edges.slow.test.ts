@@ -1,0 +1,67 @@
+import { strict as assert } from 'node:assert';
+import { type Drawn, questionOf } from './drawn';
+import { contradiction, survives } from './stories';
+
+/** The first host of z1 fails. */
+const usual: Drawn = {
+  setup: 'plain',
+  zones: [2, 2, 2],
+  replicas: 3,
+  isolation: false,
+  usedGb: 250,
+  diskGb: [],
+  lowSpaceRatio: 0.8,
+  setting: '',
+  policy: 'none',
+  tiflash: { nodes: 0, replicas: 1, diskGb: 4000 },
+  level: 'host',
+  at: 0,
+};
+
+function repairOf(cluster: Partial<Drawn>): string {
+  const question = questionOf({ ...usual, ...cluster });
+  assert.equal(contradiction(question), undefined);
+  const { heals, isBlocked } = survives(question);
+  if (isBlocked) return 'blocked';
+  return heals ? 'heals' : 'shares a machine';
+}
+
+describe('the repair while the last store is Offline', () => {
+  const rows: readonly [string, Partial<Drawn>, string][] = [
+    ['it can leave', { zones: [2, 2, 2], isolation: true }, 'heals'],
+    ['it can leave, and takes the last spare place', { zones: [2, 2] }, 'blocked'],
+    [
+      'isolation keeps it, so PD never gets to the Down peer',
+      { zones: [2, 1, 1], isolation: true },
+      'blocked',
+    ],
+    ['isolation keeps it, and there is no spare', { zones: [1, 2, 1], isolation: true }, 'blocked'],
+    ['isolation keeps it, and it fails', { zones: [2, 2, 1], isolation: true, at: 4 }, 'blocked'],
+    [
+      'a policy keeps it, and another of its rules loses a copy',
+      { zones: [3, 2], policy: 'primary' },
+      'heals',
+    ],
+    ['a policy keeps it, and its neighbour fails', { zones: [3, 2], policy: 'primary', at: 3 }, 'blocked'],
+  ];
+  for (const [name, cluster, expected] of rows)
+    it(`${name}: ${expected}`, () => assert.equal(repairOf({ setup: 'leaving', ...cluster }), expected));
+});
+
+describe('the repair of a large machine in z3, where a policy fills a machine like it in z1', () => {
+  const cluster: Partial<Drawn> = {
+    setup: 'shared',
+    zones: [4, 1, 4],
+    replicas: 5,
+    policy: 'pinned',
+    diskGb: [2000, 1000, 1000, 1000, 1000, 1000, 1000, 2000],
+    at: 14,
+  };
+  const rows = [
+    [200, 'heals'],
+    [428, 'shares a machine'],
+  ] as const;
+  for (const [usedGb, expected] of rows)
+    it(`${usedGb} GB on each store: ${expected}`, () =>
+      assert.equal(repairOf({ ...cluster, usedGb }), expected));
+});
