@@ -19,13 +19,22 @@ import type { Ending } from './ending';
 const headlines = {
   quorums: {
     lasting: { en: '{share} of the data is offline', 'zh-cn': '{share}的数据不可用' },
-    ending: { en: '{share} of the data is offline for {time}', 'zh-cn': '{share}的数据不可用，持续 {time}' },
+    ending: {
+      en: '{share} of the data is offline for {time}',
+      'zh-cn': '{share}的数据不可用，持续 {time}',
+      short: { en: '{share} of data offline for {time}', 'zh-cn': '{share}的数据不可用 {time}' },
+    },
   },
   pd: {
-    lasting: { en: 'All data is offline: PD has no majority', 'zh-cn': '全部数据不可用：PD 失去多数派' },
+    lasting: {
+      en: 'All data is offline: PD has no majority',
+      'zh-cn': '全部数据不可用：PD 失去多数派',
+      short: { en: 'All data is offline: no PD majority', 'zh-cn': '全部数据不可用：PD 失去多数派' },
+    },
     ending: {
       en: 'All data is offline for {time}: PD has no majority',
       'zh-cn': '全部数据不可用，持续 {time}：PD 失去多数派',
+      short: { en: 'Offline for {time}: no PD majority', 'zh-cn': '不可用 {time}：PD 失去多数派' },
     },
   },
   tidb: {
@@ -33,6 +42,7 @@ const headlines = {
     ending: {
       en: 'All queries fail for {time}: no TiDB is left',
       'zh-cn': '所有查询失败，持续 {time}：没有可用的 TiDB',
+      short: { en: 'Queries fail for {time}: no TiDB', 'zh-cn': '查询失败 {time}：没有 TiDB' },
     },
   },
 } satisfies Record<OutageResult['what'], Record<string, Template>>;
