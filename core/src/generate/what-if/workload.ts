@@ -56,7 +56,8 @@ export function dataKnob({ cluster, plan }: Draft): Knob {
   const known = workload.given.get('data');
   const family = familiesOf(cluster, plan).data;
   const print = (bytes: number) => printBytes(bytes, family);
-  const present = known?.value.mid;
+  // `1.2 TiB` is no whole number of bytes, and the steps are.
+  const present = known && Math.round(known.value.mid);
   const isGiven = plan?.workload.data !== undefined && known?.source === sources.plan;
   const isEstimate = known !== undefined && !isGiven && known.source !== sources.counted;
   return {
