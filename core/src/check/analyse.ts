@@ -177,11 +177,18 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** The errors that `check` reports in the files of one cluster and in its plan. An outage is no error of the files. */
-export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Workspace): readonly Finding[] => {
-  const rules = catalogue.filter((rule) => rule.severity === 'error' && rule !== offlineNow);
-  return findingsIn(cluster, workspace, rules, ['error'], undefined);
-});
+/** An outage is no error of the files. */
+const isErrorRule = (rule: Rule) => rule.severity === 'error' && rule !== offlineNow;
+
+/** What the rules of errors find. Every answer asks for it, and a trial for the warnings too. */
+const ofErrorRules = rememberedPair((cluster: Cluster, workspace: Workspace) =>
+  ofRules(cluster, workspace, catalogue.filter(isErrorRule)),
+);
+
+/** The errors that `check` reports in the files of one cluster and in its plan. */
+export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Workspace): readonly Finding[] =>
+  findingsIn(cluster, workspace, ofErrorRules(cluster, workspace), ['error'], undefined),
+);
 
 /** The errors and the warnings there. Their fixes have not been tried. */
 export function clusterTroubles(
@@ -189,13 +196,19 @@ export function clusterTroubles(
   workspace: Workspace,
   today: string | undefined,
 ): Finding[] {
-  return findingsIn(cluster, workspace, catalogue, ['error', 'warning'], today);
+  const others = catalogue.filter((rule) => !isErrorRule(rule));
+  const found = [...ofErrorRules(cluster, workspace), ...ofRules(cluster, workspace, others)];
+  return findingsIn(cluster, workspace, found, ['error', 'warning'], today);
+}
+
+function ofRules(cluster: Cluster, { clusters, plans }: Workspace, rules: readonly Rule[]): Finding[] {
+  return runRulesOn(cluster, { clusters, plan: plans.get(cluster) }, rules);
 }
 
 function findingsIn(
   cluster: Cluster,
   workspace: Workspace,
-  rules: readonly Rule[],
+  byRules: readonly Finding[],
   severities: readonly Severity[],
   today: string | undefined,
 ): Finding[] {
@@ -210,7 +223,7 @@ function findingsIn(
       ...syntaxFindings(parsed, holdsClusters(read.kind)),
       ...read.findings,
     ]),
-    ...runRulesOn(cluster, { clusters: workspace.clusters, plan }, rules),
+    ...byRules,
   ].filter(({ severity }) => severities.includes(severity));
   if (found.length === 0) return [];
   const lines = new Map(files.map((file) => [file.path, linesOf(file, undefined)]));

@@ -11,6 +11,7 @@ import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import type { Demand, Outlook } from '../../model/sizing/demand';
+import { lazily } from '../../model/sizing/intervals';
 import { type Search, type Smallest, searchesOf } from './search';
 
 /** Months. */
@@ -48,18 +49,7 @@ function newCounters(cluster: Description, demand: Demand): Counter[] {
         );
       return search.components.map((component): Counter => {
         const count = (outlook: Outlook) => nodeCount(smallest(outlook).fleet.groups, component);
-        const range = (month: number) => {
-          const mid = count({ month, end: 'mid' });
-          return {
-            get low() {
-              return Math.min(mid, count({ month, end: 'low' }));
-            },
-            mid,
-            get high() {
-              return Math.max(mid, count({ month, end: 'high' }));
-            },
-          };
-        };
+        const range = (month: number) => lazily((end) => count({ month, end }));
         return { component, search, smallest, count, range };
       });
     })

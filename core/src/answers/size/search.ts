@@ -2,6 +2,7 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
@@ -29,6 +30,12 @@ export interface Smallest {
 
 type Accepts = (counts: Counts) => boolean;
 
+/** What the judge has said of one fleet so far, in months. */
+interface Lifetime {
+  enoughUpTo: number;
+  shortFrom: number;
+}
+
 /** One search for each set of components that share machines, and so each other's cores. */
 export function searchesOf(fleet: Fleet, components: readonly Component[]): Search[] {
   let sets = components.map((component) => [component]);
@@ -45,6 +52,7 @@ export class Search {
   readonly today: Counts;
   private readonly base: Fleet;
   private readonly tried = new Map<string, Fleet>();
+  private readonly lifetimes = remembered((_: Demand) => new Map<Outlook['end'], Map<Fleet, Lifetime>>());
 
   constructor(
     fleet: Fleet,
@@ -86,11 +94,7 @@ export class Search {
    * that gets none gives up its spare ones. Machines are never moved.
    */
   smallest(demand: Demand, outlook: Outlook): Smallest {
-    // Trimming and trading come back to the same counts again and again.
-    const judged = new Map<Fleet, boolean>();
-    const own = this.partOf(demand);
-    const accepts = (counts: Counts) =>
-      cached(judged, this.fleetWith(counts), (fleet) => !lacksNodes(fleet, own, outlook, this.components));
+    const accepts = this.acceptsIn(demand, outlook);
     const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {
@@ -119,6 +123,20 @@ export class Search {
         counts = this.trimmed(counts, sites, () => least, accepts, guess(sites));
     }
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
+  }
+
+  /** The load only grows. A fleet that is enough in one month is enough before it, and one that is not stays too small. */
+  private acceptsIn(demand: Demand, outlook: Outlook): Accepts {
+    const { month, end } = outlook;
+    const own = this.partOf(demand);
+    const lifetimes = cached(this.lifetimes(demand), end, () => new Map<Fleet, Lifetime>());
+    return (counts) => {
+      const fleet = this.fleetWith(counts);
+      const known = cached(lifetimes, fleet, () => ({ enoughUpTo: -1, shortFrom: Number.POSITIVE_INFINITY }));
+      if (month > known.enoughUpTo && month < known.shortFrom)
+        known[lacksNodes(fleet, own, outlook, this.components) ? 'shortFrom' : 'enoughUpTo'] = month;
+      return month <= known.enoughUpTo;
+    };
   }
 
   /** Without the new machines that these sites can spare. `guess` is where the search of alike sites begins. */

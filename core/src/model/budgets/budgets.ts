@@ -6,6 +6,7 @@ import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../description/describe';
 import type { Budget } from '../results/budget';
+import { lazily } from '../sizing/intervals';
 import type { OwnBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
 import { memoryBudgetsOf } from './memory/loaded';
@@ -31,7 +32,6 @@ export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, status, parts }] = equal;
     const whole = parts.map(({ name, of, bytes }) => ({ name, ...(of && { of }), bytes: rounded(bytes) }));
     const mid = sum(whole.map(({ bytes }) => bytes.mid));
-    const { low, high } = rounded(neededBytes);
     return {
       resource,
       scope,
@@ -39,7 +39,7 @@ export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
       components,
       totalBytes: totalBytes && Math.round(totalBytes),
       limitBytes: limitBytes && Math.round(limitBytes),
-      neededBytes: { low: Math.min(low, mid), mid, high: Math.max(high, mid) },
+      neededBytes: lazily((end) => (end === 'mid' ? mid : Math.round(neededBytes[end]))),
       status,
       parts: whole,
     };
@@ -51,6 +51,6 @@ function figuresOf({ resource, components, totalBytes, limitBytes, status, parts
   return `${resource} ${components} ${totalBytes} ${limitBytes} ${status} ${bytes}`;
 }
 
-function rounded({ low, mid, high }: Interval): Interval {
-  return { low: Math.round(low), mid: Math.round(mid), high: Math.round(high) };
+function rounded(bytes: Interval): Interval {
+  return lazily((end) => Math.round(bytes[end]));
 }

@@ -85,12 +85,13 @@ export function lacksNodes(
   const isAsked = ({ component }: Usage | TooFew) => components.includes(component);
   const isShort = (situation: Situation, own: readonly Load[]) =>
     usagesBeyond(situation, own).filter(isAsked).some(needsNodes);
-  if (isShort(allUp(fleet), loads)) return true;
   const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
   const lasting = duringFailures(loads);
+  // Counting costs nothing, and the widest failure rejects most fleets.
   return (
+    tooFewOf(coarsened(fleet), demand, failures).some(isAsked) ||
     failures.some(({ situation }) => isShort(situation(), lasting)) ||
-    tooFewOf(coarsened(fleet), demand, failures).some(isAsked)
+    isShort(allUp(fleet), loads)
   );
 }
 

@@ -1,10 +1,10 @@
 /** What the formulas of cost take from the month that is billed. Machines, S3 and traffic must be of the same one. */
 
-import type { Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { sources } from './assumptions';
 import type { Demand } from './demand';
-import { type End, grown } from './growing';
+import { grown } from './growing';
+import { lazily } from './intervals';
 import { isDisaggregated } from './subject';
 
 /** The inputs for the bill of `month`, from now. */
@@ -16,23 +16,10 @@ export function billedMonthInputs(
   const objects = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
   // A share a year adds more bytes each month, and bytes a day do not.
   const isCompounded = subject.plan?.workload.growth?.value.dimension === 'growth';
-  const objectBytes = byEnd((end) => (objects === undefined ? 0 : grown(objects, growing.data, month, end)));
+  const objectBytes = lazily((end) => (objects === undefined ? 0 : grown(objects, growing.data, month, end)));
   return [
     ['object_bytes', { value: objectBytes, source, from: ['tiflash_storage'] }],
-    ['load_factor', { value: byEnd((end) => growing.queries(month, end)), source }],
-    ['growth_factor', { value: byEnd((end) => (isCompounded ? growing.data(month, end) : 1)), source }],
+    ['load_factor', { value: lazily((end) => growing.queries(month, end)), source }],
+    ['growth_factor', { value: lazily((end) => (isCompounded ? growing.data(month, end) : 1)), source }],
   ];
-}
-
-/** The ends of a range are sampled when they are read. */
-function byEnd(at: (end: End) => number): Interval {
-  return {
-    get low() {
-      return at('low');
-    },
-    mid: at('mid'),
-    get high() {
-      return at('high');
-    },
-  };
 }

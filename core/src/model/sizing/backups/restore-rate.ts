@@ -2,6 +2,7 @@
 
 import type { Interval } from '../../../base/units/quantity';
 import type { Values } from '../../../engines/formula/sheet';
+import { lazily } from '../intervals';
 import type { Subject } from '../subject';
 
 /** Bytes a second, of one copy on all stores together. */
@@ -19,15 +20,5 @@ export function restoreRateOf({ plan }: Subject, sheet: Values): RestoreRate | u
   const seconds = goalMs / 1000 - (sheet.value('restore_start')?.mid ?? 0);
   const most = sheet.value('restore_speed_most')?.mid ?? 0;
   if (snapshot === undefined || snapshot.mid >= most * seconds) return undefined;
-  // A range is sampled only when it is read.
-  const today = {
-    get low() {
-      return snapshot.low / seconds;
-    },
-    mid: snapshot.mid / seconds,
-    get high() {
-      return snapshot.high / seconds;
-    },
-  };
-  return { today, most };
+  return { today: lazily((end) => snapshot[end] / seconds), most };
 }
