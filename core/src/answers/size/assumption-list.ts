@@ -12,7 +12,7 @@ import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { assumed } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
-import { hasTiFlashTables, isDisaggregated, type Subject } from '../../model/sizing/subject';
+import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { unpricedMachines } from './machines';
 
 /** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
@@ -32,9 +32,9 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   };
   const down = described.nodes.flatMap(({ id, isDown }) => (isDown ? id : []));
   add(down.length > 0, shownDown, { names: down.join(', ') });
-  add(plan === undefined, assumed.noPlan);
+  add(!hasWorkload(subject), assumed.noPlan);
   add(plan !== undefined && !workload.knowsData, assumed.noData);
-  add(plan !== undefined && !workload.knowsQueries, assumed.noQps);
+  add(hasWorkload(subject) && !workload.knowsQueries, assumed.noQps);
   add(shapes.tikv.count === 0, assumed.noStores, { count: stores });
   add(workload.knowsData && !subject.statesRegionSize, assumed.regionSize, {
     size: printBytes(regionBytes, 'binary'),

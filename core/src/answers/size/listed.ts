@@ -6,16 +6,17 @@ import type { Sheet } from '../../engines/formula/sheet';
 import { usesOf } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
+import { hasWorkload } from '../../model/sizing/subject';
 import { countersOf, usualHorizon } from './count-nodes';
 import { machineInputs } from './machines';
 import { ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
 
-/** What `size` finds of the counts. Without a plan nothing is counted. */
+/** What `size` finds of the counts. Without a workload nothing is counted. */
 export const countsOf = remembered((described: Description) => {
   const { demand } = described;
-  if (demand.subject.plan === undefined) return { problem: undefined, orders: [], guesses: [], uses: [] };
+  if (!hasWorkload(demand.subject)) return { problem: undefined, orders: [], guesses: [], uses: [] };
   const counters = countersOf(described, demand);
   const problem = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' });
   return {

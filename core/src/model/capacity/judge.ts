@@ -7,6 +7,7 @@ import { companionRoles } from '../../base/facts/hardware';
 import type { Component } from '../results/size-result';
 import { isLoaded } from '../sizing/companions';
 import type { Demand, Outlook } from '../sizing/demand';
+import { hasWorkload } from '../sizing/subject';
 import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
 import { type SingleFailure, singleFailures } from './failures';
@@ -48,6 +49,10 @@ export const afterFailures = remembered((fleet: Fleet) =>
   })),
 );
 
+function judgedFailures(fleet: Fleet, { subject }: Demand) {
+  return hasWorkload(subject) ? afterFailures(fleet) : [];
+}
+
 /** The use of each resource with all nodes up. */
 export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): Usage[] {
   return usagesOf(allUp(fleet), loadsOf(works, fleet.groups, outlook));
@@ -57,7 +62,7 @@ export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): 
 export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
   const usages = usagesOf(allUp(fleet), loads);
-  const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const failures = judgedFailures(fleet, demand);
   const lasting = duringFailures(loads);
   const shortfalls = [
     ...usages
@@ -85,7 +90,7 @@ export function lacksNodes(
   const isAsked = ({ component }: Usage | TooFew) => components.includes(component);
   const isShort = (situation: Situation, own: readonly Load[]) =>
     usagesBeyond(situation, own).filter(isAsked).some(needsNodes);
-  const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const failures = judgedFailures(fleet, demand);
   const lasting = duringFailures(loads);
   // Counting costs nothing, and the widest failure rejects most fleets.
   return (
@@ -98,7 +103,7 @@ export function lacksNodes(
 /** What `judgeCapacity` compares with the limits, also where it stays below them. Those with all nodes up come first. */
 export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const failures = demand.subject.plan === undefined ? [] : afterFailures(fleet);
+  const failures = judgedFailures(fleet, demand);
   const lasting = duringFailures(loads);
   return [
     ...usagesOf(allUp(fleet), loads).map((usage) => ({ ...usage, failure: undefined })),

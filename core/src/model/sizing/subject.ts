@@ -100,6 +100,11 @@ function regionKeys(cluster: Cluster, regionBytes: number): number {
   return keys >= 1 ? keys : (regionBytes / 2 ** 20) * 10_000;
 }
 
+/** Whether a plan or a dump says what the cluster must carry. Only then are its nodes counted, with room for a failure. */
+export function hasWorkload({ plan, workload }: Subject): boolean {
+  return plan !== undefined || workload.knowsData;
+}
+
 export function isDisaggregated(cluster: Cluster): boolean {
   return cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute');
 }

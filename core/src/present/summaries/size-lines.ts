@@ -26,6 +26,7 @@ const messages = {
     en: 'measured or set in the plan; the usual factor of {factor} gives {bytes}',
     'zh-cn': '来自实测或规划文件；按常用系数 {factor} 为 {bytes}',
   },
+  counted: { en: 'as PD counts it', 'zh-cn': '来自 PD 的统计' },
   memory: { en: 'TiKV memory', 'zh-cn': 'TiKV 内存' },
   usualCache: {
     en: 'the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}',
@@ -80,7 +81,8 @@ function storageLine(result: SizeGlance, language: Language): SummaryFigure | un
   const compression = find((isUsual ? other : own).derivation, 'compression_ratio');
   const usual = { factor: factorOf(other), bytes: middleOf(other), share: printShare(compression?.mid ?? 1) };
   const [estimated, given] = isUsual ? [messages.compressed] : [messages.usualFactor, messages.measured];
-  const template = compression ? estimated : given;
+  // Both profiles take what PD has counted, so the usual factor is in neither.
+  const template = compression ? estimated : other.value === own.value ? messages.counted : given;
   return {
     label: format(messages.storage),
     text: format(messages.product, {

@@ -97,3 +97,37 @@ hardware: { tikv: { disks: [{ path: /d20160, size: 1 TB }, { path: /d20161, size
       assert.equal(roomOf(filesOf(exampleTopology({ levels: 'host', tikv, ...apart }), plan)), room);
     });
 });
+
+describe('the room for a repair, where a dump says how full the disks are', () => {
+  // Four stores of 1 TiB. After a loss each of the others holds a third more.
+  const tikv = grid(byZone, 4, 1);
+  const dumpOf = (usedGib: number) => {
+    const stores = [1, 2, 3, 4].map((id) => ({
+      store: {
+        id,
+        address: `10.0.${id}.1:20160`,
+        state_name: 'Up',
+        labels: [{ key: 'zone', value: `z${id}` }],
+      },
+      status: {
+        capacity: '1TiB',
+        available: `${1024 - usedGib}GiB`,
+        used_size: `${usedGib}GiB`,
+        region_count: 90,
+      },
+    }));
+    return { path: 'state/store.json', text: JSON.stringify({ count: 4, stores }), state: true as const };
+  };
+  const rows = [
+    [500, 'enough, no finding'],
+    [700, 'short, warning'],
+  ] as const;
+  for (const [used, room] of rows)
+    it(`${used} GiB on each store, with an empty plan and without one: ${room}`, () => {
+      const files = [
+        dumpOf(used),
+        ...filesOf(exampleTopology({ levels: 'zone', tikv, ...apart }), 'objectives: {}\n'),
+      ];
+      assert.deepEqual([roomOf(files), roomOf(files.slice(0, -1))], [room, room]);
+    });
+});

@@ -8,6 +8,7 @@ import type { Description } from '../../description/describe';
 import { componentOf } from '../../sizing/components';
 import { ownPartsReader } from '../../sizing/disk/own-parts';
 import type { DiskPart } from '../../sizing/disk/part';
+import { hasWorkload } from '../../sizing/subject';
 import { storeParts } from './copies';
 
 const noRoom: Room = { held: 0, repair: 0 };
@@ -25,8 +26,7 @@ export function partsReader(
     const component = componentOf(instance);
     if (component !== 'tikv' && component !== 'tiflash') return ownParts(instance);
     const { held, repair } = rooms.get(instance.id) ?? noRoom;
-    // The judge tries no failure without a plan.
-    const room = { held, repair: demand.subject.plan === undefined ? 0 : repair };
+    const room = { held, repair: hasWorkload(demand.subject) ? repair : 0 };
     return cached(known, `${component} ${held} ${repair}`, () => storeParts(demand, month, component, room));
   };
 }
