@@ -37,6 +37,7 @@ const messages = {
     'zh-cn': 'PD 会拒绝部分规则，仍按其余规则调度',
   },
   free: { en: 'Nothing blocks PD’s scheduling', 'zh-cn': 'PD 的调度未受阻' },
+  repairs: { en: 'Nothing blocks the repair', 'zh-cn': '副本修复未受阻' },
 } satisfies Record<string, Template>;
 
 export function whyOutcome(
@@ -75,5 +76,7 @@ export function whyOutcome(
       rests: roomAssumptions(whole),
     },
   ];
-  return verdictOf(checks, [message(messages.free)], language);
+  // After a failure only the lost copies are judged. Others may wait as they did before.
+  const isRepair = failed.size > 0 && overall !== undefined;
+  return verdictOf(checks, [message(isRepair ? messages.repairs : messages.free)], language);
 }
