@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert';
-import type { Dial } from '../../../server/src/protocol/what-if';
+import type { Control } from '../../../server/src/protocol/what-if';
 import { choose, standing } from '../../webview/live/steps';
 
 const step = (value: number) => ({ value, text: value < 1 ? `${value * 1000} GB` : `${value} TB` });
 
 /** A disk with the steps 500 GB, 1, 2 and 4 TB. */
-function disk(present: number | null, shown: string): Dial {
+function disk(present: number | null, shown: string): Control {
   return { name: 'disk', steps: [0.5, 1, 2, 4].map(step), start: 2, present, presentText: shown, shown };
 }
 
 describe('a control of What if', () => {
   const rows: readonly [
     what: string,
-    dial: Dial,
+    control: Control,
     chosen: number | undefined,
     steps: string,
     before: string,
@@ -24,9 +24,9 @@ describe('a control of What if', () => {
     ['keeps both units of a range', disk(null, '1 TB–2 TB'), 4, '0.5 1 2 [4]', '1 TB–2 TB'],
     ['keeps a value that an edit took from its steps', disk(2, '2 TB'), 3, '0.5 1 2 [3] 4', '2'],
   ];
-  for (const [what, dial, value, steps, before] of rows) {
+  for (const [what, control, value, steps, before] of rows) {
     it(what, () => {
-      const found = standing(dial, value === undefined ? {} : { disk: step(value) });
+      const found = standing(control, value === undefined ? {} : { disk: step(value) });
       const marked = found.steps.map((one, at) =>
         at !== found.at ? one.value : found.isSet ? `[${one.value}]` : `(${one.value})`,
       );

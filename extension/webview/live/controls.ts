@@ -1,31 +1,31 @@
 /** Runs inside the page: the sliders and the − and + of *What if*, with *Reset* and *Apply*. */
 import { on } from '../../../server/src/protocol/page-events';
-import type { Dial, WhatIfAction } from '../../../server/src/protocol/what-if';
+import type { Control, WhatIfAction } from '../../../server/src/protocol/what-if';
 import { type Chosen, choose, isPresent, standing } from './steps';
 
 /** Keeps what the reader has chosen. That outlives the controls, which are drawn anew from the files after an edit. */
-export class Dials {
+export class Controls {
   /** By the id of the cluster. */
   private readonly chosen = new Map<string, Chosen>();
 
   constructor(onChange: (form: HTMLElement) => void) {
-    const set = (control: HTMLElement, change: (chosen: Chosen) => Chosen) => {
-      const form = control.closest<HTMLElement>('[data-inputs]');
-      if (form === null || control.ariaDisabled === 'true') return;
+    const set = (element: HTMLElement, change: (chosen: Chosen) => Chosen) => {
+      const form = element.closest<HTMLElement>('[data-inputs]');
+      if (form === null || element.ariaDisabled === 'true') return;
       this.chosen.set(clusterOf(form), change(this.of(form)));
       onChange(form);
       this.show(form);
     };
-    on('input', '[data-dial] input', (slider) => {
-      const dial = dialOf(slider);
+    on('input', '[data-control] input', (slider) => {
+      const control = controlOf(slider);
       const at = Number((slider as HTMLInputElement).value);
-      set(slider, (chosen) => choose(dial, chosen, at));
+      set(slider, (chosen) => choose(control, chosen, at));
     });
-    on('click', '[data-dial] [data-step]', (button) => {
-      const dial = dialOf(button);
+    on('click', '[data-control] [data-step]', (button) => {
+      const control = controlOf(button);
       set(button, (chosen) => {
-        const { at, isSet } = standing(dial, chosen);
-        return choose(dial, chosen, isSet ? at + Number(button.dataset.step) : at);
+        const { at, isSet } = standing(control, chosen);
+        return choose(control, chosen, isSet ? at + Number(button.dataset.step) : at);
       });
     });
     on('click', '[data-reset]', (button) => set(button, () => ({})));
@@ -40,15 +40,15 @@ export class Dials {
 
   /** Puts the chosen values into the controls. One that the files have by now, as after *Apply*, is no choice any more. */
   show(form: HTMLElement): void {
-    const elements = [...form.querySelectorAll<HTMLElement>('[data-dial]')];
+    const elements = [...form.querySelectorAll<HTMLElement>('[data-control]')];
     if (elements.length === 0) return;
-    const dials = elements.map(dialOf);
+    const controls = elements.map(controlOf);
     const open = Object.entries(this.of(form)).filter(([name, step]) =>
-      dials.some((dial) => dial.name === name && !isPresent(dial, step)),
+      controls.some((control) => control.name === name && !isPresent(control, step)),
     );
     const chosen = Object.fromEntries(open);
     this.chosen.set(clusterOf(form), chosen);
-    for (const element of elements) showDial(element, chosen);
+    for (const element of elements) showControl(element, chosen);
     const canApply = open.length > 0 && form.querySelector('[data-part][inert]') === null;
     const action: WhatIfAction = { kind: 'what-if', wanted: this.valuesOf(form) };
     form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(open.length === 0));
@@ -63,17 +63,20 @@ export class Dials {
   }
 }
 
-function showDial(element: HTMLElement, chosen: Chosen): void {
-  const dial = dialOf(element);
-  const { steps, at, isSet, before } = standing(dial, chosen);
-  const text = chosen[dial.name]?.text;
+function showControl(element: HTMLElement, chosen: Chosen): void {
+  const control = controlOf(element);
+  const { steps, at, isSet, before } = standing(control, chosen);
+  const text = chosen[control.name]?.text;
   element.classList.toggle('moved', text !== undefined);
-  element.classList.toggle('unset', dial.present === null);
+  element.classList.toggle('unset', control.present === null);
   const reading = element.querySelector('.reading');
   // A screen reader announces each change of an `output`.
-  if (reading !== null && reading.textContent !== (text === undefined ? dial.shown : `${before} → ${text}`)) {
+  if (
+    reading !== null &&
+    reading.textContent !== (text === undefined ? control.shown : `${before} → ${text}`)
+  ) {
     const old = Object.assign(document.createElement('s'), { textContent: `${before} → ` });
-    reading.replaceChildren(...(text === undefined ? [dial.shown] : [old, text]));
+    reading.replaceChildren(...(text === undefined ? [control.shown] : [old, text]));
   }
   for (const button of element.querySelectorAll<HTMLElement>('[data-step]'))
     button.ariaDisabled = String(steps[isSet ? at + Number(button.dataset.step) : at] === undefined);
@@ -84,14 +87,17 @@ function showDial(element: HTMLElement, chosen: Chosen): void {
   Object.assign(slider, { max: String(last), value: String(at) });
   slider.ariaValueText =
     text === undefined
-      ? dial.presentText
-      : was.replace('{text}', text).replace('{present}', dial.presentText);
-  slider.style.setProperty('--from', String(steps.findIndex(({ value }) => value === dial.present) / last));
+      ? control.presentText
+      : was.replace('{text}', text).replace('{present}', control.presentText);
+  slider.style.setProperty(
+    '--from',
+    String(steps.findIndex(({ value }) => value === control.present) / last),
+  );
   slider.style.setProperty('--to', String(at / last));
 }
 
-function dialOf(control: HTMLElement): Dial {
-  return JSON.parse(control.closest<HTMLElement>('[data-dial]')?.dataset.dial ?? '');
+function controlOf(element: HTMLElement): Control {
+  return JSON.parse(element.closest<HTMLElement>('[data-control]')?.dataset.control ?? '');
 }
 
 function clusterOf(form: HTMLElement): string {

@@ -7,7 +7,7 @@
  */
 import { on } from '../../../server/src/protocol/page-events';
 import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
-import { Dials } from './dials';
+import { Controls } from './controls';
 import { holdingStill, markBusy, replacePart, restartFading, showStatus } from './parts';
 
 /** A text is sent when the typing pauses for so long. */
@@ -17,7 +17,7 @@ type Field = HTMLInputElement | HTMLSelectElement;
 
 /** Asks when a form comes into sight, after each change and Enter, and when the files have changed. */
 export class LiveInputs {
-  private readonly dials = new Dials((form) => this.ask(form, 0));
+  private readonly controls = new Controls((form) => this.ask(form, 0));
   /** The fields that the reader has changed. */
   private readonly typed: Record<string, string> = {};
   /** The form that was asked about last. Only one is in sight at a time. */
@@ -77,7 +77,7 @@ export class LiveInputs {
       this.oldest = serial;
       showStatus(form, status);
     }
-    const inputs = { ...this.typed, ...this.dials.valuesOf(form) };
+    const inputs = { ...this.typed, ...this.controls.valuesOf(form) };
     const send = () => this.send({ type: 'inputs', serial, inputs, form: form.id, cluster });
     clearTimeout(this.timer);
     if (afterMs === 0) send();
@@ -87,13 +87,13 @@ export class LiveInputs {
   private take(update: PageUpdate): void {
     const { form } = this;
     if (form === undefined) return;
-    const count = () => Object.keys(this.dials.valuesOf(form)).length;
+    const count = () => Object.keys(this.controls.valuesOf(form)).length;
     const asked = count();
     form.dataset.kept = '';
     holdingStill(form, () => {
       if ('problem' in update) showStatus(form, update.problem);
       else this.show(update.html);
-      this.dials.show(form);
+      this.controls.show(form);
     });
     markBusy(form, update.serial < this.serial);
     restartFading(form);

@@ -1,12 +1,12 @@
 /** Where a control of *What if* stands among its steps. */
-import type { Dial, DialStep } from '../../../server/src/protocol/what-if';
+import type { Control, ControlStep } from '../../../server/src/protocol/what-if';
 
 /** The values that the reader has changed, by the names of their controls. */
-export type Chosen = Readonly<Record<string, DialStep>>;
+export type Chosen = Readonly<Record<string, ControlStep>>;
 
 export interface Standing {
   /** Those of the files. An edit may have changed them, so the chosen one is added where they lack it. */
-  readonly steps: readonly DialStep[];
+  readonly steps: readonly ControlStep[];
   readonly at: number;
   /** False while neither the files nor the reader give a value. `at` is then where to begin. */
   readonly isSet: boolean;
@@ -14,7 +14,7 @@ export interface Standing {
   readonly before: string;
 }
 
-export function standing({ name, steps, start, present, shown }: Dial, chosen: Chosen): Standing {
+export function standing({ name, steps, start, present, shown }: Control, chosen: Chosen): Standing {
   const step = chosen[name];
   if (step === undefined) return { steps, at: start, isSet: present !== null, before: shown };
   const lower = steps.filter(({ value }) => value < step.value);
@@ -31,14 +31,14 @@ export function standing({ name, steps, start, present, shown }: Dial, chosen: C
 }
 
 /** The choices after a control has moved to the step with that index. Back at the value of the files, it has none. */
-export function choose(dial: Dial, chosen: Chosen, at: number): Chosen {
-  const step = standing(dial, chosen).steps[at];
+export function choose(control: Control, chosen: Chosen, at: number): Chosen {
+  const step = standing(control, chosen).steps[at];
   if (step === undefined) return chosen;
-  const { [dial.name]: _, ...others } = chosen;
-  return isPresent(dial, step) ? others : { ...others, [dial.name]: step };
+  const { [control.name]: _, ...others } = chosen;
+  return isPresent(control, step) ? others : { ...others, [control.name]: step };
 }
 
 /** The files hold a value as text, so they may give it back a little rounded. */
-export function isPresent({ present, presentText }: Dial, { value, text }: DialStep): boolean {
+export function isPresent({ present, presentText }: Control, { value, text }: ControlStep): boolean {
   return value === present || text === presentText;
 }

@@ -48,11 +48,11 @@ export interface RolloutParams extends ChangeParams {
   readonly rollout?: Rollout;
 }
 
-/** The JSON in the `data-dial` of a slider, or of a pair of − and +. */
-export interface Dial {
+/** The JSON in the `data-control` of a slider, or of a pair of − and +. */
+export interface Control {
   readonly name: string;
   /** Rising. Empty where the value cannot be changed. */
-  readonly steps: readonly DialStep[];
+  readonly steps: readonly ControlStep[];
   /** The index of the present value, or else of the step at which to begin. */
   readonly start: number;
   /** The value of the files. Null where they give none, or several. */
@@ -62,7 +62,7 @@ export interface Dial {
   readonly shown: string;
 }
 
-export interface DialStep {
+export interface ControlStep {
   readonly value: number;
   readonly text: string;
 }

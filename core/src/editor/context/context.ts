@@ -23,17 +23,17 @@ export interface CursorContext {
 
 /** The instances besides the one that is being written. */
 export function peers(context: CursorContext): readonly Instance[] {
-  return neighbours(context).peers;
+  return otherInstances(context).peers;
 }
 
 /** The same with TiUP's defaults filled in. */
 function effectivePeers(context: CursorContext): readonly EffectiveInstance[] {
-  return neighbours(context).effective;
+  return otherInstances(context).effective;
 }
 
 /** Those of one section. */
 export function sectionPeers(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
-  const { bySection } = neighbours(context);
+  const { bySection } = otherInstances(context);
   const known = bySection.get(server);
   if (known !== undefined) return known;
   const found = effectivePeers(context).filter(({ section }) => section === server);
@@ -43,15 +43,15 @@ export function sectionPeers(context: CursorContext, server: ServerSection): rea
 
 /** Those on one machine. */
 export function peersOn(context: CursorContext, host: string): readonly EffectiveInstance[] {
-  return neighbours(context).byHost.get(host) ?? [];
+  return otherInstances(context).byHost.get(host) ?? [];
 }
 
 /** What `monitored` has in force; nothing where no topology of TiUP stands. */
 export function monitoredValues(context: CursorContext): Values {
-  return neighbours(context).monitored;
+  return otherInstances(context).monitored;
 }
 
-interface Neighbours {
+interface OtherInstances {
   readonly byHost: ReadonlyMap<string, readonly EffectiveInstance[]>;
   readonly monitored: Values;
   readonly peers: readonly Instance[];
@@ -60,16 +60,16 @@ interface Neighbours {
 }
 
 /** Found once for a scene: what is offered asks for them again and again. */
-const known = new WeakMap<CursorContext, Neighbours>();
+const known = new WeakMap<CursorContext, OtherInstances>();
 
-function neighbours(context: CursorContext): Neighbours {
+function otherInstances(context: CursorContext): OtherInstances {
   const before = known.get(context);
   if (before !== undefined) return before;
   const { cluster, cursor, path } = context;
   const all = (cluster?.instances ?? []).filter(({ place }) => !isBeingWritten(place, path, cursor));
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
   const effective = (topology?.instances ?? []).filter(({ node }) => !isBeingWritten(node, path, cursor));
-  const made: Neighbours = {
+  const made: OtherInstances = {
     peers: all,
     effective,
     byHost: groupedByHost(effective),

@@ -2,7 +2,7 @@
 
 import { formatIn, type Template } from '#core/base';
 import { type WhatIfControl, workloadKeys } from '#core/generate';
-import type { Dial } from '../../protocol/what-if';
+import type { Control } from '../../protocol/what-if';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 
@@ -21,7 +21,7 @@ const messages = {
 const lettersMost = 12;
 
 /** The title with *Reset* and *Apply*, the sliders of the workload, and − and + for the rest. */
-export function dialPanel(controls: readonly WhatIfControl[], view: View): Markup {
+export function controlPanel(controls: readonly WhatIfControl[], view: View): Markup {
   const { id, language, cluster } = view;
   const format = formatIn(language);
   const isSlider = ({ key }: WhatIfControl) => workloadKeys.some((one) => one === key);
@@ -35,13 +35,13 @@ export function dialPanel(controls: readonly WhatIfControl[], view: View): Marku
   return html`<header><h4 id="${id}-title">${format(messages.title)}</h4>
 <button type="button" class="act" id="${id}-reset" data-reset aria-disabled="true">${format(messages.reset)}</button>
 <button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></header>
-<div class="dials" role="group" aria-labelledby="${id}-title" data-was="${messages.was[language]}"><div class="sliders">${sliders}</div><div class="steppers">${steppers}</div>${refusals}</div>`;
+<div class="controls" role="group" aria-labelledby="${id}-title" data-was="${messages.was[language]}"><div class="sliders">${sliders}</div><div class="steppers">${steppers}</div>${refusals}</div>`;
 }
 
 function slider(control: WhatIfControl, { id }: View): Markup {
   const { key, label, steps, start, presentText, refusal } = control;
   const refused = refusal && html` disabled aria-describedby="${id}-${key}-refusal"`;
-  return html`<div class="slider" ${dial(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
+  return html`<div class="slider" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
 <input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${refused}></div>`;
 }
 
@@ -51,13 +51,13 @@ function stepper(control: WhatIfControl, { id, language }: View): Markup {
   const refused = refusal && html` aria-disabled="true" aria-describedby="${id}-${key}-refusal"`;
   const button = (way: 'less' | 'more') =>
     html`<button type="button" id="${id}-${key}-${way}" data-step="${way === 'less' ? -1 : 1}" aria-label="${format(messages[way], { label })}"${refused}>${way === 'less' ? '−' : '+'}</button>`;
-  return html`<div class="stepper${label.length > lettersMost ? ' wordy' : ''}" ${dial(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
+  return html`<div class="stepper${label.length > lettersMost ? ' wordy' : ''}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
 }
 
-function dial(control: WhatIfControl): Markup {
+function dataAttribute(control: WhatIfControl): Markup {
   const { key: name, steps, start, present, presentText } = control;
-  const data: Dial = { name, steps, start, present, presentText, shown: reading(control) };
-  return html`data-dial="${JSON.stringify(data)}"`;
+  const data: Control = { name, steps, start, present, presentText, shown: reading(control) };
+  return html`data-control="${JSON.stringify(data)}"`;
 }
 
 /** Nodes that differ have no one value either, but a range. */

@@ -11,8 +11,8 @@ export const whatIfStyle = `
 .what-if header h4 + * { margin-left: auto; }
 .what-if .apply, .what-if .apply:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
 .what-if .act[aria-disabled=true] { border-color: var(--line); background: none; color: var(--faint); cursor: default; }
-.dials { min-height: 114px; padding: 6px 14px 8px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
-.dials .note { margin-top: 4px; font-size: 12px; }
+.controls { min-height: 114px; padding: 6px 14px 8px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
+.controls .note { margin-top: 4px; font-size: 12px; }
 .sliders, .steppers { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px 22px; }
 .reading { font-weight: 650; font-variant-numeric: tabular-nums; white-space: nowrap; }
 .reading s { color: var(--faint); font-weight: 400; text-decoration: none; }

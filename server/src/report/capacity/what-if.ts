@@ -8,8 +8,8 @@ import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 import { budgetBars } from './budgets';
+import { controlPanel } from './controls';
 import { comparedPicture, limitPicture } from './curve';
-import { dialPanel } from './dials';
 
 const messages = {
   tag: { en: 'What if', 'zh-cn': '假设分析' },
@@ -37,7 +37,7 @@ interface Contents {
 
 /** The frame, with the pictures of the files. `view.id` is the id of the form. */
 export function whatIfFrame(bars: Markup | undefined, below: Markup | undefined, view: View): Markup {
-  const inside = parts({ bars, controls: dialPanel([], view), below }, view);
+  const inside = parts({ bars, controls: controlPanel([], view), below }, view);
   return html`<div class="what-if" id="${view.id}" data-inputs data-cluster="${view.cluster}">${inside}</div>`;
 }
 
@@ -48,7 +48,7 @@ export function whatIfParts(
   view: View,
 ): Markup {
   const { language } = view;
-  const panel = dialPanel(controls, view);
+  const panel = controlPanel(controls, view);
   if (typeof result === 'string')
     return parts({ controls: panel, status: line('failed', result), isRefused: true }, view);
   const { isChanged, before, after } = result;

@@ -8,7 +8,7 @@ import { peerOnStore, type Region } from '../model/region';
 import { createMergeRegion } from '../operator/merge-region';
 import { tableIdOf } from '../table-key';
 
-export interface Neighbours {
+export interface AdjacentRegions {
   /** Nothing at the edges of the key space, or where PD has a hole. */
   readonly previous: Region | undefined;
   readonly next: Region | undefined;
@@ -29,7 +29,7 @@ const keysPerMib = 10_000;
 export function checkMerge(
   view: ClusterView,
   region: Region,
-  neighbours: Neighbours,
+  neighbours: AdjacentRegions,
   memory: MergeMemory,
 ): readonly Operator[] {
   const code = sourceRefusal(view, region, memory);
@@ -75,7 +75,7 @@ function isHealthy({ pendingPeers, downPeers }: Region): boolean {
 function targetOf(
   view: ClusterView,
   region: Region,
-  { previous, next }: Neighbours,
+  { previous, next }: AdjacentRegions,
   memory: MergeMemory,
 ): Region | undefined {
   const fits = (adjacent: Region | undefined): Region | undefined =>

@@ -5,7 +5,7 @@
 import type { CheckResult, Waiting } from '../checker/check-result';
 import { checkJointState } from '../checker/joint-state-checker';
 import { checkLearners } from '../checker/learner-checker';
-import { checkMerge, type MergeMemory, type Neighbours } from '../checker/merge-checker';
+import { type AdjacentRegions, checkMerge, type MergeMemory } from '../checker/merge-checker';
 import { checkReplicas } from '../checker/replica-checker';
 import { noMemory, type RuleCheckerMemory } from '../checker/rule-check';
 import { checkRules } from '../checker/rule-checker';
@@ -19,7 +19,7 @@ import type { Region } from '../model/region';
 export interface RegionCheck {
   readonly view: ClusterView;
   readonly region: Region;
-  readonly neighbours: Neighbours;
+  readonly neighbours: AdjacentRegions;
   readonly choose: Choose;
   /** Running operators by the kind that a limit counts. */
   readonly running: (kind: OperatorKind) => number;
