@@ -4,7 +4,7 @@ import { formatIn, type Language, type Template } from '../../base/messages/mess
 import { printNumber } from '../../base/units/print';
 import { formatShortOutcome, type OutcomeStatus } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
-import { lastingOf } from './lasting';
+import { type Lasting, lastingOf } from './lasting';
 import type { Prospects } from './prospects';
 
 const messages = {
@@ -16,6 +16,7 @@ const messages = {
   wasVerdict: { en: 'was: {before}', 'zh-cn': '原为：{before}' },
   unknown: { en: 'unknown', 'zh-cn': '未知' },
   noPrices: { en: 'The plan lacks some prices.', 'zh-cn': '规划文件缺少部分价格。' },
+  oldPrice: { en: 'at the price of the old hardware', 'zh-cn': '按原硬件的单价' },
 } satisfies Record<string, Template>;
 
 /** One figure of a cluster after a change. */
@@ -24,7 +25,7 @@ export interface WhatIfTile {
   readonly label: string;
   /** `Survives any one zone`, `Mar 2029`, `18,000`. */
   readonly value: string;
-  /** Of the value itself. Absent for a cost, and for a date that is only a date. */
+  /** Of the value itself. Absent for a cost that is known, and for a date that is only a date. */
   readonly status?: OutcomeStatus;
   /** `as before`, `was Aug 2027`, `+2,400`. */
   readonly change: string;
@@ -34,9 +35,20 @@ export interface WhatIfTile {
   readonly detail?: string;
 }
 
-/** Survival, the first limit and the cost. */
-export function tilesOf(before: Prospects, after: Prospects, language: Language): WhatIfTile[] {
-  return [survivalTile, limitTile, costTile].map((tile) => tile(before, after, language));
+/** Survival, the first limit and the cost. With `isPriceOld`, the machines have changed and their price has not. */
+export function tilesOf(
+  before: Prospects,
+  after: Prospects,
+  language: Language,
+  isPriceOld: boolean,
+): WhatIfTile[] {
+  const cost = costTile(before, after, language);
+  const doubt = { status: 'unknown', change: messages.oldPrice[language], trend: 'other' } as const;
+  return [
+    survivalTile(before, after, language),
+    limitTile(before, after, language),
+    isPriceOld && after.costUsd !== null ? { ...cost, ...doubt } : cost,
+  ];
 }
 
 function survivalTile({ survival: was }: Prospects, { survival }: Prospects, language: Language): WhatIfTile {
@@ -58,7 +70,8 @@ function survivalTile({ survival: was }: Prospects, { survival }: Prospects, lan
 function limitTile(before: Prospects, after: Prospects, language: Language): WhatIfTile {
   const format = formatIn(language);
   const was = lastingOf(before, language);
-  const { month, text, status, detail } = lastingOf(after, language);
+  const now = lastingOf(after, language);
+  const { text, status, detail } = now;
   return {
     key: 'limit',
     label: format(messages.limit),
@@ -66,8 +79,13 @@ function limitTile(before: Prospects, after: Prospects, language: Language): Wha
     ...(status && { status }),
     detail,
     change: text === was.text ? format(messages.same) : format(messages.was, { before: was.text }),
-    trend: text === was.text ? 'same' : trendOf(was.month, month),
+    trend: text === was.text ? 'same' : trendOf(leastMonths(was, now), leastMonths(now, was)),
   };
+}
+
+/** "Enough today" has no month. It is still better than "not enough now". */
+function leastMonths({ month, status }: Lasting, other: Lasting): number | undefined {
+  return month ?? (status !== 'unknown' && other.month === 0 ? 1 : undefined);
 }
 
 function costTile({ costUsd: was }: Prospects, { costUsd }: Prospects, language: Language): WhatIfTile {

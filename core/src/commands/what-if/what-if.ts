@@ -7,8 +7,10 @@ import { type Steps, toEnd } from '../../base/steps';
 import type { Edit } from '../../base/text/tree/node';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
+import { hasOldPrice } from '../../generate/what-if/hardware';
 import type { Wanted } from '../../generate/what-if/knob';
 import { editsOf, type Setting, settingsOf, withSetting } from '../../generate/what-if/rewrite';
+import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { unanswerable } from '../../workspace/unanswerable';
 import { brokenDump } from '../../workspace/unread';
@@ -41,9 +43,11 @@ export class WhatIf {
   private readonly problem: Message | undefined;
   /** Read anew, because the next keystroke moves the blocks of the given workspace. */
   private readonly start = once(() => reopened(this.given, this.given.files, []) ?? this.given);
-  private before: Prospects | undefined;
+  /** Where values that the dumps decide are tried. It is `start` if there are no such dumps, or no way around them. */
+  private readonly undumped = once(() => withoutDumps(this.start()) ?? this.start());
+  private readonly befores = new Map<Draft, Prospects>();
   /** The drafts of the last question, one for each value. The next question mostly differs in one value. */
-  private trail: readonly { readonly setting: Setting; readonly draft: Draft }[] = [];
+  private trail: readonly { readonly from: Draft; readonly setting: Setting; readonly draft: Draft }[] = [];
 
   constructor(
     workspace: Workspace,
@@ -57,7 +61,7 @@ export class WhatIf {
 
   /** The values that can be changed. None where the cluster has no answers, such as a fragment. */
   readonly controls = once((): readonly WhatIfControl[] =>
-    this.problem === undefined ? controlsOf(this.given, this.options.language) : [],
+    this.problem === undefined ? controlsOf(this.undumped(), this.options.language) : [],
   );
 
   /**
@@ -65,8 +69,8 @@ export class WhatIf {
    * is to an empty text. The present values give none.
    */
   edits(wanted: Wanted): Result<readonly Edit[]> {
-    const draft = toEnd(this.drafting(wanted));
-    return draft.ok ? { ok: true, result: editsOf(this.given.files, draft.result) } : draft;
+    const made = toEnd(this.drafting(wanted));
+    return made.ok ? { ok: true, result: editsOf(this.given.files, made.result.draft) } : made;
   }
 
   /** Before and after those edits. Refuses a value that cannot be written. */
@@ -75,37 +79,39 @@ export class WhatIf {
     const { language } = options;
     const made = yield* this.drafting(wanted);
     if (!made.ok) return made;
-    const [start, draft] = [this.start(), made.result];
-    this.before ??= yield* prospectsOf(start.cluster, start.workspace, { ...options, withSequel: true });
-    const { before } = this;
+    const { start, draft } = made.result;
+    const before =
+      this.befores.get(start) ??
+      (yield* prospectsOf(start.cluster, start.workspace, { ...options, withSequel: true }));
+    this.befores.set(start, before);
     const isChanged = draft !== start;
     const after = isChanged ? yield* prospectsOf(draft.cluster, draft.workspace, options) : before;
     const findings = isChanged ? newFindings(start, draft, options) : [];
     const notes = [...new Set(draft.notes.map((note) => render(note, language)))];
-    return {
-      ok: true,
-      result: { isChanged, before, after, tiles: tilesOf(before, after, language), findings, notes },
-    };
+    const tiles = tilesOf(before, after, language, hasOldPrice(draft));
+    return { ok: true, result: { isChanged, before, after, tiles, findings, notes } };
   }
 
-  private *drafting(wanted: Wanted): Steps<Result<Draft>> {
+  /** `draft` is `start` with the wanted values. Both have the dumps, or neither: else they would differ without a change. */
+  private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
+    const settings = settingsOf(this.undumped(), wanted);
+    const start = settings.some(([key]) => dumpedKeys.includes(key)) ? this.undumped() : this.start();
     const last = this.trail;
     const trail: (typeof last)[number][] = [];
-    let draft = this.start();
-    for (const [at, setting] of settingsOf(draft, wanted).entries()) {
+    let draft = start;
+    for (const [at, setting] of settings.entries()) {
       const known = last[at];
-      const isKnown = known?.setting.join() === setting.join() && last[at - 1] === trail.at(-1);
-      if (isKnown) trail.push(known);
+      if (known?.from === draft && known.setting.join() === setting.join()) trail.push(known);
       else {
         const made = withSetting(draft, setting);
         if (!made.ok) return made;
-        trail.push({ setting, draft: made.result });
+        trail.push({ from: draft, setting, draft: made.result });
         yield;
       }
       draft = trail.at(-1)?.draft ?? draft;
     }
     this.trail = trail;
-    return { ok: true, result: draft };
+    return { ok: true, result: { start, draft } };
   }
 }

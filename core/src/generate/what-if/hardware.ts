@@ -36,6 +36,11 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
+/** Whether the plan's price of a TiKV machine is that of other hardware than the draft has. */
+export function hasOldPrice({ notes }: Draft): boolean {
+  return notes.some(({ template }) => template === messages.price);
+}
+
 /** In GB. */
 const usualDisks = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 12_000, 16_000];
 const usualMemories = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];

@@ -26,8 +26,10 @@ const messages = {
   },
 } satisfies Record<string, Template>;
 
-/** Files spell a size with three digits, or in whole GiB. */
-const tolerance = 0.01;
+/** Whether a size that was read is the one that was meant. Files spell it with three digits, or in whole GiB. */
+export function isAbout(read: number | undefined, meant: number, tolerance = 0.01): boolean {
+  return read !== undefined && Math.abs(read - meant) <= tolerance * meant;
+}
 
 /** What is wrong with `after`, which is `before` with the edits of `knob` for `value`. Undefined if nothing is. */
 export function unwanted(
@@ -49,10 +51,8 @@ export function unwanted(
   const role = [...new Set([...old.keys(), ...now.keys()])].find((one) => old.get(one) !== now.get(one));
   if (role !== undefined) return message(messages.anchor, { label: message(label), role: roleName(role) });
   const read = knobOf(after, key)?.present;
-  const isExact =
-    read !== undefined &&
-    Math.abs(read - value) <=
-      (key === 'data' || key === 'disk' || key === 'memory' ? tolerance : 1e-6) * value;
+  const isSize = key === 'data' || key === 'disk' || key === 'memory';
+  const isExact = isSize ? isAbout(read, value) : isAbout(read, value, 1e-6);
   return isExact ? undefined : message(messages.missed, { label: message(label), value: print(value) });
 }
 

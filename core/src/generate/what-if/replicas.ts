@@ -16,7 +16,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { setShared } from '../../rules/set-shared';
 import type { Draft } from './draft';
 import { type Knob, verbatim, written } from './knob';
-import { overruled, ownedByTiUP } from './refusals';
+import { overruled, ownedByTiUP, storesDump } from './refusals';
 import { scaledAlong } from './workload';
 
 const label: Template = { en: 'Replicas', 'zh-cn': '副本数' };
@@ -59,7 +59,7 @@ export function replicasKnob({ cluster, plan }: Draft): Knob {
     print: (count) => verbatim(String(count)),
     refusal:
       ownedByTiUP(cluster) ??
-      overruled(dumped) ??
+      overruled(dumped ?? storesDump(cluster)) ??
       (isRuled(cluster, described) ? message(messages.ruled) : hasPd ? undefined : message(messages.noPd)),
     write: (count) => {
       // A store holds one copy of a Region at most.

@@ -10,7 +10,7 @@ import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import type { InputFile } from '../../workspace/files';
 import { type Draft, editedFiles, reopened, textIn } from './draft';
-import { nodeKeys, refused, type Wanted, type WhatIfKey, workloadKeys } from './knob';
+import { nodeKeys, refused, type Wanted, type WhatIfKey, type Writing, workloadKeys } from './knob';
 import { knobOf } from './knobs';
 import { unwanted } from './read-back';
 
@@ -50,15 +50,20 @@ export function withSetting(draft: Draft, [key, value]: Setting): Result<Draft> 
   if (knob.refusal !== undefined) return { ok: false, problem: knob.refusal };
   const writing = knob.write(value);
   if (!writing.ok) return writing;
-  const { entries = [], notes = [] } = writing.result;
-  const edits = distinct(writing.result.edits ?? []);
+  const after = withWriting(draft, writing.result);
+  const problem = after.ok ? unwanted(draft, after.result, knob, value) : undefined;
+  return problem === undefined ? after : { ok: false, problem };
+}
+
+/** The draft after these edits and entries, read anew. */
+export function withWriting(draft: Draft, writing: Writing): Result<Draft> {
+  const { entries = [], notes = [] } = writing;
+  const edits = distinct(writing.edits ?? []);
   const edited = editedFiles(draft.files, edits);
   const planned = planEdits(edited, draft.plan?.path ?? planPath(draft.cluster.path), entries);
   if (!planned.ok) return planned;
   const after = reopened(draft, editedFiles(edited, planned.result), draft.workspace.files);
   if (after === undefined) return refused(messages.lost);
-  const problem = unwanted(draft, after, knob, value);
-  if (problem !== undefined) return { ok: false, problem };
   const rounds = [...draft.rounds, edits, planned.result];
   return { ok: true, result: { ...after, rounds, notes: [...draft.notes, ...notes] } };
 }

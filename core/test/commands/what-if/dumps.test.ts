@@ -1,0 +1,106 @@
+import { strict as assert } from 'node:assert';
+import { render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps';
+import { size } from '#core/commands/size';
+import { editedFiles, textIn } from '#core/generate/what-if/draft';
+import type { InputFile } from '#core/workspace/files';
+import { zoned } from '../../cluster-of';
+import { opened, today, whatIfOn } from './tried';
+
+interface Dumped {
+  readonly capacity?: string;
+  readonly state?: string;
+  readonly zone?: string;
+}
+
+const topology = { path: 'topology.yaml', text: zoned(3, 2) };
+
+/** Six stores with 400 GiB each. `last` says what differs on the sixth, and null leaves it out of the dump. */
+function running(plan: string, last: Dumped | null = {}): InputFile[] {
+  const listed = opened([topology]).cluster.instances.filter(({ role }) => role === 'tikv');
+  const stores = listed.slice(0, last === null ? 5 : 6).map(({ id, labels }, at) => {
+    const { capacity = '2TiB', state = 'Up', zone } = (at === 5 && last) || {};
+    return {
+      store: {
+        id: at + 1,
+        address: id,
+        state_name: state,
+        labels: labels.map(({ key, value }) => ({ key, value: key === 'zone' ? (zone ?? value) : value })),
+      },
+      status: {
+        capacity,
+        available: '500GiB',
+        used_size: '400GiB',
+        region_count: 300,
+        region_size: 1024_000,
+      },
+    };
+  });
+  return [
+    topology,
+    { path: 'topology.plan.yaml', text: plan },
+    { path: 'state/store.json', text: JSON.stringify({ count: stores.length, stores }), state: true },
+  ];
+}
+
+const growth = 'workload:\n  growth: 50 %/year\n';
+const measured = `${growth}  data: 1.95 TiB\nobserved:\n  regions: 600\n  storeUsed: 400 GiB\n`;
+
+describe('What if on a running cluster', () => {
+  const rows: readonly [name: string, files: InputFile[], disks: string][] = [
+    ['equal disks', running(growth), '2 TiB'],
+    ['a plan with other disks', running(`${growth}hardware:\n  tikv: { disk: 1 TB }\n`), '2 TiB'],
+    ['a store that is down', running(growth, { state: 'Down' }), '2 TiB'],
+    ['a smaller disk', running(growth, { capacity: '1TiB' }), '2 TiB,1 TiB'],
+    ['a store that is being removed', running(growth, { state: 'Offline' }), 'refused'],
+    ['a store with another label', running(growth, { zone: 'z9' }), 'refused'],
+    ['a store that PD does not have', running(growth, null), '2 TiB'],
+  ];
+  for (const [name, files, disks] of rows)
+    it(`${name}: ${disks}`, () => {
+      const whatIf = whatIfOn(files);
+      const edits = whatIf.edits({ tikv: 9 });
+      if (!edits.ok) {
+        assert.match(render(edits.problem, 'en'), /^The dump state\/store.json gives this value/);
+        assert.equal(disks, 'refused');
+        return;
+      }
+      const applied = editedFiles(files, edits.result).filter(({ state }) => state !== true);
+      const written = textIn(applied, 'topology.plan.yaml').match(/(?<=disk: )[\d.]+ \w+/g);
+      assert.equal([...new Set(written)].join(), disks);
+      // Without the old dumps, the files give what was shown.
+      const [compared, sized] = [
+        toEnd(whatIf.comparing({ tikv: 9 })),
+        size(applied, { language: 'en', today }),
+      ];
+      assert.ok(compared.ok && sized.ok);
+      assert.deepEqual(compared.result.after.size?.curve, sized.result.curve);
+    });
+
+  for (const tikv of [3, 9])
+    it(`has ${tikv} TiKV after Apply, while the dump still has 6`, () => {
+      const files = running(growth);
+      const edits = whatIfOn(files).edits({ tikv });
+      assert.ok(edits.ok);
+      const applied = whatIfOn(editedFiles(files, edits.result));
+      assert.equal(applied.controls().find(({ key }) => key === 'tikv')?.present, tikv);
+      assert.deepEqual(applied.edits({ tikv }), { ok: true, result: [] });
+    });
+
+  it('writes no measurement that the plan has already', () => {
+    const files = running(`${measured}hardware:\n  tikv: { disk: 2 TiB }\n`);
+    const edits = whatIfOn(files).edits({ replicas: 5 });
+    assert.ok(edits.ok);
+    assert.equal(
+      textIn(editedFiles(files, edits.result), 'topology.plan.yaml'),
+      textIn(files, 'topology.plan.yaml').replace('400 GiB', '666.6 GiB'),
+    );
+  });
+
+  it('leaves the measurements in the dumps for a value that they do not decide', () => {
+    const files = running(growth);
+    const edits = whatIfOn(files).edits({ qps: 5000 });
+    assert.ok(edits.ok);
+    assert.equal(textIn(editedFiles(files, edits.result), 'topology.plan.yaml'), `${growth}  qps: 5000\n`);
+  });
+});
