@@ -6,6 +6,7 @@ import { appendYaml, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Edit, MapNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
+import { isTombstone } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import type { Description } from '../../model/description/describe';
@@ -25,6 +26,10 @@ export function addNodes(
 ): Edit[] | undefined {
   const { cluster, plan } = description.demand.subject;
   if (cluster.kind !== 'tiup' && cluster.kubernetes === undefined) return undefined;
+  // The order is for the running cluster. Stores that the file has and PD has not may be that order already.
+  const waiting = [...(cluster.running?.absent ?? [])].filter((store) => !isTombstone(cluster, store));
+  if (waiting.some(({ role }) => orders.some(({ component }) => roleOf(component) === role)))
+    return undefined;
   const machines = newMachinesOf(description, orders, usedAddresses);
   const parts =
     cluster.kubernetes === undefined

@@ -1,7 +1,7 @@
 /** The summary of `size`: one row for each component. */
 
 import { newDomains } from '../../answers/size/order';
-import { serviceStatus } from '../../answers/size/verdict/out-of-service';
+import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -19,6 +19,7 @@ import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
   outOfService: { en: '+{count} out', 'zh-cn': '另 {count} 个离线' },
+  sentence: { en: '{due}.', 'zh-cn': '{due}。' },
   horizon: { en: 'for the next {months} months', 'zh-cn': '未来 {months} 个月' },
   profile: { en: 'profile {profile}', 'zh-cn': '口径 {profile}' },
   role: { en: 'Role', 'zh-cn': '组件' },
@@ -235,7 +236,10 @@ function nextSteps(
     });
   const lacksLoad =
     outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
-  if (orders.length > 0) return [{ title: orders.join(punctuation[language].sentence), commands: [] }];
+  // The counts take the nodes that are down for present.
+  const due = replacement(needs, language)?.sentence;
+  const titles = [...orders, ...(due ? [format(messages.sentence, { due })] : [])];
+  if (orders.length > 0) return [{ title: titles.join(punctuation[language].sentence), commands: [] }];
   if (lacksLoad && measureNext.length === 0)
     return [{ title: answer, commands: [], keys: ['workload.data', 'workload.qps'] }];
   return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));

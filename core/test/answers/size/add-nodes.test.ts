@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { addNodes } from '#core/answers/size/add-nodes';
 import { ordersOf } from '#core/answers/size/needs';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
+import { editedFiles } from '#core/generate/what-if/draft';
 import { describeCluster } from '#core/model/description/describe';
 import { storesIn } from '#core/rules/resources/example';
 import type { InputFile } from '#core/workspace/files';
@@ -77,4 +79,23 @@ describe('addNodes', () => {
         );
         assert.match(after[1]?.text ?? '', /# kept/);
       });
+});
+
+describe('addNodes on a running cluster', () => {
+  it('adds an order once, although the dump goes on asking for it', () => {
+    const files = ['topology.yaml', 'state/store.json'].map((path) => ({
+      path,
+      text: readFileSync(`samples/full-disk/${path}`, 'utf8'),
+      ...(path.endsWith('.json') && { state: true as const }),
+    }));
+    const before = described(files);
+    const edits = addNodes(before, ordersOf(before));
+    assert.ok(edits !== undefined && edits.length > 0);
+    const after = described(editedFiles(files, edits));
+    const orders = ordersOf(after).filter(({ short }) => short !== null);
+    assert.deepEqual(
+      [orders.map(({ component }) => component), addNodes(after, orders)],
+      [['tikv'], undefined],
+    );
+  });
 });

@@ -68,4 +68,9 @@ describe('size with nodes that are out of service', () => {
       );
       assert.deepEqual(marks, [outcome.status]);
     });
+
+  it('names the store that is down in the next step, beside the order', () => {
+    const [next] = sizeSummary(sized(store, 'data: 6 TB').result, { language: 'en' }).next;
+    assert.match(next?.title ?? '', /^Add \d+ TiKV.* Bring back or replace 1 TiKV now/);
+  });
 });

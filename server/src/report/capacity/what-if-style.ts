@@ -52,7 +52,7 @@ export const whatIfStyle = `
 .tiles .worse:has(.failed) { --trend: var(--red); }
 .tiles .other, .tiles .cost.worse { --trend: var(--link); }
 .tiles :is(.better, .worse, .other) { border-color: var(--trend); background: color-mix(in srgb, var(--trend) 6%, var(--bg)); }
-.what-if [role=status] { min-height: 22px; margin-top: 8px; font-size: 13px; }
+.what-if [role=status] { min-height: 22px; margin: 8px 0 4px; font-size: 13px; }
 .what-if [role=status] > * + * { margin-top: 3px; }
 .what-if [role=status] .note { font-size: 12px; line-height: 1.35; }
 .what-if .line { display: flex; gap: 8px; align-items: baseline; }
