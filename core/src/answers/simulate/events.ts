@@ -28,6 +28,20 @@ const fails: Readonly<Record<FailureMode['kind'], Template>> = {
   clock: { en: 'has a wrong clock', 'zh-cn': '时钟跳变' },
 };
 
+/** The words that English changes where an event is about several parts. */
+const plurals: Readonly<Record<string, string>> = {
+  fails: 'fail',
+  loses: 'lose',
+  hangs: 'hang',
+  is: 'are',
+  has: 'have',
+  starts: 'start',
+  reports: 'report',
+  hands: 'hand',
+  accepts: 'accept',
+  its: 'their',
+};
+
 const messages = {
   slow: { en: 'is marked slow, and PD evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
   fast: { en: 'can take leaders again', 'zh-cn': '可重新承载 leader' },
@@ -101,8 +115,10 @@ export function timeline(
   const { stage, script, language, horizonMs } = ending;
   const events: SimulatedEvent[] = [];
   const add: Add = (tMs, messages, subject, step) => {
-    const what = render('template' in messages ? messages : message(messages), language);
-    const name = subject === step?.subject ? namesOf(ending, subject).join(' + ') : subject;
+    const text = render('template' in messages ? messages : message(messages), language);
+    const names = subject === step?.subject ? namesOf(ending, subject) : [subject];
+    const what = names.length > 1 ? text.replace(/^\w+|\bits\b/g, (word) => plurals[word] ?? word) : text;
+    const name = names.join(' + ');
     const line = step?.line;
     if (tMs <= horizonMs) events.push({ tMs, what, subject, name, ...(line === undefined ? {} : { line }) });
   };

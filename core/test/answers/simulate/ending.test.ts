@@ -75,3 +75,21 @@ describe('a simulation gives the state at its end', () => {
       assert.equal(lost.test(screen + verdict.sentence), heal === undefined);
     });
 });
+
+describe('the name of an event and its verb', () => {
+  const rows = [
+    ['machine=10.0.3.1', 'crash', '10.0.3.1 fails, 10.0.3.1 is back'],
+    ['machine=10.0.3.1,machine=10.0.2.1', 'crash', '10.0.3.1 + 10.0.2.1 fail, 10.0.3.1 + 10.0.2.1 are back'],
+    [
+      'machine=10.0.3.1,machine=10.0.2.1',
+      'power',
+      '10.0.3.1 + 10.0.2.1 lose power, 10.0.3.1 + 10.0.2.1 are back',
+    ],
+  ] as const;
+  for (const [parts, how, sentences] of rows)
+    it(sentences, () => {
+      const { events } = simulated([`at: 0 s, fail: "${parts}", how: ${how}`, `at: 5 s, heal: "${parts}"`]);
+      const own = events.filter(({ subject }) => subject === parts);
+      assert.equal(own.map(({ name, what }) => `${name} ${what}`).join(', '), sentences);
+    });
+});
