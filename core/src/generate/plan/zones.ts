@@ -35,6 +35,7 @@ const messages = {
   zones: { en: '{count} zones', 'zh-cn': '{count} 个可用区' },
   named: { en: 'the plan calls them {names}', 'zh-cn': '在规划文件中记为 {names}' },
   subnet: { en: 'With the stores of their subnet', 'zh-cn': '与同一子网内的 TiKV 相同' },
+  inTurn: { en: 'One {level} after the other', 'zh-cn': '依次分布在各 {level}' },
   each: { en: 'Ask for each machine', 'zh-cn': '逐台选择' },
   count: { en: '{count} to place', 'zh-cn': '共 {count} 台' },
   host: { en: 'In which {level} is {host}?', 'zh-cn': '{host} 位于哪个 {level}？' },
@@ -82,17 +83,24 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     path: ['hosts', host, 'labels', level],
     yaml: stringText(zone),
   });
-  const guesses = hosts.flatMap(([host, zone]) => (zone === undefined ? [] : [{ host, zone }]));
-  const guessed = guesses.map(({ host, zone }) => `${host}: ${zone}`).join(', ');
+  const bySubnet = hosts.flatMap(([host, zone]) => (zone === undefined ? [] : [{ host, zone }]));
+  const inTurn =
+    isWidest && bySubnet.length === 0 && hosts.length > 1 ? turnsOf(cluster, new Map(hosts), zones) : [];
+  const offer = (answer: string, label: Template, places: readonly Placed[]) => {
+    const text = places.map(({ host, zone }) => `${host}: ${zone}`).join(', ');
+    return places.length === 0 ? [] : [choice(answer, label, { en: text, 'zh-cn': text })];
+  };
   const all: PlanQuestion = {
     id: 'hosts',
     title: filled(messages.hosts, { level }),
     choices: [
-      ...(guessed === '' ? [] : [choice('subnet', messages.subnet, { en: guessed, 'zh-cn': guessed })]),
+      ...offer('subnet', messages.subnet, bySubnet),
+      ...offer('in-turn', filled(messages.inTurn, { level }), inTurn),
       choice('each', messages.each, filled(messages.count, { count: hosts.length })),
       unknownChoice(),
     ],
-    suggested: guessed === '' ? 'each' : 'subnet',
+    // A subnet is evidence, and the order of the file is not.
+    suggested: bySubnet.length === 0 ? 'each' : 'subnet',
     isOpen: true,
     chip: {
       label: filled(hosts.length === 1 ? messages.hostChip : messages.hostsChip, {
@@ -101,8 +109,10 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
       }),
       topics: isWidest ? ['failures', 'capacity'] : [],
     },
-    entries: (answer) =>
-      writes(...(answer === 'subnet' ? guesses.map(({ host, zone }) => entry(host, zone)) : [])),
+    entries: (answer) => {
+      const places = answer === 'subnet' ? bySubnet : answer === 'in-turn' ? inTurn : [];
+      return writes(...places.map(({ host, zone }) => entry(host, zone)));
+    },
   };
   const each = hosts.map(
     ([host, guess]): PlanQuestion => ({
@@ -116,6 +126,23 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     }),
   );
   return [all, ...each];
+}
+
+interface Placed {
+  readonly host: string;
+  readonly zone: string;
+}
+
+/** The machines of each component get the zones in turn. A machine with several components counts for its first. */
+function turnsOf(
+  { instances }: Cluster,
+  hosts: ReadonlyMap<string, unknown>,
+  zones: readonly string[],
+): Placed[] {
+  const roleOn = (host: string) => instances.find((one) => one.host?.value === host)?.role;
+  return [...groupBy([...hosts.keys()], roleOn).values()].flatMap((own) =>
+    own.map((host, at) => ({ host, zone: zones[at % zones.length] ?? '' })),
+  );
 }
 
 /** `3 PD and 2 TiDB`. */

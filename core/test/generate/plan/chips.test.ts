@@ -103,3 +103,17 @@ describe('a chip', () => {
     assert.equal(answered(planned(plan, 'all components'), tiflash, given).text, plan);
   });
 });
+
+describe('the zones of PD and TiDB, where all machines are in one subnet', () => {
+  it('take one answer if each component has its machines in the zones in turn', () => {
+    const files = pasted['one subnet']();
+    const key = chipsIn(files).find(({ label }) => label.startsWith('zones of'))?.key ?? '';
+    const { text } = answered(files, key, { hosts: 'in-turn' });
+    assert.deepEqual(
+      [...text.matchAll(/10\.1\.1\.(\d+):\s+labels:\s+zone: (\w+)/g)].map(
+        ([, host, zone]) => `${host} ${zone}`,
+      ),
+      ['18 z1', '28 z2', '38 z3', '19 z1', '29 z2', '39 z3'],
+    );
+  });
+});
