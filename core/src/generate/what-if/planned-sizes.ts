@@ -67,6 +67,11 @@ export function writePlanned(
   return { edits, entries: [...entries.values()] };
 }
 
+/** As the instance writes it. Empty where it has none of its own. */
+export function dataDirOf({ node }: Instance): string {
+  return asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
+}
+
 function machineOf({ host, id }: Instance): string {
   return host?.value ?? id;
 }
@@ -77,7 +82,6 @@ function sourceOf(
   instance: Instance,
   part: Part,
 ): { of: Hardware; at: Place } | undefined {
-  const directory = asScalar(find(asMap(instance.node), 'data_dir')?.value)?.text ?? '';
   for (const of of [
     plan?.hosts.get(machineOf(instance)),
     plan?.hardware.get(instance.role),
@@ -85,7 +89,7 @@ function sourceOf(
   ]) {
     const disks =
       of?.disks.flatMap(({ path, size }) => (size ? { size, ...(path && { path: path.value }) } : [])) ?? [];
-    const at = part === 'disk' ? mountOf(directory, disks)?.size.at : of?.memory?.at;
+    const at = part === 'disk' ? mountOf(dataDirOf(instance), disks)?.size.at : of?.memory?.at;
     if (of !== undefined && at !== undefined) return { of, at };
   }
   return undefined;

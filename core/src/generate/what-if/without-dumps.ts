@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { message, type Template } from '../../base/messages/message';
+import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
 import { isTiKV } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
@@ -9,7 +10,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { DescribedStore } from '../../model/description/stores';
 import { type Draft, reopened } from './draft';
 import type { WhatIfKey } from './knob';
-import { writePlanned } from './planned-sizes';
+import { dataDirOf, writePlanned } from './planned-sizes';
 import { isAbout } from './read-back';
 import { withWriting } from './rewrite';
 
@@ -57,7 +58,8 @@ export function withoutDumps(draft: Draft): Draft | undefined {
   const moved = withWriting(bare, { entries, edits: disks.edits, notes: notes.map((note) => message(note)) });
   if (!moved.ok) return undefined;
   const readBack = describeCluster(moved.result.cluster, moved.result.plan);
-  const isSame = amountEntries(running, readBack).length === 0 && areSame(pairsOf(running, readBack));
+  const pairs = pairsOf(running, readBack);
+  const isSame = amountEntries(running, readBack).length === 0 && hasDisks(pairs) && pairs.every(hasPlace);
   return isSame ? moved.result : undefined;
 }
 
@@ -108,33 +110,55 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
   );
 }
 
-/** One size for all TiKV where they are alike, and else one for each machine. */
+/** One size for all TiKV where each has a machine with one disk of that size. Otherwise an entry for each machine. */
 function diskWriting(pairs: readonly Pair[], bare: Draft) {
-  const tikv = pairs.filter(({ dumped }) => dumped.node.role === 'tikv');
-  const least = Math.min(...tikv.map(dumpedBytes));
-  const isCommon = !tikv.every(hasDisk) && tikv.every((pair) => isAbout(dumpedBytes(pair), least));
+  const machines = [...groupBy(pairs, ({ stated }) => stated.node.machineName).values()];
+  const lacking = machines.filter((own) => !hasDisks(own));
+  const ofTikv = machines.filter((own) => own.some(({ dumped }) => dumped.node.role === 'tikv'));
+  const least = Math.min(...ofTikv.flat().map(dumpedBytes));
+  const isCommon =
+    ofTikv.some((own) => lacking.includes(own)) &&
+    ofTikv.every((own) => disksOf(own, 'dumped').length === 1 && isAbout(dumpedBytes(own[0]), least));
   const common = writePlanned(
     bare,
     'disk',
     isCommon ? bare.cluster.instances.filter(isTiKV) : [],
     dumpedSize(least),
   );
-  const others = pairs.filter((pair) => !hasDisk(pair) && !(isCommon && tikv.includes(pair)));
-  const ofMachines = [...groupBy(others, ({ stated }) => stated.node.machineName)].map(
-    ([machine, [first]]) => ({
-      path: ['hosts', machine, 'disk'],
-      yaml: dumpedSize(dumpedBytes(first)),
-    }),
+  const others = lacking.filter((own) => !(isCommon && ofTikv.includes(own)));
+  return {
+    edits: common.edits,
+    entries: [...common.entries, ...others.map((own) => machineEntry(own, bare))],
+  };
+}
+
+/** Several disks are told apart by the `data_dir` of their stores. */
+function machineEntry(own: readonly [Pair, ...Pair[]], { cluster }: Draft): PlanEntry {
+  const home = ['hosts', own[0].stated.node.machineName];
+  const disks = disksOf(own, 'dumped').map((pair) => {
+    const store = cluster.instances.find(({ id }) => id === pair.stated.node.id);
+    return `{ path: ${stringText(store ? dataDirOf(store) : '')}, size: ${dumpedSize(dumpedBytes(pair))} }`;
+  });
+  return disks.length === 1
+    ? { path: [...home, 'disk'], yaml: dumpedSize(dumpedBytes(own[0])) }
+    : { path: [...home, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' };
+}
+
+/** The first store on each disk. */
+function disksOf(pairs: readonly Pair[], side: keyof Pair): Pair[] {
+  return [...groupBy(pairs, (pair) => pair[side].disk).values()].map(([first]) => first);
+}
+
+/** The files give these stores as many disks as the dump, and of its sizes. */
+function hasDisks(pairs: readonly Pair[]): boolean {
+  return (
+    pairs.every((pair) => isAbout(pair.stated.store.capacityBytes, dumpedBytes(pair))) &&
+    disksOf(pairs, 'stated').length === disksOf(pairs, 'dumped').length
   );
-  return { edits: common.edits, entries: [...common.entries, ...ofMachines] };
 }
 
 function dumpedBytes({ dumped }: Pair): number {
   return dumped.store.capacityBytes;
-}
-
-function hasDisk(pair: Pair): boolean {
-  return isAbout(pair.stated.store.capacityBytes, dumpedBytes(pair));
 }
 
 /** In the units of pd-ctl. A comma would end the value in a flow map. */
@@ -142,15 +166,9 @@ function dumpedSize(bytes: number): string {
   return printBytes(bytes, 'binary').replaceAll(',', '');
 }
 
-/** Each store has its disk and its place, shares the disk with as many others, and stays. */
-function areSame(pairs: readonly Pair[]): boolean {
-  const signsOf = (side: keyof Pair) => {
-    const onDisk = groupBy(pairs, (pair) => pair[side].disk);
-    return pairs.map(({ [side]: { node, state, disk } }) => [
-      [...node.domains].sort(),
-      state === 'Offline',
-      onDisk.get(disk)?.length,
-    ]);
-  };
-  return pairs.every(hasDisk) && JSON.stringify(signsOf('dumped')) === JSON.stringify(signsOf('stated'));
+/** The store stands in the same place on both sides, and is Offline on both or on neither. */
+function hasPlace({ dumped, stated }: Pair): boolean {
+  const keyOf = ({ node, state }: DescribedStore) =>
+    JSON.stringify([[...node.domains].sort(), state === 'Offline']);
+  return keyOf(dumped) === keyOf(stated);
 }

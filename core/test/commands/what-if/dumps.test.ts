@@ -3,6 +3,7 @@ import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
 import { editedFiles, textIn } from '#core/generate/what-if/draft';
+import { exampleTopology, twoPerMachine, withLabels } from '#core/rules/example';
 import type { InputFile } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
 import { opened, today, whatIfOn } from './tried';
@@ -103,4 +104,42 @@ describe('What if on a running cluster', () => {
     assert.ok(edits.ok);
     assert.equal(textIn(editedFiles(files, edits.result), 'topology.plan.yaml'), `${growth}  qps: 5000\n`);
   });
+});
+
+describe('What if on running machines with two stores', () => {
+  const tikv = twoPerMachine((host, port) => [`data_dir: /d${port}/tikv`, withLabels(`host: h${host}`)], 3);
+  const topology = { path: 'topology.yaml', text: exampleTopology({ levels: 'host', tikv }) };
+  const own = '[{ path: /d20160/tikv, size: 2 TiB }, { path: /d20161/tikv, size: 2 TiB }]';
+  // Stores of one machine that report the same free space share a disk.
+  const rows = [
+    ['one disk', '', ['1000GiB', '1000GiB'], 'disk: 2 TiB'],
+    ['a disk each', '', ['1500GiB', '1600GiB'], `disks: ${own}`],
+    [
+      'a disk each, and a plan with one',
+      'hardware: { tikv: { disk: 2 TiB } }\n',
+      ['1500GiB', '1600GiB'],
+      `disks: ${own}`,
+    ],
+  ] as const;
+  for (const [name, plan, free, written] of rows)
+    it(`${name}: ${written}`, () => {
+      const listed = opened([topology]).cluster.instances.filter(({ role }) => role === 'tikv');
+      const stores = listed.map(({ id, labels }, at) => ({
+        store: {
+          id: at + 1,
+          address: id,
+          state_name: 'Up',
+          labels: labels.map(({ key, value }) => ({ key, value })),
+        },
+        status: { capacity: '2TiB', available: free[at % 2], used_size: '400GiB', region_count: 300 },
+      }));
+      const files: InputFile[] = [
+        topology,
+        { path: 'topology.plan.yaml', text: plan },
+        { path: 'state/store.json', text: JSON.stringify({ count: 6, stores }), state: true },
+      ];
+      const edits = whatIfOn(files).edits({ tikv: 8 });
+      assert.ok(edits.ok);
+      assert.ok(textIn(editedFiles(files, edits.result), 'topology.plan.yaml').includes(written));
+    });
 });
