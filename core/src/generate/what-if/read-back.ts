@@ -38,10 +38,7 @@ export function unwanted(
   { key, label, print }: Knob,
   value: number,
 ): Message | undefined {
-  const known = groupBy(readingErrors(before), ({ code }) => code);
-  const error = [...groupBy(readingErrors(after), ({ code }) => code)]
-    .find(([code, all]) => all.length > (known.get(code)?.length ?? 0))?.[1]
-    .at(-1);
+  const error = newError(before, after);
   if (error !== undefined)
     return message(messages.error, {
       path: error.at.block.path.split('/').at(-1) ?? '',
@@ -54,6 +51,14 @@ export function unwanted(
   const isSize = key === 'data' || key === 'disk' || key === 'memory';
   const isExact = isSize ? isAbout(read, value) : isAbout(read, value, 1e-6);
   return isExact ? undefined : message(messages.missed, { label: message(label), value: print(value) });
+}
+
+/** An error of syntax or shape that only `after` has. */
+export function newError(before: Draft, after: Draft): Finding | undefined {
+  const known = groupBy(readingErrors(before), ({ code }) => code);
+  return [...groupBy(readingErrors(after), ({ code }) => code)]
+    .find(([code, all]) => all.length > (known.get(code)?.length ?? 0))?.[1]
+    .at(-1);
 }
 
 function readingErrors({ workspace }: Draft): Finding[] {

@@ -11,7 +11,7 @@ import type { DescribedStore } from '../../model/description/stores';
 import { type Draft, reopened } from './draft';
 import type { WhatIfKey } from './knob';
 import { dataDirOf, writePlanned } from './planned-sizes';
-import { isAbout } from './read-back';
+import { isAbout, newError } from './read-back';
 import { withWriting } from './rewrite';
 
 const messages = {
@@ -56,7 +56,7 @@ export function withoutDumps(draft: Draft): Draft | undefined {
   const entries = [...amountEntries(running, stated), ...disks.entries];
   const notes = [messages.balanced, ...(entries.length + disks.edits.length > 0 ? [messages.moved] : [])];
   const moved = withWriting(bare, { entries, edits: disks.edits, notes: notes.map((note) => message(note)) });
-  if (!moved.ok) return undefined;
+  if (!moved.ok || newError(bare, moved.result) !== undefined) return undefined;
   const readBack = describeCluster(moved.result.cluster, moved.result.plan);
   const pairs = pairsOf(running, readBack);
   const isSame = amountEntries(running, readBack).length === 0 && hasDisks(pairs) && pairs.every(hasPlace);

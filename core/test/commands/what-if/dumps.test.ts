@@ -52,6 +52,7 @@ describe('What if on a running cluster', () => {
     ['equal disks', running(growth), '2 TiB'],
     ['a plan with other disks', running(`${growth}hardware:\n  tikv: { disk: 1 TB }\n`), '2 TiB'],
     ['a store that is down', running(growth, { state: 'Down' }), '2 TiB'],
+    ['a store that reports no disk', running(growth, { state: 'Down', capacity: '0B' }), '2 TiB'],
     ['a smaller disk', running(growth, { capacity: '1TiB' }), '2 TiB,1 TiB'],
     ['a store that is being removed', running(growth, { state: 'Offline' }), 'refused'],
     ['a store with another label', running(growth, { zone: 'z9' }), 'refused'],
