@@ -65,3 +65,18 @@ describe('the repair of a large machine in z3, where a policy fills a machine li
     it(`${usedGb} GB on each store: ${expected}`, () =>
       assert.equal(repairOf({ ...cluster, usedGb }), expected));
 });
+
+describe('TiFlash does not change where the copies on TiKV are', () => {
+  // z1 has a third of the space, and all disks are nearly full: it holds one copy of each Region.
+  const cluster: Partial<Drawn> = {
+    setup: 'shared',
+    zones: [3, 4],
+    usedGb: 560,
+    diskGb: [1000, 1000, 1000, 2000, 2000],
+    setting: 'schedule.halt-scheduling: true',
+    level: 'zone',
+  };
+  for (const nodes of [0, 4])
+    it(`${nodes} TiFlash nodes`, () =>
+      assert.equal(repairOf({ ...cluster, tiflash: { nodes, replicas: 2, diskGb: 4000 } }), 'blocked'));
+});

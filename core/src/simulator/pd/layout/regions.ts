@@ -1,6 +1,7 @@
 /** The Regions of a cluster one by one, as PD's engine takes them: those of a dump, else a sample of each class of data. */
 
 import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Peer, Region } from '../../../engines/placement/model/region';
 import type { Rule } from '../../../engines/placement/model/rule';
@@ -8,10 +9,10 @@ import type { Store } from '../../../engines/placement/model/store';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
-import type { DataClass } from '../../../model/description/classes';
+import { type DataClass, isForTiflash } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import { withoutOpenPeers } from '../../../model/description/open-peers';
-import { emptyStores, samplingOf } from './sampled';
+import { type EmptyStores, emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
   readonly regions: readonly Region[];
@@ -56,7 +57,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     }
     return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
   }
-  const stores = emptyStores(cluster, cluster.stores);
+  const empty = withTiflashStores(cluster);
   const made: Region[] = [];
   const classes: number[] = [];
   let peerId = 0;
@@ -66,13 +67,33 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const before = Math.round(share * count);
     share += own.share;
     const part = Math.max(1, Math.round(share * count) - before);
-    const placed = yield* samplingOf(cluster.view.config, stores, rulesInForce(cluster, own), part);
+    const rules = rulesInForce(cluster, own);
+    // TiFlash's replicas come on top of the bytes on TiKV.
+    const dataBytes =
+      (empty.dataBytes * copiesOf(rules)) / (copiesOf(rules.filter((rule) => !isForTiflash(rule))) || 1);
+    const placed = yield* samplingOf(cluster.view.config, { ...empty, dataBytes }, rules, part);
     for (let row = 0; row < part; row++) {
       classes.push(index);
       made.push(regionOf(cluster, own, placed, row, made.length + 1, () => ++peerId));
     }
   }
   return { regions: made, weight, classes: Uint8Array.from(classes), isDumped: false };
+}
+
+/** TiKV's stores and bytes as `survive` has them, so that both samples fill the disks alike. TiFlash's stores are among them. */
+function withTiflashStores(cluster: Description): EmptyStores {
+  const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
+  const [own, all] = [emptyStores(cluster, tikv), emptyStores(cluster, cluster.stores)];
+  const emptied = new Map(tikv.map((described, at) => [described, own.stores[at]]));
+  const stores = cluster.stores.flatMap((described, at) => {
+    const store = emptied.get(described) ?? all.stores[at];
+    return store === undefined ? [] : { ...store, id: at + 1 };
+  });
+  return { ...own, stores, peers: all.peers };
+}
+
+function copiesOf(rules: readonly Rule[]): number {
+  return sum(rules.map(({ count }) => count));
 }
 
 /** Data whose rules give no store a voter has never moved: it is where the rules of the other data, or PD's own, put it. */
@@ -128,8 +149,7 @@ function regionOf(
 
 /** The size of a Region to PD: before compression, the mean. */
 export function regionMib({ stores, data, dumps }: Description): number {
-  const sum = (figure: (store: Store) => number) =>
-    stores.reduce((total, { store }) => total + figure(store), 0);
-  const counted = dumps.includes('store') ? sum(({ regionSizeMib }) => regionSizeMib) : 0;
-  return counted > 0 ? counted / sum(({ regionCount }) => regionCount) : data.copyBytes / 1024 ** 2;
+  const total = (figure: (store: Store) => number) => sum(stores.map(({ store }) => figure(store)));
+  const counted = dumps.includes('store') ? total(({ regionSizeMib }) => regionSizeMib) : 0;
+  return counted > 0 ? counted / total(({ regionCount }) => regionCount) : data.copyBytes / 1024 ** 2;
 }
