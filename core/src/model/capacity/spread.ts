@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import type { CopyRule } from './copy-rules';
 import { type Group, ownValue, type Process } from './fleet';
-import { levelOut } from './level-out';
+import { levelOut, type Taker } from './level-out';
 
 /** The same store on each machine of a group. */
 export interface Stores {
@@ -146,9 +146,37 @@ function pour({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrow
     least: isCrowded ? 0 : bound(slots, 1),
     most: isCrowded ? slots : bound(slots, 0),
   }));
-  const parts = levelOut(takers, copies);
+  let parts = levelOut(takers, copies);
+  if (!isCrowded && parts.some((part) => part > 1)) {
+    const open = takers.map((taker, at) =>
+      withoutSaturated(taker, children[at]?.children ?? [], parts[at] ?? 0, rule),
+    );
+    if (open.some((taker, at) => taker !== takers[at])) parts = levelOut(open, copies);
+  }
   let at = 0;
   for (const child of children) pour(child, parts[at++] ?? 0, rule, isCrowded);
+}
+
+/**
+ * A large rack may have a copy of every Region and still be emptier than its zone. More copies in the zone then fill only
+ * the other racks, so only their weight counts.
+ */
+function withoutSaturated(
+  taker: Taker,
+  inside: readonly Branch[],
+  copies: number,
+  { share }: CopyRule,
+): Taker {
+  const level = (taker.held + copies) / taker.weight;
+  const depth = deepest(inside, Math.ceil(copies));
+  let { weight, held } = taker;
+  for (const child of inside) {
+    const most = child.held / share + Math.min(child.slots, depth);
+    if (level * child.weight <= most + 1e-9) continue;
+    weight -= child.count * child.weight;
+    held -= child.count * most;
+  }
+  return weight === taker.weight || weight <= 0 ? taker : { ...taker, weight, held };
 }
 
 /**

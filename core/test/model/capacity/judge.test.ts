@@ -38,6 +38,13 @@ describe('the busiest node', () => {
       'zone=z2 disk-space 0.60',
     ],
     ['five copies by max-replicas', { ...six, replicas: 5 }, stored('data: 600 GB'), 'tikv disk-space 0.50'],
+    // The third zone has a rack of one store, which holds a copy wherever that zone has two.
+    [
+      'five copies in unequal racks',
+      { tikv: [2, 2, 3], replicas: 5, racks: 2 },
+      stored('data: 500 GB'),
+      'zone=z1 disk-space 0.40',
+    ],
     [
       'five copies by a rule',
       { ...six, rules: [{ count: 5 }] },
