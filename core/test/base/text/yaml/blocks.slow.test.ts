@@ -118,6 +118,8 @@ function agrees(anyText: string): void {
   }
   // Templates and look-alikes are read as what they stand for.
   if (codes.has('yaml/template') || codes.has('yaml/full-width')) return;
+  // We skip a byte order mark that begins a document, so a `*` behind it is an alias. `yaml` reads both as text.
+  if (codes.has('yaml/syntax') && text.includes('\n\ufeff')) return;
   // A tab in the indentation of a block scalar, a comment or an empty line: go-yaml refuses it, `yaml` only here and there.
   if (/^ *\t/m.test(text)) return;
   assert.deepEqual(
