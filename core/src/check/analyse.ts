@@ -180,7 +180,7 @@ function compareText(a: string, b: string): number {
 /** An outage is no error of the files. */
 const isErrorRule = (rule: Rule) => rule.severity === 'error' && rule !== offlineNow;
 
-/** What the rules of errors find. Every answer asks for it, and a trial for the warnings too. */
+/** The findings of those rules, shared by `clusterErrors` and `clusterTroubles`. */
 const ofErrorRules = rememberedPair((cluster: Cluster, workspace: Workspace) =>
   ofRules(cluster, workspace, catalogue.filter(isErrorRule)),
 );

@@ -43,7 +43,7 @@ export class WhatIf {
   private readonly problem: Message | undefined;
   /** Read anew, because the next keystroke moves the blocks of the given workspace. */
   private readonly start = once(() => reopened(this.given, this.given.files, []) ?? this.given);
-  /** Where values that the dumps decide are tried. It is `start` if there are no such dumps, or no way around them. */
+  /** `start` without the dumps of its stores, for the values that those decide. It is `start` itself where that is not possible. */
   private readonly undumped = once(() => withoutDumps(this.start()) ?? this.start());
   private readonly befores = new Map<Draft, Prospects>();
   /** The drafts of the last question, one for each value. The next question mostly differs in one value. */
@@ -92,7 +92,7 @@ export class WhatIf {
     return { ok: true, result: { isChanged, before, after, tiles, findings, notes } };
   }
 
-  /** `draft` is `start` with the wanted values. Both have the dumps, or neither: else they would differ without a change. */
+  /** `draft` is `start` with the wanted values. Both have the dumps or neither has, so that only the values differ. */
   private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
     const settings = settingsOf(this.undumped(), wanted);
