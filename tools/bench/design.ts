@@ -21,7 +21,8 @@ export function measureDesign(): Figure[] {
   const workloads = [
     ['100 GB', '5k'],
     ['8 TB', '40k'],
-    ['1 PB', '1M'],
+    // One PD leader gives too few timestamps for a million.
+    ['1 PB', '800k'],
   ];
   let most = 0;
   const times = workloads.map(([data, qps]): Figure => {
