@@ -4,8 +4,8 @@ import { groupBy } from '../../base/collections/maps';
 import { isCompanion } from '../../base/facts/hardware';
 import { message, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { dataDirOf } from '../../input/cluster/data-dir';
 import { quantityText } from '../../input/formats/plan/edit';
 import { choice } from '../new/question';
 import { filled, orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
@@ -123,7 +123,7 @@ function diskQuestion({ role, name }: Component, stores: readonly Instance[]): P
 
 /** The folders above the data of a machine's stores. None if it is the same for all: they share a disk. */
 function mountsOf(stores: readonly Instance[]): string[] {
-  const directories = stores.map(({ node }) => asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '');
+  const directories = stores.map((store) => dataDirOf(store) ?? '');
   if (!directories.every((directory) => /^\/[^,]+$/.test(directory))) return [];
   const mounts = new Set(directories.map((directory) => directory.replace(/(?<=.)\/[^/]+\/?$/, '')));
   return mounts.size > 1 ? [...mounts] : [];

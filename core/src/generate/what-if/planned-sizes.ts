@@ -4,9 +4,9 @@ import { groupBy } from '../../base/collections/maps';
 import { stringText } from '../../base/text/edit/render';
 import type { Edit, Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { mountOf } from '../../input/cluster/apply-plan';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
+import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Disk, Hardware, Plan } from '../../input/formats/plan/plan';
 import type { Draft } from './draft';
@@ -67,11 +67,6 @@ export function writePlanned(
   return { edits, entries: [...entries.values()] };
 }
 
-/** As the instance writes it. Empty where it has none of its own. */
-export function dataDirOf({ node }: Instance): string {
-  return asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
-}
-
 function machineOf({ host, id }: Instance): string {
   return host?.value ?? id;
 }
@@ -89,7 +84,7 @@ function sourceOf(
   ]) {
     const disks =
       of?.disks.flatMap(({ path, size }) => (size ? { size, ...(path && { path: path.value }) } : [])) ?? [];
-    const at = part === 'disk' ? mountOf(dataDirOf(instance), disks)?.size.at : of?.memory?.at;
+    const at = part === 'disk' ? mountOf(dataDirOf(instance) ?? '', disks)?.size.at : of?.memory?.at;
     if (of !== undefined && at !== undefined) return { of, at };
   }
   return undefined;

@@ -21,8 +21,8 @@ export function gigabytes(count: number, family: ByteFamily): number {
 }
 
 /** `1.5 TB`, for the plan. A comma would end the value in a flow map. */
-export function sizeYaml(bytes: number): string {
-  return printBytes(bytes, familyOf(bytes)).replaceAll(',', '');
+export function sizeYaml(bytes: number, family = familyOf(bytes)): string {
+  return printBytes(bytes, family).replaceAll(',', '');
 }
 
 /** The family in which a size was written, down to whole MB. */

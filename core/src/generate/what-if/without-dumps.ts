@@ -3,16 +3,17 @@
 import { groupBy } from '../../base/collections/maps';
 import { message, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
-import { printBytes } from '../../base/units/print';
 import { isTiKV } from '../../input/cluster/cluster';
+import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { type Draft, reopened } from './draft';
 import type { WhatIfKey } from './knob';
-import { dataDirOf, writePlanned } from './planned-sizes';
+import { writePlanned } from './planned-sizes';
 import { isAbout, newError } from './read-back';
 import { withWriting } from './rewrite';
+import { sizeYaml } from './sizes';
 
 const messages = {
   balanced: {
@@ -137,7 +138,7 @@ function machineEntry(own: readonly [Pair, ...Pair[]], { cluster }: Draft): Plan
   const home = ['hosts', own[0].stated.node.machineName];
   const disks = disksOf(own, 'dumped').map((pair) => {
     const store = cluster.instances.find(({ id }) => id === pair.stated.node.id);
-    return `{ path: ${stringText(store ? dataDirOf(store) : '')}, size: ${dumpedSize(dumpedBytes(pair))} }`;
+    return `{ path: ${stringText((store && dataDirOf(store)) ?? '')}, size: ${dumpedSize(dumpedBytes(pair))} }`;
   });
   return disks.length === 1
     ? { path: [...home, 'disk'], yaml: dumpedSize(dumpedBytes(own[0])) }
@@ -161,9 +162,9 @@ function dumpedBytes({ dumped }: Pair): number {
   return dumped.store.capacityBytes;
 }
 
-/** In the units of pd-ctl. A comma would end the value in a flow map. */
+/** In the units of pd-ctl. */
 function dumpedSize(bytes: number): string {
-  return printBytes(bytes, 'binary').replaceAll(',', '');
+  return sizeYaml(bytes, 'binary');
 }
 
 /** The store stands in the same place on both sides, and is Offline on both or on neither. */

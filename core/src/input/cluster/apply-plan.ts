@@ -1,6 +1,6 @@
 import { present } from '../../base/collections/present';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Label, Resources } from './cluster';
+import { dataDirOf } from './data-dir';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
 
@@ -181,7 +181,7 @@ function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, sharing = 1): Di
 
 /** TiFlash alone takes several directories. Its `storage` lists replace `data_dir`. */
 function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): PlannedDisk[] {
-  const written = storageDirs ?? asScalar(find(asMap(node), 'data_dir')?.value)?.text ?? '';
+  const written = storageDirs ?? dataDirOf({ node }) ?? '';
   const directories = role === 'tiflash' ? written.split(',') : [written];
   return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host.disks) ?? []))];
 }

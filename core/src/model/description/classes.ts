@@ -126,3 +126,8 @@ export function isForTiflash({ labelConstraints }: Rule): boolean {
 export function voterCount(rules: readonly Rule[]): number {
   return rules.reduce((sum, { role, count }) => (role === 'learner' ? sum : sum + count), 0);
 }
+
+/** The copies of a Region that these rules put on TiKV, learners among them. */
+export function tikvCopies(rules: readonly Rule[]): number {
+  return rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
+}

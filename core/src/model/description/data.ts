@@ -5,7 +5,7 @@ import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Role } from '../../input/cluster/cluster';
 import type { Demand } from '../sizing/demand';
 import { fillSheet } from '../sizing/sheet';
-import { type DataClass, isForTiflash } from './classes';
+import { type DataClass, isForTiflash, tikvCopies } from './classes';
 
 export interface Data {
   /** Regions of the cluster. */
@@ -65,9 +65,10 @@ function assumedData(diskBytes: readonly number[], copies: number, splitBytes: n
 
 /** Copies of a Region on TiKV, the mean over all data. */
 export function copiesOf(classes: readonly DataClass[], stores = Number.POSITIVE_INFINITY): number {
-  const onTikv = (rules: DataClass['rules']) =>
-    rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
-  const mean = classes.reduce((sum, { rules, share }) => sum + share * Math.min(onTikv(rules), stores), 0);
+  const mean = classes.reduce(
+    (sum, { rules, share }) => sum + share * Math.min(tikvCopies(rules), stores),
+    0,
+  );
   // Shares add up to 1 only nearly.
   return Number(mean.toPrecision(12));
 }

@@ -1,5 +1,6 @@
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
+import { dataDirOf } from '../../input/cluster/data-dir';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
 import { exampleTopology, twoPerMachine, withLabels } from '../example';
@@ -76,7 +77,7 @@ its part.\n\nWhich directories share a disk, the plan says.',
 
 /** The mount that the plan names for the data; nothing where it names none of them. */
 function mountOf({ node }: Instance, mounts: readonly string[]): string | undefined {
-  const dir = asScalar(find(asMap(node), 'data_dir')?.value)?.text;
+  const dir = dataDirOf({ node });
   if (dir === undefined) return undefined;
   const under = mounts.filter((mount) => dir === mount || dir.startsWith(`${mount.replace(/\/$/, '')}/`));
   return under.sort((a, b) => b.length - a.length)[0];

@@ -1,5 +1,6 @@
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
+import { dataDirOf } from '../../input/cluster/data-dir';
 import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -53,7 +54,7 @@ function hasLimits({ node }: Instance): boolean {
 
 /** `/data1`, where both write that they keep their data there. */
 function commonDisk(one: Instance, other: Instance): string | undefined {
-  const [a, b] = [one, other].map(({ node }) => asScalar(find(asMap(node), 'data_dir')?.value)?.text);
+  const [a, b] = [one, other].map(dataDirOf);
   if (a === undefined || b === undefined || !a.startsWith('/')) return undefined;
   return diskOf(a) === diskOf(b) ? diskOf(a) : undefined;
 }

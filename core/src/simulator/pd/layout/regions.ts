@@ -9,7 +9,7 @@ import type { Store } from '../../../engines/placement/model/store';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
-import { type DataClass, isForTiflash } from '../../../model/description/classes';
+import { type DataClass, tikvCopies } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import { withoutOpenPeers } from '../../../model/description/open-peers';
 import { type EmptyStores, emptyStores, samplingOf } from './sampled';
@@ -69,8 +69,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const part = Math.max(1, Math.round(share * count) - before);
     const rules = rulesInForce(cluster, own);
     // TiFlash's replicas come on top of the bytes on TiKV.
-    const dataBytes =
-      (empty.dataBytes * copiesOf(rules)) / (copiesOf(rules.filter((rule) => !isForTiflash(rule))) || 1);
+    const dataBytes = (empty.dataBytes * sum(rules.map(({ count }) => count))) / (tikvCopies(rules) || 1);
     const placed = yield* samplingOf(cluster.view.config, { ...empty, dataBytes }, rules, part);
     for (let row = 0; row < part; row++) {
       classes.push(index);
@@ -90,10 +89,6 @@ function withTiflashStores(cluster: Description): EmptyStores {
     return store === undefined ? [] : { ...store, id: at + 1 };
   });
   return { ...own, stores, peers: all.peers };
-}
-
-function copiesOf(rules: readonly Rule[]): number {
-  return sum(rules.map(({ count }) => count));
 }
 
 /** Data whose rules give no store a voter has never moved: it is where the rules of the other data, or PD's own, put it. */
