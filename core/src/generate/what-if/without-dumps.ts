@@ -1,6 +1,7 @@
 /** A dump of the stores outranks the files, so no edit would change an answer. Its measurements move into the plan instead. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { message, type Template } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { isTiKV } from '../../input/cluster/cluster';
@@ -44,7 +45,8 @@ interface Pair {
 
 /**
  * The cluster of the files, with the data and the disks that the dumps measured. Undefined without a dump of the stores, and
- * where the files cannot stand in for it: a store has other labels, is being removed, or has a disk that the plan cannot give.
+ * where the files cannot stand in for it: a store has other labels, is being removed, or has a disk that the plan cannot give
+ * or that other data fills.
  */
 export function withoutDumps(draft: Draft): Draft | undefined {
   const bare = draft.cluster.running?.state.stores && bareDraft(draft);
@@ -60,7 +62,11 @@ export function withoutDumps(draft: Draft): Draft | undefined {
   if (!moved.ok || newError(bare, moved.result) !== undefined) return undefined;
   const readBack = describeCluster(moved.result.cluster, moved.result.plan);
   const pairs = pairsOf(running, readBack);
-  const isSame = amountEntries(running, readBack).length === 0 && hasDisks(pairs) && pairs.every(hasPlace);
+  const isSame =
+    amountEntries(running, readBack).length === 0 &&
+    hasDisks(pairs) &&
+    pairs.every(hasPlace) &&
+    !hasOtherData(running, readBack);
   return isSame ? moved.result : undefined;
 }
 
@@ -172,4 +178,19 @@ function hasPlace({ dumped, stated }: Pair): boolean {
   const keyOf = ({ node, state }: DescribedStore) =>
     JSON.stringify([[...node.domains].sort(), state === 'Offline']);
   return keyOf(dumped) === keyOf(stated);
+}
+
+/** Of a disk. TiKV's placeholder file and the blocks that ext4 reserves take 5 % each, and neither counts as used. */
+const overheadShare = 0.1;
+
+/** Whether a dump shows much more on a disk than its stores and their known neighbours. No key of the plan can say that. */
+function hasOtherData(running: Description, files: Description): boolean {
+  const otherBytes = ({ stores }: Description, { store, disk }: DescribedStore) =>
+    store.capacityBytes -
+    store.availableBytes -
+    sum(stores.map((one) => (one.disk === disk ? one.store.usedBytes : 0)));
+  return pairsOf(running, files).some(
+    (pair) =>
+      otherBytes(running, pair.dumped) - otherBytes(files, pair.stated) > overheadShare * dumpedBytes(pair),
+  );
 }

@@ -10,6 +10,7 @@ import { opened, today, whatIfOn } from './tried';
 
 interface Dumped {
   readonly capacity?: string;
+  readonly available?: string;
   readonly state?: string;
   readonly zone?: string;
 }
@@ -20,7 +21,7 @@ const topology = { path: 'topology.yaml', text: zoned(3, 2) };
 function running(plan: string, last: Dumped | null = {}): InputFile[] {
   const listed = opened([topology]).cluster.instances.filter(({ role }) => role === 'tikv');
   const stores = listed.slice(0, last === null ? 5 : 6).map(({ id, labels }, at) => {
-    const { capacity = '2TiB', state = 'Up', zone } = (at === 5 && last) || {};
+    const { capacity = '2TiB', available = '1600GiB', state = 'Up', zone } = (at === 5 && last) || {};
     return {
       store: {
         id: at + 1,
@@ -30,7 +31,7 @@ function running(plan: string, last: Dumped | null = {}): InputFile[] {
       },
       status: {
         capacity,
-        available: '500GiB',
+        available,
         used_size: '400GiB',
         region_count: 300,
         region_size: 1024_000,
@@ -52,8 +53,13 @@ describe('What if on a running cluster', () => {
     ['equal disks', running(growth), '2 TiB'],
     ['a plan with other disks', running(`${growth}hardware:\n  tikv: { disk: 1 TB }\n`), '2 TiB'],
     ['a store that is down', running(growth, { state: 'Down' }), '2 TiB'],
-    ['a store that reports no disk', running(growth, { state: 'Down', capacity: '0B' }), '2 TiB'],
-    ['a smaller disk', running(growth, { capacity: '1TiB' }), '2 TiB,1 TiB'],
+    [
+      'a store that reports no disk',
+      running(growth, { state: 'Down', capacity: '0B', available: '0B' }),
+      '2 TiB',
+    ],
+    ['a smaller disk', running(growth, { capacity: '1TiB', available: '600GiB' }), '2 TiB,1 TiB'],
+    ['a disk that other data fills', running(growth, { available: '450GiB' }), 'refused'],
     ['a store that is being removed', running(growth, { state: 'Offline' }), 'refused'],
     ['a store with another label', running(growth, { zone: 'z9' }), 'refused'],
     ['a store that PD does not have', running(growth, null), '2 TiB'],
@@ -113,7 +119,7 @@ describe('What if on running machines with two stores', () => {
   const own = '[{ path: /d20160/tikv, size: 2 TiB }, { path: /d20161/tikv, size: 2 TiB }]';
   // Stores of one machine that report the same free space share a disk.
   const rows = [
-    ['one disk', '', ['1000GiB', '1000GiB'], 'disk: 2 TiB'],
+    ['one disk', '', ['1200GiB', '1200GiB'], 'disk: 2 TiB'],
     ['a disk each', '', ['1500GiB', '1600GiB'], `disks: ${own}`],
     [
       'a disk each, and a plan with one',
