@@ -1,5 +1,6 @@
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
+import { distinctEdits } from '../base/text/edit/edit';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
@@ -73,7 +74,9 @@ function toFinding(rule: Rule, found: Violation): Finding {
     message: message(found.template, found.args),
     at: found.at,
     related: found.related ?? [],
-    fixes: found.fixes ?? [],
+    fixes: (found.fixes ?? []).map((fix) =>
+      fix.isDeferred ? fix : { ...fix, edits: distinctEdits(fix.edits) },
+    ),
     ...(found.upstreamPath === undefined ? {} : { upstreamPath: found.upstreamPath }),
     ...(found.topic === undefined ? {} : { topic: found.topic }),
     ...(found.tags === undefined ? {} : { tags: found.tags }),

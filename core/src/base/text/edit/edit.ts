@@ -32,6 +32,19 @@ export function applyEdits(text: string, edits: readonly Edit[]): string {
   return result + text.slice(at);
 }
 
+/**
+ * Returns the edits without repeats. Instances that share a value through a YAML anchor each ask for the same edit,
+ * and the value must change only once.
+ */
+export function distinctEdits(edits: readonly Edit[]): Edit[] {
+  const byIdentity = new Map<string, Edit>();
+  for (const edit of edits) {
+    const { from, to } = absolute(edit.at);
+    byIdentity.set(`${edit.at.block.path} ${from} ${to} ${edit.newText}`, edit);
+  }
+  return [...byIdentity.values()];
+}
+
 /** Whether two edits touch a common stretch, so that they cannot be applied together. */
 export function editsOverlap(a: Edit, b: Edit): boolean {
   const first = absolute(a.at);
