@@ -8,7 +8,6 @@ import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
-import { dumpCode } from '../input/formats/pd/messages';
 import { isMisnamedPlan } from './misnamed-plans';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';
@@ -72,8 +71,7 @@ export function brokenDump({ files }: Workspace): Message | undefined {
 function unusable({ path, dump, companion }: AnalysedFile) {
   if (dump === undefined || dump.contents !== undefined) return undefined;
   const [fault] = dump.findings;
-  // What merely lies beside a topology under the name of a dump may be something else.
-  if (fault === undefined || (companion && fault.code !== dumpCode.broken)) return undefined;
+  if (fault === undefined || companion) return undefined;
   return { severity: fault.severity, told: message(messages.unusable, { path, reason: fault.message }) };
 }
 

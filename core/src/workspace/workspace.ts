@@ -7,6 +7,7 @@ import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { withPrometheus } from '../input/formats/operator/monitors';
 import { type Dump, readDump } from '../input/formats/pd/dump';
+import { dumpCode } from '../input/formats/pd/messages';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedRuleDumps } from '../input/formats/pd/state';
@@ -94,6 +95,16 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
   return { path, parsed, read, companion: false, governed: [], encoding: undefined, dump };
 }
 
+/**
+ * Whether a dump is empty or breaks off. Such a dump is reported even if nobody named it, because it could change
+ * every answer. A file with other valid content may only share a dump's name.
+ */
+function isFailedDump({ dump }: AnalysedFile): boolean {
+  return (
+    dump?.contents === undefined && (dump?.findings ?? []).some(({ code }) => code !== dumpCode.wrongFile)
+  );
+}
+
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
   return file.state === true ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
 }
@@ -106,12 +117,15 @@ export function openWorkspace(
   watch = new Stopwatch(),
 ): Workspace {
   const before = new Map(previous?.files.map((file) => [file.path, file]));
-  const analysed = files.map((file) => ({
-    ...watch.time(file.path, () => readInput(file, before.get(file.path))),
-    companion: file.companion === true,
-    governed: file.governed ?? [],
-    encoding: file.encoding,
-  }));
+  const analysed = files.map((file) => {
+    const read = watch.time(file.path, () => readInput(file, before.get(file.path)));
+    return {
+      ...read,
+      companion: file.companion === true && !isFailedDump(read),
+      governed: file.governed ?? [],
+      encoding: file.encoding,
+    };
+  });
   const joined = joinClusters(analysed.map(({ parsed, read }) => ({ parsed, read })));
   const atHand = analysed.flatMap(({ path, read }) =>
     read.plan === undefined ? [] : [{ path, plan: read.plan }],

@@ -199,3 +199,23 @@ describe('a topology and the dumps of its cluster', () => {
     }
   });
 });
+
+describe('a dump beside a topology that cannot be read', () => {
+  const whole = storeDump(up);
+  const rows: readonly [what: string, text: string][] = [
+    ['is empty', ''],
+    ['breaks off', whole.slice(0, 80)],
+    ['holds an error of pd-ctl', 'Failed to get store: [500] "no leader"'],
+  ];
+  for (const [what, text] of rows) {
+    it(`is named and gives no answer when it ${what}`, () => {
+      const files = [
+        { path: 'topology.yaml', text: topology(three) },
+        { path: 'state/store.json', text, state: true, companion: true },
+      ] as const;
+      const reported = check(files, { language: 'en' }).files.filter(({ findings }) => findings.length > 0);
+      assert.ok(reported.some(({ path }) => path === 'state/store.json'));
+      assert.equal(survive(files, { language: 'en' }).ok, false);
+    });
+  }
+});
