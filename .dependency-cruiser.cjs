@@ -70,10 +70,10 @@ module.exports = {
       to: { path: '^extension/' },
     },
     {
-      name: 'extension-knows-the-protocol-only',
+      name: 'extension-knows-the-protocol-and-the-reader-only',
       severity: 'error',
       from: { path: '^extension/(src|webview)' },
-      to: { path: '^(core|server)/', pathNot: '^server/src/protocol' },
+      to: { path: '^(core|server)/', pathNot: '^server/src/(protocol|files/read-text\\.ts$)' },
     },
     ...layers.map((layer, index) => ({
       name: `${layer}-imports-earlier-folders-only`,

@@ -14,11 +14,10 @@ import {
   workspace,
 } from 'vscode';
 import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient';
+import { listFolderRequest, type ReadFileAnswer, readFileRequest } from '../../server/src/protocol/files';
 import {
   commands,
   type InitializationOptions,
-  listFolderRequest,
-  readFileRequest,
   type StatusParams,
   statusNotification,
   trustNotification,
@@ -173,7 +172,7 @@ export class Session implements Disposable {
     const client = await this.createClient(this.context, this.options(syncOnlyOurs(() => made)));
     made = client;
     client.onNotification(statusNotification, this.onStatus);
-    client.onRequest(readFileRequest, readFile);
+    client.onRequest<ReadFileAnswer, void>(readFileRequest, readFile);
     client.onRequest(listFolderRequest, listFolder);
     await client.start();
     return client;

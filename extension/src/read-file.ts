@@ -1,29 +1,39 @@
-import { FileType, Uri, workspace } from 'vscode';
+import { FileSystemError, FileType, Uri, workspace } from 'vscode';
+import { type Disk, readText } from '../../server/src/files/read-text';
 import type {
   ListFolderAnswer,
   ListFolderParams,
   ReadFileAnswer,
   ReadFileParams,
-} from '../../server/src/protocol/requests';
+} from '../../server/src/protocol/files';
 
-/** A plan, a topology or a dump of stores is never longer. */
-const bytesMost = 16 * 1024 * 1024;
+/** VS Code's names of errors, and the system's. */
+const systemCodes: Readonly<Record<string, string>> = {
+  FileNotFound: 'ENOENT',
+  FileNotADirectory: 'ENOTDIR',
+  FileIsADirectory: 'EISDIR',
+  NoPermissions: 'EACCES',
+};
 
-/**
- * Reads a file that belongs to an open topology, from wherever the workspace lives: a folder, a remote machine, a
- * repository in the browser.
- */
-export async function readFile({ uri }: ReadFileParams): Promise<ReadFileAnswer> {
+function withSystemCode(error: unknown): never {
+  const code = error instanceof FileSystemError ? systemCodes[error.code] : undefined;
+  throw code === undefined ? error : Object.assign(new Error(code), { code });
+}
+
+/** The files wherever the workspace lives: in a folder, on a remote machine, or in a repository in the browser. */
+const workspaceDisk: Disk<Uri> = {
+  stat: async (uri) => {
+    const { type, size } = await workspace.fs.stat(uri).then(undefined, withSystemCode);
+    if (type & FileType.Directory) return { kind: 'folder', bytes: 0 };
+    return { kind: type === FileType.Unknown ? 'other' : 'file', bytes: size };
+  },
+  read: async (uri) => workspace.fs.readFile(uri).then(undefined, withSystemCode),
+};
+
+/** Reads a closed file that belongs to an open topology. */
+export async function readFile({ uri, bytesMost }: ReadFileParams): Promise<ReadFileAnswer> {
   if (!/\.(?:ya?ml|json|sql)$/i.test(uri)) return null;
-  try {
-    const file = Uri.parse(uri, true);
-    const { size } = await workspace.fs.stat(file);
-    if (size > bytesMost) return null;
-    return { text: new TextDecoder().decode(await workspace.fs.readFile(file)) };
-  } catch {
-    // There is no such file, as there mostly is none.
-    return null;
-  }
+  return (await readText(workspaceDisk, Uri.parse(uri, true), bytesMost)) ?? null;
 }
 
 /** Names the files in the folder of an open manifest. */

@@ -29,6 +29,7 @@ export { joinList, punctuation } from './messages/punctuation';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
 export { mapProgress, Preview, toEnd } from './steps';
+export { isBinary } from './text/binary';
 export { applyEdits } from './text/edit/edit';
 export { limits } from './text/tree/limits';
 export { LineIndex, type Position, type Range } from './text/tree/lines';

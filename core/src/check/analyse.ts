@@ -17,6 +17,7 @@ import { leftToBase } from '../workspace/patches';
 import { silencedBySettings } from '../workspace/settings';
 import { type Clock, Stopwatch } from '../workspace/stopwatch';
 import { readSuppressions } from '../workspace/suppress';
+import { unreadFindings } from '../workspace/unread-files';
 import {
   type AnalysedFile,
   openWorkspace,
@@ -64,7 +65,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
   const all: Finding[] = [...workspace.findings, ...settingsFindings(workspace.settings, options.today)];
   for (const file of workspace.files) {
     const { kind, findings } = file.read;
-    if (kind === 'none') continue;
+    if (kind === 'none' || file.unreadable !== undefined) continue;
     all.push(...syntaxFindings(file.parsed, holdsClusters(kind)), ...findings);
     if (!options.withoutRules && !file.companion) all.push(...scenarioFindings(file, workspace));
     if (file.encoding !== undefined) all.push(encodingFinding(file.parsed, file.encoding));
@@ -77,7 +78,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
   }
   all.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, linesOf(file, options.previous)]));
-  const sorted = sortOut(workspace, all, lines, options.today);
+  const sorted = sortOut(workspace, [...all, ...unreadFindings(workspace)], lines, options.today);
   return {
     ...workspace,
     language: options.language,
@@ -93,7 +94,8 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
 export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): Analysis {
   const { unsorted, lines, today } = analysis;
   const files = analysis.files.map((file) => (paths.has(file.path) ? { ...file, companion: false } : file));
-  return { ...analysis, files, ...sortOut({ ...analysis, files }, unsorted, lines, today) };
+  const asked = { ...analysis, files };
+  return { ...asked, ...sortOut(asked, [...unsorted, ...unreadFindings(asked)], lines, today) };
 }
 
 /** A scale-out file answers for itself alone: what is wrong with its base is told at the base. */

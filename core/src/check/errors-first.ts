@@ -1,4 +1,4 @@
-/** A cluster whose files have errors gets no tick. */
+/** A cluster whose files have errors, or cannot be read, gets no tick. */
 
 import { type Language, message, type Template } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
@@ -6,6 +6,7 @@ import { filesOf } from '../input/cluster/described-in';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
+import { unreadFiles, unreadHeadline } from '../workspace/unread-files';
 import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
 
@@ -48,15 +49,21 @@ export function errorsFirst(
     headline: outcome.headline,
     deployer: cluster.kubernetes ? 'Kubernetes' : 'TiUP',
   };
-  if (errors.length === 0) return outcome;
   const isRefused = errors.some(
     ({ code, at }) => refusedCodes.test(code) && filesOf(cluster).includes(at.block.path),
   );
+  const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
+  const [unread] = unreadFiles(cluster, workspace);
+  if (unread !== undefined && !isRefused) {
+    // It leads, because other unknowns may only follow from it.
+    const check = { what: 'files', trouble: trouble('unknown', unreadHeadline(unread)) };
+    return withCheck(outcome, check, language, !isOffline);
+  }
+  if (errors.length === 0) return outcome;
   const [one, several] = isRefused
     ? [messages.refusedOne, messages.refused]
     : [messages.one, messages.several];
   const found = trouble(isRefused ? 'failed' : 'warning', message(errors.length === 1 ? one : several, args));
-  const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
   return withCheck(outcome, { what: 'files', trouble: found }, language, isRefused && !isOffline);
 }
 
@@ -68,6 +75,6 @@ export function withErrors<Result extends Warned>(
   language: Language,
 ): Result {
   const errors = clusterErrors(cluster, workspace).length;
-  if (errors === 0) return result;
-  return { ...result, outcome: errorsFirst(result.outcome, cluster, workspace, language), errors };
+  const outcome = errorsFirst(result.outcome, cluster, workspace, language);
+  return outcome === result.outcome ? result : { ...result, outcome, ...(errors > 0 && { errors }) };
 }

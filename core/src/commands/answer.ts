@@ -11,7 +11,7 @@ import type { Plan } from '../input/formats/plan/plan';
 import type { Warned } from '../model/results/results';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
-import { brokenDump, unreadParts } from '../workspace/unread';
+import { unreadParts } from '../workspace/unread';
 import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
 
 export interface AnswerOptions<Early = never> extends VersionOptions {
@@ -36,15 +36,13 @@ export function answerFrom<T extends Warned>(
   return chosen.ok ? answerOn(workspace, chosen.result, options.language, ask) : chosen;
 }
 
-/** The same for a cluster that is chosen already. */
+/** Does the same for a cluster that is chosen already, and that `unanswerable` has accepted. */
 export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
   ask: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
 ): Result<T> {
-  const problem = brokenDump(workspace);
-  if (problem !== undefined) return { ok: false, problem };
   const answer = ask(cluster, workspace.plans.get(cluster));
   if (!answer.ok) {
     const own = workspace.files.filter(({ path }) => filesOf(cluster).includes(path));

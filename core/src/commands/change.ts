@@ -26,7 +26,7 @@ import { runRulesOn } from '../rules/run';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';
-import { brokenDump, unreadParts } from '../workspace/unread';
+import { unreadParts } from '../workspace/unread';
 import { analyseFile, openWorkspace, type Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
 import { checkerOf } from './change-checker';
@@ -170,10 +170,9 @@ function open(files: readonly InputFile[], options: AnswerOptions): Result<Opene
   const error = firstSyntaxError(
     workspace.files.filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json'),
   );
-  const problem = error ? message(messages.broken, error) : brokenDump(workspace);
-  return problem === undefined
+  return error === undefined
     ? { ok: true, result: { workspace, cluster, plan: workspace.plans.get(cluster) } }
-    : { ok: false, problem };
+    : { ok: false, problem: message(messages.broken, error) };
 }
 
 function linesOf({ files }: Workspace) {

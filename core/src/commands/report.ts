@@ -20,6 +20,7 @@ import { followsVerdict, missedBesides } from '../rules/plan/judged';
 import { filesAbout } from '../workspace/files-about';
 import { withJoining, withoutLaterStates } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
+import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
 import { sizeDescribed } from './size';
 
@@ -101,7 +102,8 @@ function* clusterReport(
   const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
   const survive = described && checked(yield* surviving(described, asked));
-  const judged = described && survive?.errors === undefined ? yield* judgingObjectives(described, 0) : [];
+  const hasWholeFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
+  const judged = described && hasWholeFiles ? yield* judgingObjectives(described, 0) : [];
   const objectives = judged.map((one) => {
     const key = one.objective;
     const missed = missedBesides(cluster, plans.get(cluster), one);

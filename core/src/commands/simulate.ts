@@ -14,7 +14,6 @@ import { describeCluster } from '../model/description/describe';
 import type { SimulateResult } from '../model/results/results';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
-import { brokenDump } from '../workspace/unread';
 import { openWorkspace, type Workspace } from '../workspace/workspace';
 import { type AnswerOptions, answerOn } from './answer';
 
@@ -76,8 +75,6 @@ export function* simulatingOn(
   language: Language,
   start: (plan: Plan | undefined) => Steps<Result<SimulateResult>>,
 ): Steps<Result<SimulateResult>> {
-  const problem = brokenDump(workspace);
-  if (problem !== undefined) return { ok: false, problem };
   const finish = (answer: Result<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
   return finish(
     yield* mapProgress(start(workspace.plans.get(cluster)), (step) => {

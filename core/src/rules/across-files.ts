@@ -44,6 +44,24 @@ instances are treated as versions of one cluster.',
     },
   },
   {
+    code: 'plan/not-a-plan',
+    severity: 'warning',
+    title: { en: 'A plan that cannot be read', 'zh-cn': '无法读取的规划文件' },
+    why: {
+      en: 'The plan gives the workload, the hardware and the objectives. An answer without them may be wrong, so it \
+gets no tick. The editor reports this at the topology, because the plan may be closed.',
+      'zh-cn':
+        '规划文件给出负载、硬件和目标。缺少这些信息时结论可能有误，因此不会显示 ✓。规划文件可能未打开，所以编辑器在拓扑文件中报告此问题。',
+    },
+    sources: ['README.md'],
+    example: {
+      bad: 'colour: red\n',
+      good: 'version: v8.5.0\n',
+      path: 'other.plan.yaml',
+      beside: { 'other.yaml': other },
+    },
+  },
+  {
     code: 'regionwise/base-not-found',
     severity: 'warning',
     title: { en: 'A base that is not there', 'zh-cn': '找不到基准文件' },

@@ -1,3 +1,4 @@
+import type { Message } from '../base/messages/message';
 import type { LongText } from '../base/text/tree/long-text';
 import type { ImportedNode } from '../input/import/inventory';
 
@@ -18,6 +19,8 @@ export interface InputFile {
   readonly nodes?: readonly ImportedNode[];
   /** What the bytes were read as, where they are not in UTF-8. */
   readonly encoding?: string;
+  /** Of a plan or a dump that exists: why it could not be read, in a sentence with its path. `text` is empty then. */
+  readonly unreadable?: Message;
   /** The settings over this file, nearest first. */
   readonly governed?: readonly Governed[];
 }

@@ -22,5 +22,6 @@ export { planPath } from './plans';
 export { type SettingsByPath, settingsAmong, settled } from './settings';
 export { unanswerable } from './unanswerable';
 export { unfilled } from './unfilled';
+export { refusingFile, unreadFiles, unreadHeadline } from './unread-files';
 export { withNeighbours } from './with-neighbours';
 export { type AnalysedFile, analyseFile } from './workspace';

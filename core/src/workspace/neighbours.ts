@@ -55,12 +55,14 @@ export function isDumpName(path: string): boolean {
 
 /**
  * What belongs to a file by name: to a topology its plan, its scenarios and the dumps in the folder `state` beside it;
- * to what names a base with `# regionwise: base=FILE` that base; to a plan, to rules and to policies their topology.
+ * to what names a base with `# regionwise: base=FILE` that base; to a plan its topology and those dumps; to rules and
+ * to policies their topology.
  */
 export function neighboursOf(path: string, directives: readonly Directive[]): readonly Neighbour[] {
   const own = path.slice(path.lastIndexOf('/') + 1);
   const unnamed = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
-  if (isPlanName(own)) return unnamed(['.yaml', '.yml'].map((end) => own.replace(planName, end)));
+  if (isPlanName(own))
+    return unnamed([...['.yaml', '.yml'].map((end) => own.replace(planName, end)), ...dumps]);
   const named = basesOf(directives);
   const bases = [...named.map((name) => ({ name, named: true })), ...unnamed(named.map(planPath))];
   const namesBase = directives.some(({ name }) => name === 'base');

@@ -21,12 +21,16 @@ export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): Pl
   return [...folders].reduce((before, [folder, theirs]) => applyOne(before, folder, theirs), planned);
 }
 
+/** Returns the whole clusters that have this folder as the folder `state` beside them. Its dumps are about no others. */
+export function clustersBeside(folder: string, clusters: readonly Cluster[]): Cluster[] {
+  return clusters.filter(({ path, fragment }) => !fragment && folder === resolvePath(path, 'state'));
+}
+
 function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump[]): PlannedClusters {
   const { state, findings } = stateOf(dumps);
   if (state === undefined) return { ...planned, findings: [...planned.findings, ...findings] };
   const whole = planned.clusters.filter(({ fragment }) => !fragment);
-  // A folder `state` beside topologies is about them.
-  const beside = whole.filter(({ path }) => folder === resolvePath(path, 'state'));
+  const beside = clustersBeside(folder, whole);
   const candidates = beside.length > 0 ? beside : whole;
   // A scale-out file does not take the dumps away from its base.
   const bases = candidates.filter(({ kind }) => kind !== 'tiup-scale-out');

@@ -2,6 +2,7 @@ import { type Message, message, type Template } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import { unfilled } from './unfilled';
+import { refusingFile } from './unread-files';
 import type { Workspace } from './workspace';
 
 const noStores: Template = {
@@ -10,8 +11,13 @@ const noStores: Template = {
     '导入 {path} 时未发现 TiKV。请加上 `pd-ctl store`、`tiup cluster display` 或 `kubectl get pods -o wide` 的输出。',
 };
 
-/** Why a cluster cannot be modelled: it is still a template, one of its counts is above a limit, or its stores were not seen. */
+/**
+ * Says why a cluster cannot be modelled: its plan or a dump cannot be read, its stores were not seen, it is still a
+ * template, or one of its counts is above a limit.
+ */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
+  const unread = refusingFile(cluster, workspace);
+  if (unread !== undefined) return unread.reason;
   if (cluster.shown?.unseen.has('store-labels') && !cluster.instances.some(isTiKV))
     return message(noStores, { path: cluster.path });
   return unfilled(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;

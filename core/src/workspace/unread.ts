@@ -8,15 +8,14 @@ import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
-import { isMisnamedPlan } from './misnamed-plans';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';
 import { readSuppressions } from './suppress';
+import { unreadFiles } from './unread-files';
 import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
   unread: { en: '{path} cannot be read. {reason}', 'zh-cn': '{path} 无法读取。{reason}' },
-  unusable: { en: '{path} cannot be used. {reason}', 'zh-cn': '{path} 无法使用。{reason}' },
   one: {
     en: '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows \
 the error.',
@@ -41,10 +40,6 @@ the error.',
     'zh-cn':
       '{path} 是 {name} 的补丁，本结果未包含它。如需包含，请通过管道传入合并后的清单，例如 `kubectl kustomize . | regionwise survive -`。',
   },
-  noPlan: {
-    en: '{path} is not used: it cannot be read as a plan. `regionwise check` shows why.',
-    'zh-cn': '{path} 不予使用：无法作为规划文件读取。运行 `regionwise check` 查看原因。',
-  },
   refused: {
     en: '{written} is not a value of {key}. PD’s default, {counted}, is used instead.',
     'zh-cn': '{written} 不是 {key} 的有效值：此处按 PD 的默认值 {counted} 计算。',
@@ -62,39 +57,26 @@ export function unread({ files }: Workspace): Message | undefined {
   return undefined;
 }
 
-/** Why a dump that was given for the answer cannot be read: what is left may tell the opposite of the whole. */
-export function brokenDump({ files }: Workspace): Message | undefined {
-  return files.map(unusable).find((refused) => refused?.severity === 'error')?.told;
-}
-
-/** What is wrong with a dump that gives nothing. */
-function unusable({ path, dump, companion }: AnalysedFile) {
-  if (dump === undefined || dump.contents !== undefined) return undefined;
-  const [fault] = dump.findings;
-  if (fault === undefined || companion) return undefined;
-  return { severity: fault.severity, told: message(messages.unusable, { path, reason: fault.message }) };
-}
-
 /** What an answer on a cluster leaves out, since the text or the shape of the cluster's files has errors. */
-export function unreadParts(cluster: Cluster, { files, findings, clusters }: Workspace): Message[] {
+export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
+  const { files, findings, clusters } = workspace;
   const paths = new Set([
     cluster.path,
     ...(cluster.parts ?? []).map(({ path }) => path),
     ...(cluster.placement?.ruleFiles ?? []).map(({ path }) => path),
     ...filesOf(cluster).map(planPath),
   ]);
-  const noPlans = files.filter((file) => isMisnamedPlan(cluster, file));
+  // A plan with a syntax error is used in part, and `errorsOf` describes it.
+  const unused = unreadFiles(cluster, workspace).filter(({ file }) => file.read.plan === undefined);
   const patches = clusters.filter(
     (part) => part !== cluster && part.kind === 'tidbcluster' && part.fragment && isSameObject(part, cluster),
   );
   return [
     ...patches.map(({ path, name }) => message(messages.patch, { path, name })),
-    ...files.flatMap((file) => unusable(file)?.told ?? []),
-    ...noPlans.map(({ path }) => message(messages.noPlan, { path })),
+    ...unused.map(({ reason }) => reason),
     ...files
-      .filter(
-        (file) => (paths.has(file.path) || file.dump?.contents !== undefined) && !noPlans.includes(file),
-      )
+      .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)
+      .filter((file) => !unused.some((one) => one.file === file))
       .flatMap((file) => errorsOf(file, findings)),
     ...cluster.replication.refused.map((setting) => message(messages.refused, { ...setting })),
   ];

@@ -2,12 +2,12 @@
 
 import { groupBy } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
+import type { Message } from '../base/messages/message';
 import { parseFile } from '../base/text/parse';
 import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { withPrometheus } from '../input/formats/operator/monitors';
 import { type Dump, readDump } from '../input/formats/pd/dump';
-import { dumpCode } from '../input/formats/pd/messages';
 import { detectRules } from '../input/formats/pd/rules/detect';
 import { type ReadRules, readRules } from '../input/formats/pd/rules/read';
 import { replacedRuleDumps } from '../input/formats/pd/state';
@@ -16,7 +16,6 @@ import { type ReadResult, readParsed } from '../input/formats/read';
 import type { Governed, InputFile } from './files';
 import { joinClusters } from './join';
 import { kubernetesUpdates } from './kubernetes-updates';
-import { misnamedPlanFindings } from './misnamed-plans';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
@@ -35,6 +34,8 @@ export interface AnalysedFile {
   readonly governed: readonly Governed[];
   /** What the bytes were read as, where they are not in UTF-8. */
   readonly encoding: string | undefined;
+  /** Why the caller could not read the file. Its text is empty then. */
+  readonly unreadable?: Message | undefined;
   /** Of a file of `--state` alone. */
   readonly dump?: Dump;
 }
@@ -95,16 +96,6 @@ function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile):
   return { path, parsed, read, companion: false, governed: [], encoding: undefined, dump };
 }
 
-/**
- * Whether a dump is empty or breaks off. Such a dump is reported even if nobody named it, because it could change
- * every answer. A file with other valid content may only share a dump's name.
- */
-function isFailedDump({ dump }: AnalysedFile): boolean {
-  return (
-    dump?.contents === undefined && (dump?.findings ?? []).some(({ code }) => code !== dumpCode.wrongFile)
-  );
-}
-
 function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
   return file.state === true ? analyseDump(file, previous) : analyseFile(file.path, file.text, previous);
 }
@@ -121,9 +112,10 @@ export function openWorkspace(
     const read = watch.time(file.path, () => readInput(file, before.get(file.path)));
     return {
       ...read,
-      companion: file.companion === true && !isFailedDump(read),
+      companion: file.companion === true,
       governed: file.governed ?? [],
       encoding: file.encoding,
+      unreadable: file.unreadable,
     };
   });
   const joined = joinClusters(analysed.map(({ parsed, read }) => ({ parsed, read })));
@@ -166,13 +158,7 @@ export function openWorkspace(
     clusters,
     plans,
     settings,
-    findings: [
-      ...joined.findings,
-      ...placed.findings,
-      ...kubernetesUpdates(analysed),
-      ...misnamedPlanFindings(clusters, analysed),
-      ...findings,
-    ],
+    findings: [...joined.findings, ...placed.findings, ...kubernetesUpdates(analysed), ...findings],
   };
 }
 

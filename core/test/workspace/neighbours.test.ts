@@ -73,13 +73,11 @@ describe('which files belong to another one', () => {
     });
   }
 
+  const dumps =
+    'state/store.json state/config.json state/replication.json state/schedule.json state/members.json state/health.json state/rules.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json';
   const names: readonly (readonly [string, string, string])[] = [
-    [
-      'a.yaml',
-      '',
-      'a.plan.yaml a.scenario.yaml state/store.json state/config.json state/replication.json state/schedule.json state/members.json state/health.json state/rules.json state/paused-schedulers.json state/evict-leader.json state/grant-leader.json',
-    ],
-    ['a.plan.yaml', '', 'a.yaml a.yml'],
+    ['a.yaml', '', `a.plan.yaml a.scenario.yaml ${dumps}`],
+    ['a.plan.yaml', '', `a.yaml a.yml ${dumps}`],
     ['rules.json', '', 'topology.yaml topology.yml'],
     ['new/more.yaml', '../a.yaml', 'more.plan.yaml more.scenario.yaml ../a.yaml! ../a.plan.yaml'],
     ['new/p.sql', '../a.yaml', '../a.yaml! ../a.plan.yaml'],

@@ -213,8 +213,8 @@ describe('a dump beside a topology that cannot be read', () => {
         { path: 'topology.yaml', text: topology(three) },
         { path: 'state/store.json', text, state: true, companion: true },
       ] as const;
-      const reported = check(files, { language: 'en' }).files.filter(({ findings }) => findings.length > 0);
-      assert.ok(reported.some(({ path }) => path === 'state/store.json'));
+      const reported = check(files, { language: 'en' }).files.flatMap(({ findings }) => findings);
+      assert.ok(reported.some(({ message }) => message.startsWith('state/store.json cannot be used')));
       assert.equal(survive(files, { language: 'en' }).ok, false);
     });
   }

@@ -17,6 +17,9 @@ const glancedMost = 200;
 /** The search gives no more names than this. */
 const namesMost = 20_000;
 
+/** A topology is never longer. */
+const bytesMost = 16 * 1024 * 1024;
+
 /** Files that are read at the same time. */
 const batchSize = 20;
 
@@ -51,8 +54,9 @@ export async function looksLikeTopology(uri: Uri): Promise<boolean> {
   const open = workspace.textDocuments.find((one) => one.uri.toString() === key && !one.isClosed);
   if (open === undefined ? !/\.ya?ml$/i.test(uri.path) : open.languageId !== 'yaml') return false;
   // The editor keeps the document of a deleted file for a while.
-  const text = open?.isDirty || open?.isUntitled ? open.getText() : (await readFile({ uri: key }))?.text;
-  const kind = detect(text ?? '', uri.path);
+  const read =
+    open?.isDirty || open?.isUntitled ? { text: open.getText() } : await readFile({ uri: key, bytesMost });
+  const kind = detect(read !== null && 'text' in read ? read.text : '', uri.path);
   return kind === 'tiup' || kind === 'operator';
 }
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { ReportActionAnswer } from '../../../server/src/protocol/report-action';
 import type { Rollout } from '../../../server/src/protocol/what-if';
-import { type ActionHost, Actions } from '../../webview/acts/actions';
+import { type ActionHost, Actions, isMadeFor } from '../../webview/acts/actions';
 import { askEach } from '../../webview/acts/questions';
 
 type Outcome = Awaited<ReturnType<ActionHost['apply']>>;
@@ -18,7 +18,7 @@ function hosted(outcomes: readonly Outcome[], typed: string | undefined, rollout
     request: async ({ answers }): Promise<ReportActionAnswer> =>
       answers?.a === undefined
         ? { question }
-        : { edit: { documentChanges: [] }, words, ...(rollout && { rollout }) },
+        : { edit: { documentChanges: [] }, closedTexts: {}, words, ...(rollout && { rollout }) },
     askAll: (next) =>
       askEach(next, async ({ title }) => {
         log.push(title);
@@ -63,4 +63,19 @@ describe('the host of a report’s buttons', () => {
       await actions.run('a', click);
       assert.equal(log.join(' '), expected);
     });
+});
+
+describe('the text that an edit was made for', () => {
+  const document = { version: 3, getText: () => '# 备注\r\nqps: 1\r\n' };
+  const rows: [what: string, version: number | null, text: string | undefined, fits: boolean][] = [
+    ['the same version of an open file', 3, undefined, true],
+    ['an older version', 2, undefined, false],
+    ['the same text of a closed file', null, '# 备注\r\nqps: 1\r\n', true],
+    ['that text with mixed line ends', null, '# 备注\nqps: 1\r\n', true],
+    ['a text to which another program has added a line since', null, 'qps: 1\r\n', false],
+    ['a text that the editor decodes in another way', null, '# ±¸×¢\r\nqps: 1\r\n', false],
+    ['no text of a closed file', null, undefined, false],
+  ];
+  for (const [what, version, text, fits] of rows)
+    it(`${fits ? 'is' : 'is not'} ${what}`, () => assert.equal(isMadeFor({ version, text }, document), fits));
 });

@@ -16,7 +16,19 @@ export interface FileChange {
   readonly isNew: boolean;
   /** The version that the edits were made for; null for a file that was not open. */
   readonly version: number | null;
+  /** Of a file that exists and was not open: the text that the edits were made for. */
+  readonly text: string | undefined;
   readonly edits: DocumentEdit['edits'];
+}
+
+/** Tells whether a document has the text that a change was made for. An editor gives all lines the same ending. */
+export function isMadeFor(
+  { version, text }: Pick<FileChange, 'version' | 'text'>,
+  document: { readonly version: number; getText(): string },
+): boolean {
+  if (version !== null) return document.version === version;
+  const withPlainEnds = (whole: string) => whole.replace(/\r\n?/g, '\n');
+  return text !== undefined && withPlainEnds(document.getText()) === withPlainEnds(text);
 }
 
 /** What differs between the hosts. */
@@ -76,11 +88,11 @@ export class Actions {
   }
 }
 
-function changesOf({ edit: { documentChanges } }: ActionEdit): FileChange[] {
+function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): FileChange[] {
   const created = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
-  return documentChanges.flatMap((change) =>
-    'kind' in change
-      ? []
-      : { ...change.textDocument, isNew: created.includes(change.textDocument.uri), edits: change.edits },
-  );
+  return documentChanges.flatMap((change) => {
+    if ('kind' in change) return [];
+    const { uri, version } = change.textDocument;
+    return { uri, version, isNew: created.includes(uri), text: closedTexts[uri], edits: change.edits };
+  });
 }

@@ -11,7 +11,7 @@ import type { Session } from '../../src/client';
 import { showChangePlan } from '../../src/commands/compareDeployed';
 import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
-import type { ActionHost, FileChange } from './actions';
+import { type ActionHost, type FileChange, isMadeFor } from './actions';
 
 /** `drafts` keeps what was typed for each question, as in `askAll`. */
 export function editorHost(
@@ -55,8 +55,7 @@ async function apply(changes: readonly FileChange[], words: ActionEdit['words'])
       };
     }),
   );
-  if (files.some(({ old, version }) => (version === null ? old?.isDirty : old?.version !== version)))
-    return 'outdated';
+  if (files.some((file) => file.old !== undefined && !isMadeFor(file, file.old))) return 'outdated';
   const edit = new WorkspaceEdit();
   for (const { uri, isNew, edits } of files) {
     const contents = new TextEncoder().encode(edits.map(({ newText }) => newText).join(''));

@@ -1,6 +1,6 @@
 import { type Message, message, render } from '#core/base';
+import { reasonOf } from '../files/read-text';
 import { exitCode } from './exit';
-import { reasonOf } from './files/reason';
 import { languageOf } from './language';
 import { words } from './messages';
 import { run } from './run';

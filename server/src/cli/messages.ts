@@ -1,4 +1,5 @@
 import type { Template } from '#core/base';
+import { fileMessages } from '../files/input-file';
 
 /** What the command line says about its own arguments and input. */
 export const words = {
@@ -50,18 +51,12 @@ export const words = {
     en: '{path}: no such file or folder. Did you mean {near}?',
     'zh-cn': '{path}：没有该文件或目录。您是指 {near} 吗？',
   },
-  unreadable: {
-    en: '{path}: cannot be read ({reason})',
-    'zh-cn': '{path}：无法读取（{reason}）',
-  },
+  unreadable: fileMessages.unreadable,
   notAFile: {
     en: '{path}: neither a file nor a folder',
     'zh-cn': '{path}：既不是文件也不是目录',
   },
-  tooLarge: {
-    en: '{path}: {size} MiB is more than the {limit} MiB that an input file may have',
-    'zh-cn': '{path}：大小为 {size} MiB，超过输入文件的上限 {limit} MiB',
-  },
+  tooLarge: fileMessages.tooLarge,
   dumpTooLarge: {
     en: '{path}: {size} MiB is more than the {limit} MiB that a dump may have. Only the output of `pd-ctl region` may be longer',
     'zh-cn': '{path}：大小为 {size} MiB，超过转储文件的上限 {limit} MiB。仅 `pd-ctl region` 的输出可以更大',

@@ -1,7 +1,7 @@
 import { fstatSync, writeFileSync } from 'node:fs';
+import { reasonOf } from '../files/read-text';
 import { today } from '../today';
 import { readStream } from './files/bounded';
-import { reasonOf } from './files/reason';
 import { printable } from './text/colour';
 
 /** All that a command may know of the world outside, so that a test can hand it another world. */

@@ -17,6 +17,8 @@ export interface Client {
   readonly registersSettings: boolean;
   /** Watches files for a server that asks for it. */
   readonly watchesFiles: boolean;
+  /** Also watches a folder that the server names, which may be outside the workspace. */
+  readonly watchesFolders: boolean;
   /** Answers `regionwise/readFile`. */
   readonly readsFiles: boolean;
   /** Answers `regionwise/listFolder`. */
@@ -59,6 +61,7 @@ export interface CompletionClient {
 export function readClient(params: InitializeParams): Client {
   const { workspace, textDocument, window } = params.capabilities;
   const options = readOptions(params.initializationOptions);
+  const watching = workspace?.didChangeWatchedFiles;
   return {
     pullsDiagnostics:
       textDocument?.diagnostic !== undefined && workspace?.diagnostics?.refreshSupport === true,
@@ -66,7 +69,8 @@ export function readClient(params: InitializeParams): Client {
     refreshesInlayHints: workspace?.inlayHint?.refreshSupport === true,
     hasConfiguration: workspace?.configuration === true,
     registersSettings: workspace?.didChangeConfiguration?.dynamicRegistration === true,
-    watchesFiles: workspace?.didChangeWatchedFiles?.dynamicRegistration === true,
+    watchesFiles: watching?.dynamicRegistration === true,
+    watchesFolders: watching?.dynamicRegistration === true && watching.relativePatternSupport === true,
     readsFiles: options.readsFiles === true,
     listsFolders: options.listsFolders === true,
     runsCommands: options.runsCommands === true,

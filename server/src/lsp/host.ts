@@ -1,4 +1,5 @@
 import type { Connection } from 'vscode-languageserver';
+import type { FileRead } from '../files/read-text';
 import type { Git } from '../git';
 import type { FromWorker, ToWorker } from './work/messages';
 
@@ -12,7 +13,7 @@ export interface Host {
   /** The day where the user is: `2027-06-30`. */
   readonly today: () => string;
   /** Reads a file for clients that do not offer to; absent where there is no file system. */
-  readonly readFile?: (uri: string) => Promise<string | undefined>;
+  readonly readFile?: (uri: string, bytesMost: number) => Promise<FileRead | undefined>;
   /** The names of the files in a folder, for the same clients. */
   readonly listFolder?: (uri: string) => Promise<readonly string[] | undefined>;
   /** Tells of files in a folder that change, until the answer is called; for the same clients. Never keeps the server alive. */

@@ -1,17 +1,16 @@
 import { watch } from 'node:fs';
-import { mkdtemp, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { createConnection } from 'vscode-languageserver/node';
+import { nodeDisk } from '../files/node-disk';
+import { readText } from '../files/read-text';
 import { Git } from '../git';
 import type { Door } from './host';
 import { lifeCycle } from './life-cycle';
 import { workerName } from './work/messages';
-
-/** A plan or a topology is never longer. */
-const bytesMost = 16 * 1024 * 1024;
 
 /** The language server as a process: `--stdio` or, for VS Code, `--node-ipc`. */
 export function open(): Door {
@@ -24,14 +23,8 @@ const host: Door['host'] = {
   defer: (task) => setImmediate(() => setImmediate(task)),
   after: (delayMs, task) => setTimeout(task, delayMs),
   nowMs: () => performance.now(),
-  readFile: async (uri) => {
-    if (!uri.startsWith('file:')) return undefined;
-    const path = fileURLToPath(uri);
-    const info = await stat(path);
-    if (!info.isFile() || info.size > bytesMost) return undefined;
-    // The decoder drops a byte order mark, as editors do.
-    return new TextDecoder().decode(await readFile(path));
-  },
+  readFile: async (uri, bytesMost) =>
+    uri.startsWith('file:') ? readText(nodeDisk, fileURLToPath(uri), bytesMost) : undefined,
   listFolder: async (uri) => {
     if (!uri.startsWith('file:')) return undefined;
     const entries = await readdir(fileURLToPath(uri), { withFileTypes: true });

@@ -1,12 +1,10 @@
 import type { Host } from './host';
 
-/** No answer waits longer for a file than this. */
-const waitMostMs = 1000;
+/** No request waits longer than this for one file or folder. A busy remote disk answers sooner. */
+const waitMostMs = 10_000;
 
-/** Waits for what is under way, but not for ever. */
-export async function patiently(host: Host, underWay: Iterable<Promise<void>>): Promise<void> {
-  const all = [...underWay];
-  if (all.length === 0) return;
-  const late = new Promise<void>((resume) => host.after(waitMostMs, resume));
-  await Promise.race([Promise.all(all), late]);
+/** Waits for a read. If it takes too long, calls `giveUp` and ends the wait. */
+export async function patiently(host: Host, reading: Promise<void>, giveUp: () => void): Promise<void> {
+  const late = new Promise<'late'>((resume) => host.after(waitMostMs, () => resume('late')));
+  if ((await Promise.race([reading, late])) === 'late') giveUp();
 }

@@ -1,5 +1,4 @@
 import type {
-  CancellationToken,
   Connection,
   InitializeParams,
   InitializeResult,
@@ -44,10 +43,11 @@ import { noDiagnostics, pullDiagnostics } from './diagnostics/pull-diagnostics';
 import { Companions } from './documents/companions';
 import { deployedChoices } from './documents/deployed';
 import { Documents } from './documents/documents';
-import { fileReader, folderLister } from './documents/file-reader';
+import { fileReader, folderLister, folderWatcher } from './documents/file-reader';
 import { Folders } from './documents/folders';
 import { readOpenFolders } from './documents/open-folders';
 import { Watchers } from './documents/watchers';
+import { gated, type Handler } from './gate';
 import { FailureLog, guarded } from './guard';
 import type { Host } from './host';
 import { hover } from './hover/hover';
@@ -117,6 +117,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
   const folders = new Folders(host, folderLister({ client, connection, host }), (folder, leftOut) =>
     wake(session, { kind: 'folder-listed', folder, leftOut }),
   );
+  const watchFolder = folderWatcher({ client, connection, host });
   const session: Session = {
     connection,
     host,
@@ -125,9 +126,9 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
     companions,
     folders,
     documents: new Documents(companions, folders, readOpenFolders(params), host.today),
-    watchers: client.readsFiles
-      ? undefined
-      : new Watchers(host, (uris) => wake(session, { kind: 'files-changed', uris })),
+    watchers:
+      watchFolder &&
+      new Watchers(host, watchFolder, (uris) => wake(session, { kind: 'files-changed', uris })),
     settings: new SettingsCache(client.hasConfiguration ? connection.workspace : undefined),
     longWork: new LongWork(host, (why, lost) => reportLoss(session, why, lost)),
     isTrusted: !client.isUntrusted,
@@ -158,14 +159,11 @@ function listenTo(session: Session): void {
   });
 }
 
-/** Every request that is answered, each by a file of its own. */
+/** Every request that is answered, each by a file of its own and behind the same gate. */
 function answer(session: Session): void {
   const { connection, log } = session;
-  const by = <P, R, E = void>(
-    name: string,
-    otherwise: (params: P) => R,
-    handle: (session: Session, params: P, token: CancellationToken) => R | Promise<R>,
-  ) => guarded<P, R, E>(log, name, otherwise, (params, token) => handle(session, params, token));
+  const by = <P, R, E = void>(name: string, otherwise: (params: P) => R, handle: Handler<P, R>) =>
+    guarded<P, R, E>(log, name, otherwise, gated(session, name, otherwise, handle));
   connection.onHover(by('hover', nothing, hover));
   connection.onCompletion(by('completion', nothing, completions));
   connection.onCompletionResolve(by('completionItem/resolve', same, resolveCompletion));

@@ -19,7 +19,7 @@ export interface Session {
   readonly documents: Documents;
   readonly companions: Companions;
   readonly folders: Folders;
-  /** Absent where the client reads the files, and says what changes. */
+  /** Absent where whoever reads the files cannot watch a folder. */
   readonly watchers: Watchers | undefined;
   readonly settings: SettingsCache;
   readonly longWork: LongWork;

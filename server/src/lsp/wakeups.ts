@@ -71,6 +71,7 @@ function handle(session: Session, wakeup: Wakeup): void {
       break;
     case 'files-changed':
       for (const uri of wakeup.uris) {
+        session.watchers?.forget(uri);
         readAgain(session, uri);
         session.folders.learnFile(uri);
       }

@@ -54,6 +54,8 @@ export type ReportActionAnswer =
 export interface ActionEdit {
   /** A `WorkspaceEdit`, to be applied as one step. */
   readonly edit: { readonly documentChanges: readonly (NewDocument | DocumentEdit)[] };
+  /** The text that the edits of each closed file were made from, by URI. The client must not apply them to another. */
+  readonly closedTexts: Readonly<Record<string, string>>;
   /** What the client shows afterwards, in the document's language. */
   readonly words: Readonly<Record<'done' | 'refused' | 'undo' | 'open' | 'notUndone', string>> & {
     /** What the edit means for the cluster. It follows `done`. */

@@ -321,34 +321,6 @@ export interface TopologyQuestion {
   readonly steps: number;
 }
 
-/**
- * The server asks the client for a file that belongs to an open document and is not open itself: the plan of a
- * topology, the topology of a plan, the base of a scale-out file. Only sent where `readsFiles` was given at
- * the start. For what changes later there is `workspace/didChangeWatchedFiles`.
- */
-export const readFileRequest = 'regionwise/readFile';
-
-export interface ReadFileParams {
-  readonly uri: string;
-}
-
-/** Nothing where there is no such file. */
-export type ReadFileAnswer = { readonly text: string } | null;
-
-/**
- * The server asks the client what files are in the folder of an open manifest, since several may describe one
- * cluster. Only sent where `listsFolders` was given at the start.
- */
-export const listFolderRequest = 'regionwise/listFolder';
-
-export interface ListFolderParams {
-  /** Ends in a slash. */
-  readonly uri: string;
-}
-
-/** The names of the files right in it; nothing where there is no such folder. */
-export type ListFolderAnswer = { readonly names: readonly string[] } | null;
-
 /** Commands that lenses and quick fixes carry. The server runs them, unless the client says `runsCommands`. */
 export const commands = {
   /** `[uri: string, tab?: ReportTab]`; without the first, the document of the active editor, or one that the reader chooses. */

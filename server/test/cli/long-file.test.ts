@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { decode } from '../../src/cli/files/decode';
 import { LongFile } from '../../src/cli/files/long-file';
+import { decode } from '../../src/files/decode';
 
 function restOf(file: LongFile, offset: number): string {
   return [...file.from(offset)].join('');

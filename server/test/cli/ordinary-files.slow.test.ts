@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { check } from '#core/check/check';
 import { survive } from '#core/commands/survive';
-import { decodeText } from '#server/cli/files/decode';
+import { decodeText } from '#server/files/decode';
 import { runs } from '../../../tools/mocha/runs';
 
 /** A cluster, and in which of the equal spellings it is written. */

@@ -33,6 +33,8 @@ export interface ClientOptions {
   readonly initializationOptions?: unknown;
   /** Files that the client reads for the server, by URI; without them it does not offer to. */
   readonly files?: Map<string, string>;
+  /** The client answers for a file only when this has ended, as with a slow disk. */
+  readonly beforeRead?: (uri: string) => Promise<unknown> | undefined;
   /** URI of the folder that is open; else none is. */
   readonly root?: string;
   /** Answers to `workspace/configuration`; may be replaced while the server runs. */
@@ -96,8 +98,9 @@ export class LanguageClient {
       ({ items }: { items: { section?: string; scopeUri?: string }[] }) =>
         items.map(({ section, scopeUri }) => options.settingsOf?.(section, scopeUri) ?? this.settings),
     );
-    connection.onRequest('regionwise/readFile', ({ uri }: { uri: string }) => {
+    connection.onRequest('regionwise/readFile', async ({ uri }: { uri: string }) => {
       this.asked.push(uri);
+      await options.beforeRead?.(uri);
       const text = options.files?.get(uri);
       return text === undefined ? null : { text };
     });

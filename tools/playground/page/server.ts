@@ -5,8 +5,8 @@ import {
   listFolderRequest,
   type ReadFileAnswer,
   readFileRequest,
-  type Settings,
-} from '../../../server/src/protocol/requests';
+} from '../../../server/src/protocol/files';
+import type { Settings } from '../../../server/src/protocol/requests';
 import { unpack } from './packed-text';
 
 /** What the language server asks of the page. */

@@ -13,7 +13,6 @@ import { editsOf, type Setting, settingsOf, withSetting } from '../../generate/w
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { unanswerable } from '../../workspace/unanswerable';
-import { brokenDump } from '../../workspace/unread';
 import type { Workspace } from '../../workspace/workspace';
 import { newFindings, type WhatIfFinding } from './findings';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
@@ -56,7 +55,7 @@ export class WhatIf {
   ) {
     this.given = draftOf(workspace, cluster);
     const isPart = cluster.fragment || cluster.kind === 'tiup-scale-out';
-    this.problem = isPart ? message(partial) : (unanswerable(cluster, workspace) ?? brokenDump(workspace));
+    this.problem = isPart ? message(partial) : unanswerable(cluster, workspace);
   }
 
   /** The values that can be changed. None where the cluster has no answers, such as a fragment. */

@@ -4,10 +4,10 @@ import { dirname, relative, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
 import { type Baseline, baselineOf, readBaseline, withoutKnown } from '#core/present';
+import { reasonOf } from '../../files/read-text';
 import { type Call, type Refusal, refuse } from '../command';
 import { readAtMost } from '../files/bounded';
 import type { InputSet } from '../files/read';
-import { reasonOf } from '../files/reason';
 import { writeText } from '../files/write-text';
 import { words } from '../messages';
 

@@ -6,14 +6,14 @@ import { message, render, type Template } from '#core/base';
 import { addToImport, dumpPath, importedPaths } from '#core/generate';
 import { importSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
+import { decode } from '../../files/decode';
+import { reasonOf } from '../../files/read-text';
 import { today } from '../../today';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
-import { decode } from './decode';
 import { withDrafts } from './drafts';
-import { reasonOf } from './reason';
 import { replaceFile } from './replace';
 
 const noImport: Template = {

@@ -2,7 +2,7 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import { limits } from '#core/base';
 import { mayBeOurs } from '#core/input';
-import { decode } from './decode';
+import { decode } from '../../files/decode';
 
 /** The first keys of PD's rules stand in the first lines of a file. */
 const headBytes = 4096;

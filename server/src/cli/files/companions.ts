@@ -25,7 +25,7 @@ export interface LocatedFile {
   readonly absolute: string;
 }
 
-/** The text of a file under the name that the core looks for; nothing where it cannot be read. */
+/** The text of a file under the name that the core looks for; as `companionFile` gives it. */
 export type ReadBeside = (absolute: string, path: string) => Promise<InputFile | undefined>;
 
 export class Companions {

@@ -3,9 +3,9 @@
 import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
+import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import { makeFolder } from './put';
-import { reasonOf } from './reason';
 import { holdingSignals } from './signals';
 
 export interface NewFile {

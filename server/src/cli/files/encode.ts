@@ -1,4 +1,4 @@
-import { decode } from './decode';
+import { decode } from '../../files/decode';
 
 /**
  * Text as bytes in the encoding of `original`, with its byte order mark where it had one. Nothing where the

@@ -1,7 +1,7 @@
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { reasonOf } from './reason';
+import { reasonOf } from '../../files/read-text';
 
 /** What a folder has that can be read to an end. */
 export interface Entry {

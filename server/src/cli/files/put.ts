@@ -15,7 +15,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { reasonOf } from './reason';
+import { reasonOf } from '../../files/read-text';
 import { holdingSignals } from './signals';
 
 /**

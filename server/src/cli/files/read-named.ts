@@ -2,12 +2,12 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Message, message, type Template } from '#core/base';
 import type { InputFile } from '#core/workspace';
+import { decodeText } from '../../files/decode';
+import { reasonOf } from '../../files/read-text';
 import { type Refusal, refuse } from '../command';
 import { words } from '../messages';
 import type { Terminal } from '../terminal';
 import { beyondLimit, readAtMost } from './bounded';
-import { decodeText } from './decode';
-import { reasonOf } from './reason';
 
 const folder: Template = {
   en: '{path} is a folder. Name its files one by one, or as {path}/*',

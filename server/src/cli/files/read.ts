@@ -2,16 +2,17 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { limits, type Message, message, nearest } from '#core/base';
 import { looksPasted } from '#core/input';
-import { analyseFile, type Governed, type InputFile, isDumpName, planPath } from '#core/workspace';
+import { analyseFile, type Governed, type InputFile, isPlanName } from '#core/workspace';
+import { decode, decodeText } from '../../files/decode';
+import { bytesMostOf, companionFile, whyUnreadable } from '../../files/input-file';
+import { nodeDisk } from '../../files/node-disk';
+import { readText, reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import type { Terminal } from '../terminal';
 import { beyondLimit, readAtMost } from './bounded';
 import { headOf, isCandidate } from './candidates';
 import { Companions, type LocatedFile } from './companions';
-import { decode, decodeText } from './decode';
 import { type Entry, entriesOf } from './entries';
-import { readDump } from './read-dump';
-import { reasonOf } from './reason';
 import { SettingsLookup } from './settings';
 
 const mebibyte = 1024 * 1024;
@@ -85,10 +86,17 @@ export async function readInput(
       seen.set(file, 'text' in read ? read : undefined);
       if ('text' in read) files.push(operands.has(file) ? read : { ...read, inFolder: true });
       else (found.isFolder ? unread : refusals).push(read);
+      // Other clusters of the folder get their answers, but not the one of this plan.
+      if (!('text' in read) && found.isFolder && isPlanName(file))
+        files.push({ path: shown(file), text: '', unreadable: read, companion: true });
     }
     unread.push(...found.locked.map(({ folder, error }) => unreadable(shown(folder), error)));
   }
-  const companions = await readCompanions(seen, { refusals, terminal, withDumps });
+  const companions = await readCompanions(seen, withDumps);
+  // The core decides whether the plan of a topology that was itself only found beside these matters.
+  refusals.push(
+    ...companions.flatMap(({ file }) => (file.companion && !file.state ? [] : (file.unreadable ?? []))),
+  );
   const named = [...seen].flatMap(([absolute, file]) => (file === undefined ? [] : [{ file, absolute }]));
   const located = new Map([...named, ...companions].map(({ file, absolute }) => [file.path, absolute]));
   const all = [...files, ...companions.map(({ file }) => file)];
@@ -128,35 +136,13 @@ async function underSettings(
   return { files: [...out, ...added], locations };
 }
 
-interface Surroundings {
-  readonly refusals: Message[];
-  readonly terminal: Terminal;
-  readonly withDumps: boolean;
-}
-
-/**
- * What belongs to the files and was not named itself. What cannot be read is as if it were not there, but for plans and
- * dumps: without them the answer is another.
- */
+/** Reads what belongs to the files and was not named itself. */
 async function readCompanions(
   seen: ReadonlyMap<string, InputFile | undefined>,
-  { refusals, terminal, withDumps }: Surroundings,
+  withDumps: boolean,
 ): Promise<LocatedFile[]> {
-  const plans = new Set(
-    [...seen.values()].flatMap((file) => (file === undefined ? [] : planPath(file.path))),
-  );
-  const readBeside = async (absolute: string, path: string) => {
-    const isFile = await stat(absolute).then(
-      (info) => info.isFile(),
-      () => false,
-    );
-    if (!isFile) return undefined;
-    const isDump = isDumpName(path);
-    const read = isDump ? await readDump(absolute, path, terminal) : await readOne(absolute, path);
-    if ('text' in read) return read;
-    if (isDump || plans.has(path)) refusals.push(read);
-    return undefined;
-  };
+  const readBeside = async (absolute: string, path: string) =>
+    companionFile(path, await readText(nodeDisk, absolute, bytesMostOf(path)));
   const companions = new Companions(seen, readBeside, withDumps);
   const found: LocatedFile[] = [];
   for (const [absolute, file] of seen) {
@@ -209,19 +195,23 @@ async function walk(folder: string, entries: readonly Entry[], found: Named): Pr
 
 async function readOne(absolute: string, path: string, isNamed = false): Promise<InputFile | Message> {
   try {
-    const { size } = await stat(absolute);
-    if (size > limits.fileLength) {
+    let bytesMost: number = limits.fileLength;
+    const info = await stat(absolute);
+    if (info.isFIFO()) {
+      const bytes = await readAtMost(absolute, pastedBytes);
+      return bytes === undefined ? beyondLimit(path, pastedBytes) : { path, ...decodeText(bytes) };
+    }
+    if (info.size > bytesMost) {
       // What is none of ours may be as long as it likes.
       const head = decode(await headOf(absolute, headBytes));
-      const isForeign = analyseFile(path, head).read.kind === 'none';
+      const isForeign = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
       // The beginning of pasted output would be a part of its cluster.
       if (isForeign && !(isNamed && looksPasted(head))) return { path, text: head };
-      const limit = isForeign ? pastedBytes : limits.fileLength;
-      if (size > limit)
-        return message(words.tooLarge, { path, size: Math.ceil(size / mebibyte), limit: limit / mebibyte });
+      if (isForeign) bytesMost = pastedBytes;
     }
-    const bytes = await readAtMost(absolute, pastedBytes);
-    return bytes === undefined ? beyondLimit(path, pastedBytes) : { path, ...decodeText(bytes) };
+    const read = await readText(nodeDisk, absolute, bytesMost);
+    if (read === undefined) return message(words.noSuchPath, { path });
+    return 'text' in read ? { path, ...read } : whyUnreadable(path, read, bytesMost);
   } catch (error) {
     return unreadable(path, error);
   }

@@ -1,10 +1,10 @@
 import { readFile, stat } from 'node:fs/promises';
 import { type Message, message } from '#core/base';
+import { decode } from '../../files/decode';
+import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
-import { decode } from './decode';
 import { encodeLike } from './encode';
 import { putFile } from './put';
-import { reasonOf } from './reason';
 
 /** A file to be given a new text; `path` is its name in messages. */
 export interface Replacement {

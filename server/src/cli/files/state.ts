@@ -1,12 +1,12 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
-import type { InputFile } from '#core/workspace';
+import { type InputFile, isDumpName } from '#core/workspace';
+import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import type { Terminal } from '../terminal';
 import { entriesOf } from './entries';
 import { displayPath } from './read';
 import { readDump } from './read-dump';
-import { reasonOf } from './reason';
 
 export interface StateFiles {
   readonly files: readonly { readonly file: InputFile; readonly absolute: string }[];
@@ -35,7 +35,7 @@ async function jsonFilesOf(base: string, folder: string): Promise<string[] | Mes
   try {
     const entries = await entriesOf(base);
     const names = entries
-      .filter(({ name, isFolder }) => /\.json$/i.test(name) && !isFolder)
+      .filter(({ name, isFolder }) => /\.json$/i.test(name) && (!isFolder || isDumpName(`state/${name}`)))
       .map(({ name }) => name);
     return names.length === 0 ? message(words.emptyState, { path: folder }) : names;
   } catch (error) {

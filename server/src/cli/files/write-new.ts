@@ -1,8 +1,8 @@
 import { rename, rm, writeFile } from 'node:fs/promises';
 import { type Message, message } from '#core/base';
+import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import { type NewFile, withDrafts } from './drafts';
-import { reasonOf } from './reason';
 
 /** Writes files that are not there yet, all or none, also after Ctrl-C. Gives what went wrong, if anything. */
 export function writeNewFiles(files: readonly NewFile[], cwd: string): Promise<Message | undefined> {

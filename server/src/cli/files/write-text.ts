@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { type Message, message, sanitize } from '#core/base';
+import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import { putFile } from './put';
-import { reasonOf } from './reason';
 
 /** Writes a file of our own, for people or programs. Gives what went wrong, if anything; an older file is as it was then. */
 export async function writeText(text: string, file: string, cwd: string): Promise<Message | undefined> {

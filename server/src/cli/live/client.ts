@@ -2,8 +2,8 @@
 
 import type { Agent, IncomingMessage } from 'node:http';
 import { type Arguments, type Message, message, printBytes, type Template } from '#core/base';
+import { reasonOf } from '../../files/read-text';
 import { readStream } from '../files/bounded';
-import { reasonOf } from '../files/reason';
 import type { Endpoint } from './endpoint';
 import { masked } from './mask';
 import { messages } from './messages';

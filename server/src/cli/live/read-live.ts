@@ -14,9 +14,9 @@ import {
   readReply,
 } from '#core/input';
 import type { InputFile } from '#core/workspace';
+import { reasonOf } from '../../files/read-text';
 import type { Call, FlagValues } from '../command';
 import { readAtMost } from '../files/bounded';
-import { reasonOf } from '../files/reason';
 import { Progress } from '../progress';
 import { Client, type ClientOptions, LiveError } from './client';
 import { type Endpoint, readEndpoint } from './endpoint';

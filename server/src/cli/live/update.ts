@@ -5,11 +5,11 @@ import { join, resolve } from 'node:path';
 import { message, render } from '#core/base';
 import { dumpPath, type Imported, updatePlan } from '#core/generate';
 import { toJson } from '#core/model';
+import { decode } from '../../files/decode';
+import { reasonOf } from '../../files/read-text';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { decode } from '../files/decode';
 import { removeNamed, withDrafts } from '../files/drafts';
-import { reasonOf } from '../files/reason';
 import { replaceFile } from '../files/replace';
 import { words } from '../messages';
 import { printWarnings } from '../output/warnings';
@@ -36,7 +36,7 @@ export async function updateFolder(
   const update = updatePlan(path, oldText, newTextOf(planName));
   if ('template' in update) return refuse(update);
   const members = dumpPath('members');
-  const oldMembers = await readFile(absoluteOf(members), 'utf8').catch(() => '');
+  const oldMembers = await readFile(absoluteOf(members)).then(decode, () => '');
   const ids = [oldMembers, newTextOf(members)].flatMap(
     (text) => /"cluster_id":\s*(\d+)/.exec(text)?.[1] ?? [],
   );

@@ -1,4 +1,4 @@
-import { type Range, remembered, sanitizeLine } from '#core/base';
+import { isBinary, type Range, remembered, sanitizeLine } from '#core/base';
 import { padStart, width, withoutSecrets } from '#core/model';
 
 export interface Excerpt {
@@ -15,7 +15,7 @@ const widest = 160;
 /** A source line and the carets below a range of it; of a range over several lines, its first line. */
 export function excerpt(lines: readonly string[], range: Range): Excerpt | undefined {
   const whole = shownLine(lines, range.start.line);
-  if (whole === undefined) return undefined;
+  if (whole === undefined || areBinary(lines)) return undefined;
   const from = Math.min(range.start.character, whole.length);
   const to = range.end.line === range.start.line ? Math.min(range.end.character, whole.length) : whole.length;
   const { shown, cut } = clip(whole, from);
@@ -39,6 +39,8 @@ function shownLine(lines: readonly string[], at: number): string | undefined {
   made.set(at, shown);
   return shown;
 }
+
+const areBinary = remembered((lines: readonly string[]) => isBinary(lines.join('\n')));
 
 const shownLines = remembered((_: readonly string[]) => new Map<number, string>());
 

@@ -11,7 +11,7 @@ import { topologyOf } from './topology';
 export async function createPlan(session: Session, [uri]: readonly unknown[]): Promise<void> {
   const document = await topologyOf(session, uri);
   if (document === undefined) return;
-  const plan = await newPlan(session, document);
+  const plan = newPlan(session, document);
   if (plan === null)
     return showMessage(session, 'warning', messages.saveWhole[languageOf(session, document.uri)]);
   const path = planPath(document.path);

@@ -47,8 +47,7 @@ export async function simulateAndShow(
 /** One of the scenarios of a document, and what it happens to. */
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
-  if (scenarios.length === 0)
-    return refuse(session, document, (await failureChoices(session, document)).problem);
+  if (scenarios.length === 0) return refuse(session, document, failureChoices(session, document).problem);
   const scenario = await pick(session, messages.whichScenario[languageOf(session, document.uri)], scenarios);
   const picked = scenario && (await pick(session, scenario.label, scenario.runs));
   return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
@@ -56,7 +55,7 @@ export async function chooseScenario(session: Session, document: OpenDocument): 
 
 /** The first list also leads to the scenarios. */
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
-  const { menu, problem } = await failureChoices(session, document);
+  const { menu, problem } = failureChoices(session, document);
   if (menu === undefined) return refuse(session, document, problem);
   const chosen = await chooseFailure(session, menu);
   return chosen === 'scenarios' ? chooseScenario(session, document) : chosen;

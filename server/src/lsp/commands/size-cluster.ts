@@ -20,7 +20,10 @@ export async function sizeCluster(session: Session, [uri, key]: readonly unknown
   const answers: Record<string, string> = {};
   const params = { uri: document.uri, answers, ...(typeof key === 'string' && { keys: [key] }) };
   for (;;) {
-    const next = await planQuestions(session, params);
+    // The plan may have changed on the disk while a question was open.
+    session.documents.readAgain(document);
+    await session.documents.settled(document);
+    const next = planQuestions(session, params);
     if ('message' in next) return showMessage(session, 'information', next.message);
     if ('edit' in next) return write(session, next);
     const { question } = next;

@@ -13,16 +13,13 @@ import { showMessage } from './show-message';
 export async function topologyOf(session: Session, argument: unknown): Promise<OpenDocument | undefined> {
   const { documents } = session;
   const named = typeof argument === 'string' ? documents.get(argument) : undefined;
-  const document = await (named === undefined ? chooseOpen(session) : belongingTo(session, named));
-  // The plan and the dumps beside it belong to the answer.
-  if (document !== undefined) await documents.settled(document);
-  return document;
+  return named === undefined ? chooseOpen(session) : belongingTo(session, named);
 }
 
-async function belongingTo(session: Session, named: OpenDocument): Promise<OpenDocument | undefined> {
+function belongingTo(session: Session, named: OpenDocument): OpenDocument | undefined {
   const { documents } = session;
   const format = formatIn(languageOfAll(session));
-  const found = await topology(session, named);
+  const found = topology(session, named);
   const open = found === null ? undefined : documents.get(found.uri);
   if (found === null) showMessage(session, 'warning', format(messages.openTopology));
   else if (open === undefined)

@@ -2,7 +2,7 @@
 
 import { message, type Result, type Template } from '#core/base';
 import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
-import { decodeText } from '../../cli/files/decode';
+import { decodeText } from '../../files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
 import type { Today } from '../work/change';
@@ -23,8 +23,8 @@ const messages = {
     'zh-cn': 'git 无法读取该文件在 {at} 的内容：{reason}。请改为与文件或转储比较。',
   },
   unreadable: {
-    en: '{path} is missing, unreadable or over 16 MiB. `regionwise change` also reads larger files.',
-    'zh-cn': '{path} 不存在、无法读取或超过 16 MiB。更大的文件请使用 `regionwise change`。',
+    en: '{path} is missing, unreadable or too large. `regionwise change` also reads larger files.',
+    'zh-cn': '{path} 不存在、无法读取或过大。更大的文件请使用 `regionwise change`。',
   },
   noDumps: {
     en: '{path} has no dumps. `regionwise collect` prints the commands that make them.',

@@ -148,6 +148,7 @@ export class OpenDocument {
       ...beside.flatMap((file) => {
         const text = file.getText();
         if (text === undefined) return [];
+        const { encoding, unreadable } = file;
         const state = isDumpName(file.path) ? { state: true as const } : {};
         return [
           {
@@ -156,6 +157,8 @@ export class OpenDocument {
             companion: true as const,
             governed: governed.get(file.path) ?? [],
             ...state,
+            ...(encoding && { encoding }),
+            ...(unreadable && { unreadable }),
           },
         ];
       }),

@@ -1,6 +1,6 @@
 import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
 import { isSettings } from '#core/input';
-import { type AnalysedFile, sameFolder } from '#core/workspace';
+import { type AnalysedFile, type InputFile, isDumpName, isPlanName, sameFolder } from '#core/workspace';
 import { toPath } from '../convert';
 import type { Beside, Companions } from './companions';
 import { OpenDocument, type Reading } from './document';
@@ -9,9 +9,6 @@ import { type Folders, folderUri } from './folders';
 import { type Neighbour, namedTopologies, neighboursOf } from './neighbours';
 import { changeOpenFolders, type OpenFolders } from './open-folders';
 import { Siblings } from './siblings';
-
-/** A scenario names a topology, which may name a base, which has a plan: each is known only when the one before is read. */
-const scenarioRounds = 3;
 
 /** The open documents, and the files beside them that they are read with. What is open wins over its file. */
 export class Documents {
@@ -82,25 +79,52 @@ export class Documents {
     return this.readBeside(document);
   }
 
-  /** The same, once the files that belong to it are there, unless they take too long. */
+  /**
+   * Does the same once the files that belong to it have been read. One file may name the next: a scenario its topology,
+   * and that its base.
+   */
   async settled(document: OpenDocument): Promise<Reading> {
-    const rounds = this.read(document).kind === 'scenario' ? scenarioRounds : 1;
-    for (let round = 0; round < rounds; round++) {
-      await this.inFolders.quiet();
-      await this.companions.quiet();
-      this.read(document);
-    }
+    while (this.awaitsFiles(document)) await Promise.all(this.waitsOf(document));
     return this.read(document);
   }
 
-  /** Files are still on their way, so that a reading may lack them. */
-  get awaitsFiles(): boolean {
-    return this.inFolders.isListing || this.companions.isReading;
+  /** Begins to read the files that a document lacks, and tells whether any of its files is still being read. */
+  awaitsFiles(document: OpenDocument): boolean {
+    this.read(document);
+    return this.waitsOf(document).length > 0;
   }
 
-  /** What a file says now: in the editor where it is open. */
+  private waitsOf(document: OpenDocument): Promise<void>[] {
+    if (!this.inFolders.isListing && !this.companions.isReading) return [];
+    return [
+      ...[document, ...this.topologies(document)].map(({ uri }) => this.inFolders.waitFor(uri)),
+      ...this.neighbours(document).map(({ uri }) => this.companions.waitFor(uri)),
+    ].filter((wait) => wait !== undefined);
+  }
+
+  /** Begins to read again the closed files that an edit may change: those of the document's cluster, and a plan that was missing. */
+  readAgain(document: OpenDocument): void {
+    this.read(document);
+    if (!isOurs(document)) return;
+    const used = new Set(document.inputs.map(({ path }) => path));
+    for (const neighbour of this.neighbours(document)) {
+      const { path, keeps } = neighbour;
+      const mayBeEdited = used.has(path) ? !isDumpName(path) : isPlanName(path) && keeps === undefined;
+      if (mayBeEdited && this.at(path) === undefined) this.companions.read(neighbour);
+    }
+  }
+
+  /** Returns a file as it is now: in the editor where it is open. */
+  async fileAt(uri: string): Promise<InputFile | undefined> {
+    const path = this.pathOf(uri);
+    const text = this.at(path)?.getText();
+    return text === undefined ? this.companions.fileAt(uri, path) : { path, text };
+  }
+
+  /** Returns the text of that file, or undefined if it is missing or cannot be read. */
   async textOf(uri: string): Promise<string | undefined> {
-    return this.at(this.pathOf(uri))?.getText() ?? this.companions.textOf(uri);
+    const file = await this.fileAt(uri);
+    return file?.unreadable === undefined ? file?.text : undefined;
   }
 
   /** Lets `use` work on a YAML file and all that belongs to it, whether or not it is open; nothing where there is no such file. */

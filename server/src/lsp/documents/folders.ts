@@ -19,7 +19,10 @@ interface Listing {
 export class Folders {
   /** By the URI of the folder. */
   private readonly known = new Map<string, Listing>();
-  private readonly pending = new Map<string, Promise<void>>();
+  private readonly pending = new Map<
+    string,
+    { readonly listing: Promise<void>; readonly wait?: Promise<void> }
+  >();
 
   constructor(
     private readonly host: Host,
@@ -64,24 +67,28 @@ export class Folders {
     return this.pending.size > 0;
   }
 
-  async quiet(): Promise<void> {
-    await patiently(this.host, this.pending.values());
+  /** Returns the wait for the folder of a file, if it is being listed. */
+  waitFor(uri: string): Promise<void> | undefined {
+    return this.pending.get(folderUri(uri))?.wait;
   }
 
   private list(folder: string, from: Listing['from']): void {
     const { listFolder } = this;
     if (listFolder === undefined) return;
-    const listing = listFolder(folder)
+    const listing: Promise<void> = listFolder(folder)
       .catch(() => undefined)
       .then((names = []) => {
-        if (this.pending.get(folder) !== listing) return;
+        if (this.pending.get(folder)?.listing !== listing) return;
         this.pending.delete(folder);
         const wanted = names.filter(mayBelong).sort();
         const files = wanted.slice(0, neighboursMost).flatMap((name) => siblingOf(from, name));
         this.known.set(folder, { from, files });
         this.listed(folder, wanted.length - files.length);
       });
-    this.pending.set(folder, listing);
+    const wait = patiently(this.host, listing, () => {
+      if (this.pending.get(folder)?.listing === listing) this.pending.set(folder, { listing });
+    });
+    this.pending.set(folder, { listing, wait });
   }
 }
 

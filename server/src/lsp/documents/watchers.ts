@@ -1,5 +1,8 @@
 import type { Host } from '../host';
 
+/** Begins to watch a folder. Returns what ends the watching, or undefined if the folder cannot be watched. */
+export type WatchFolder = NonNullable<Host['watchFolder']>;
+
 /** A program writes a file in several steps; after this time it is read once. */
 const settleMs = 50;
 
@@ -11,6 +14,7 @@ export class Watchers {
 
   constructor(
     private readonly host: Host,
+    private readonly watchFolder: WatchFolder,
     /** Called with the URIs of files that were written, made or deleted. */
     private readonly changed: (uris: readonly string[]) => void,
   ) {}
@@ -24,7 +28,7 @@ export class Watchers {
     for (const folder of begun)
       this.ends.set(
         folder,
-        this.host.watchFolder?.(folder, (uri) => this.take(uri)),
+        this.watchFolder(folder, (uri) => this.take(uri)),
       );
     return begun.filter((folder) => this.ends.get(folder) !== undefined);
   }
@@ -34,9 +38,12 @@ export class Watchers {
     this.ends.delete(folder);
   }
 
-  /** What is told of a folder itself is that it was made or deleted: whoever watched the old one sees nothing of the new one. */
-  private take(uri: string): void {
+  /** Ends the watching of a folder that was made or deleted: whoever watched the old one sees nothing of the new one. */
+  forget(uri: string): void {
     this.end(`${uri}/`);
+  }
+
+  private take(uri: string): void {
     if (this.waiting.size === 0)
       this.host.after(settleMs, () => {
         const uris = [...this.waiting];

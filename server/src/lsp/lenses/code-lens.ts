@@ -33,10 +33,10 @@ interface LensData {
  * `textDocument/codeLens`: the cluster's verdict on the first line, above every section what it needs, and below that how it has
  * changed. While the grammar of the text is hurt, the lenses stay where they were: a lens that comes and goes makes the text jump.
  */
-export async function codeLenses(session: Session, { textDocument }: CodeLensParams): Promise<CodeLens[]> {
+export function codeLenses(session: Session, { textDocument }: CodeLensParams): CodeLens[] {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined || !session.settings.of(textDocument.uri).codeLens.enabled) return [];
-  const reading = await session.documents.settled(document);
+  const reading = session.documents.read(document);
   if (reading.kind === 'none' && invitesTopology(document.path, document.getText())) {
     return [topLens(session, document, 'newTopology')];
   }

@@ -48,7 +48,7 @@ export async function resolvePlanLens(
   { question, room }: { readonly question: PlanQuestion; readonly room: number },
   token: CancellationToken,
 ): Promise<CodeLens> {
-  const { analysis } = await session.documents.settled(document);
+  const { analysis } = session.documents.read(document);
   const [cluster] = subjectsOf(analysis, document.path);
   const topology = cluster && session.documents.uriAt(cluster.path);
   if (topology === undefined) return lens;

@@ -2,7 +2,8 @@ import type { Language } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type SizeRow, sizeLenses } from '#core/editor';
 import { type Cluster, isDescribedIn, isIn } from '#core/input';
-import { unanswerable } from '#core/workspace';
+import { statusMarks } from '#core/model';
+import { unanswerable, unreadFiles } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
@@ -13,12 +14,17 @@ import { type LensRow, linesBetween } from './lens-rows';
 export function sizingRows(session: Session, { uri, path }: OpenDocument, reading: Reading): LensRow[] {
   const { analysis, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
-  return sizedIn(analysis, path)
-    .flatMap((cluster) => sizeRows(analysis, cluster, path, languageOf(session, uri)))
-    .map(({ section, at, figures }) => ({
+  return sizedIn(analysis, path).flatMap((cluster) => {
+    // While the plan is being typed and has a syntax error, the rows stay in place but lose their ticks.
+    const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
+    return sizeRows(analysis, cluster, path, languageOf(session, uri)).map(({ section, at, figures }) => ({
       lines: linesBetween(toRange(at, lines), toRange(section.place, lines)),
-      lenses: figures.map(({ titles }) => ({ titles, command })),
+      lenses: figures.map(({ titles }) => ({
+        titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
+        command,
+      })),
     }));
+  });
 }
 
 /** The clusters that have sections in a file. A TidbMonitor may have a file of its own. */

@@ -5,12 +5,11 @@ import type { Session } from '../session';
 import type { Survival } from '../work/survival';
 
 /** What a cluster of a document survives; of a template only that it is one. */
-export async function survivalOf(
+export function survivalOf(
   session: Session,
   document: OpenDocument,
   cluster: number,
   token: CancellationToken,
 ): Promise<Survival | undefined> {
-  await session.documents.settled(document);
   return answerAtRest(session, document, 'survival', { cluster }, token);
 }

@@ -1,8 +1,9 @@
 import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-languageserver';
-import { type Finding, type Place, render, safeFixes } from '#core/base';
+import { type Edit, type Finding, type Fix, type Place, render, safeFixes } from '#core/base';
 import { withFindingsOf } from '#core/check';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
+import { whyNotEditable } from '../documents/editable';
 import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { newPlanEdit } from '../requests/new-plan';
@@ -19,8 +20,10 @@ export const fixAllKind = `${CodeActionKind.SourceFixAll}.regionwise`;
 interface Reference {
   readonly uri: string;
   readonly revision: number;
-  /** One fix of one finding; without it, all safe ones. */
+  /** One fix of one finding. Without it and without `offeredAt`, all safe ones. */
   readonly chosen?: { readonly finding: number; readonly fix: number };
+  /** Where a fix of a finding elsewhere was offered. Its title tells which one. */
+  readonly offeredAt?: Range;
 }
 
 /** Edits up to this number travel with their action; more are made when the user has chosen it. */
@@ -45,10 +48,30 @@ export function resolveCodeAction(session: Session, action: CodeAction): CodeAct
   const document = reference && session.documents.get(reference.uri);
   if (document === undefined || document.revision !== reference?.revision) return action;
   const reading = session.documents.read(document);
-  const { chosen } = reference;
-  if (chosen === undefined) return { ...action, edit: fixEdit(session, reading, document.fixedAll()) };
-  const fix = reading.findings[chosen.finding]?.fixes[chosen.fix];
-  return fix === undefined ? action : { ...action, edit: fixEdit(session, reading, fix.edits) };
+  const edits = editsOf(session, document, reference, action.title);
+  return edits === undefined || !mayEdit(session, document, edits)
+    ? action
+    : { ...action, edit: fixEdit(session, reading, edits) };
+}
+
+/** Finds the edits of an action again. A closed file may have changed since, so the fix must still have its title. */
+function editsOf(session: Session, document: OpenDocument, { chosen, offeredAt }: Reference, title: string) {
+  const isMeant = (fix: Fix) => render(fix.title, languageOf(session, document.uri)) === title;
+  if (offeredAt !== undefined) return offeredFixes(session, document, offeredAt).find(isMeant)?.edits;
+  if (chosen === undefined) return document.fixedAll();
+  const fix = session.documents.read(document).findings[chosen.finding]?.fixes[chosen.fix];
+  return fix !== undefined && isMeant(fix) ? fix.edits : undefined;
+}
+
+/** The user sees the document before it is saved, but perhaps not the other files. */
+function mayEdit({ documents }: Session, document: OpenDocument, edits: readonly Edit[]): boolean {
+  const others = edits.map(({ at }) => at.block.path).filter((path) => path !== document.path);
+  return others.length === 0 || whyNotEditable(documents.read(document).analysis, others) === undefined;
+}
+
+/** An edit of a closed file has no version to guard it, so it is made only when the user has chosen it. */
+function editsClosedFile({ documents }: Session, edits: readonly Edit[]): boolean {
+  return edits.some(({ at }) => documents.at(at.block.path) === undefined);
 }
 
 function atCursor(session: Session, document: OpenDocument, params: CodeActionParams): CodeAction[] {
@@ -70,27 +93,35 @@ function atCursor(session: Session, document: OpenDocument, params: CodeActionPa
   ]);
 }
 
-/** Fixes that are also offered at the cursor, of findings in the document or in a file beside it, such as its plan. */
+/** Returns the actions for fixes that are also offered at the cursor, of findings in the document or in a file beside it. */
 function fixesFromElsewhere(
   session: Session,
   document: OpenDocument,
-  params: CodeActionParams,
+  { range }: CodeActionParams,
 ): CodeAction[] {
   const reading = session.documents.read(document);
-  const isHere = (at: Place) =>
-    at.block.path === document.path && touches(toRange(at, reading.lines), params.range);
+  const data: Reference = { uri: document.uri, revision: document.revision, offeredAt: range };
+  return offeredFixes(session, document, range)
+    .filter(({ edits }) => mayEdit(session, document, edits))
+    .map(({ title, edits }) => ({
+      title: render(title, languageOf(session, document.uri)),
+      kind: CodeActionKind.QuickFix,
+      ...(session.client.resolvesCodeActionEdits && editsClosedFile(session, edits)
+        ? { data }
+        : { edit: fixEdit(session, reading, edits) }),
+    }));
+}
+
+function offeredFixes(session: Session, document: OpenDocument, range: Range): Fix[] {
+  const reading = session.documents.read(document);
+  const isHere = (at: Place) => at.block.path === document.path && touches(toRange(at, reading.lines), range);
   const offered = ({ fixes }: Finding) => fixes.filter(({ alsoAt }) => alsoAt?.some(isHere));
   const paths = new Set(
     reading.analysis.unsorted.flatMap((one) => offered(one).map(() => one.at.block.path)),
   );
   if (paths.size === 0) return [];
   // A finding that is silenced in its own file offers nothing.
-  const findings = [...withFindingsOf(paths, reading.analysis).byFile.values()].flat();
-  return findings.flatMap(offered).map((fix) => ({
-    title: render(fix.title, languageOf(session, document.uri)),
-    kind: CodeActionKind.QuickFix,
-    edit: fixEdit(session, reading, fix.edits),
-  }));
+  return [...withFindingsOf(paths, reading.analysis).byFile.values()].flat().flatMap(offered);
 }
 
 /** Findings of one rule at one place offer the same actions. Each is listed once, for all their diagnostics. */
@@ -123,11 +154,14 @@ function quickFixes(
   const preferred = finding.fixes.findIndex((fix) => fix.safe);
   const reading = session.documents.read(document);
   return finding.fixes.flatMap((fix, position) => {
-    if (fix.edits.length === 0) return [];
+    if (fix.edits.length === 0 || !mayEdit(session, document, fix.edits)) return [];
     const needsFile = fix.edits.some(({ at }) => !reading.analysis.lines.has(at.block.path));
     const created = needsFile ? newPlanEdit(session, document, fix.edits) : undefined;
     if (needsFile && created === undefined) return [];
-    const isLazy = session.client.resolvesCodeActionEdits && fix.edits.length > editsSentMost;
+    const isLazy =
+      session.client.resolvesCodeActionEdits &&
+      !needsFile &&
+      (fix.edits.length > editsSentMost || editsClosedFile(session, fix.edits));
     const data: Reference = {
       uri: document.uri,
       revision: document.revision,
@@ -148,6 +182,7 @@ function fixAll(session: Session, document: OpenDocument): CodeAction[] {
   const reading = session.documents.read(document);
   const count = safeFixes(reading.findings).length;
   if (count === 0) return [];
+  if (!session.client.resolvesCodeActionEdits && !mayEdit(session, document, document.fixedAll())) return [];
   const language = languageOf(session, document.uri);
   const title = render({ template: messages.fixAll, args: { count } }, language);
   const data: Reference = { uri: document.uri, revision: document.revision };

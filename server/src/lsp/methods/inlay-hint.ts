@@ -5,13 +5,10 @@ import { toRange, touches } from '../convert';
 import { languageOf, type Session } from '../session';
 
 /** `textDocument/inlayHint`: behind each memory or disk setting, its share of the machine or Pod. */
-export async function inlayHints(
-  session: Session,
-  { textDocument, range }: InlayHintParams,
-): Promise<InlayHint[]> {
+export function inlayHints(session: Session, { textDocument, range }: InlayHintParams): InlayHint[] {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];
-  const { clusters, analysis, lines } = await session.documents.settled(document);
+  const { clusters, analysis, lines } = session.documents.read(document);
   const language = languageOf(session, document.uri);
   return clusters
     .flatMap((cluster) => shareHints(cluster, analysis.plans.get(cluster), language))

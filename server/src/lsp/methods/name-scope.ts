@@ -31,19 +31,18 @@ export function readScope(session: Session, document: OpenDocument): NameScope {
  * taken last, so that edits made from the scope at once fit them.
  */
 export async function folderScope(session: Session, document: OpenDocument): Promise<NameScope> {
-  const { documents, folders, companions } = session;
-  await documents.settled(document);
+  const { documents, folders } = session;
   const names = (await folders.namesBeside(document.uri)).filter(mayHoldNames).sort(rulesFirst);
   const uris = new Map<string, string>();
-  const read = new Map<string, string>();
+  const read: InputFile[] = [];
   for (const name of names.slice(0, scopeMost)) {
     const uri = resolveUri(document.uri, name);
     const path = resolvePath(document.path, name);
     if (uri === undefined || documents.at(path) !== undefined) continue;
-    const text = await companions.textOf(uri);
-    if (text === undefined || text.length > charactersMost || !mayBeOurs(path, text)) continue;
+    const file = await documents.fileAt(uri);
+    if (file === undefined || file.text.length > charactersMost || !mayBeOurs(path, file.text)) continue;
     uris.set(path, uri);
-    read.set(path, text);
+    read.push({ ...file, path });
   }
   documents.read(document);
   const known = new Map(document.inputs.map((file) => [file.path, file]));
@@ -52,7 +51,7 @@ export async function folderScope(session: Session, document: OpenDocument): Pro
     .filter(({ path }) => !known.has(path) && sameFolder(path, document.path) && mayHoldNames(path));
   const others: InputFile[] = [
     ...open.map((other) => ({ path: other.path, text: other.getText() })),
-    ...[...read].flatMap(([path, text]) => (known.has(path) ? [] : [{ path, text }])),
+    ...read.filter(({ path }) => !known.has(path)),
   ];
   const files = [...known.values(), ...others].sort((one, other) => (one.path < other.path ? -1 : 1));
   const scope = readScope(session, document);

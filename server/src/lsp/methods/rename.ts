@@ -11,6 +11,7 @@ import { renameRefusal } from '#core/editor';
 import { isNameFor, nameWithin, renamedText } from '#core/workspace';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
+import { whyNotEditable } from '../documents/editable';
 import { messages } from '../messages';
 import { LSPErrorCodes, ResponseError } from '../protocol-values';
 import { languageOf, type Session } from '../session';
@@ -75,7 +76,10 @@ async function renamable(
   const scope = await folderScope(session, document);
   const uses = nameUses(scope, document, position);
   if (uses === undefined) return undefined;
-  const refusal = renameRefusal(uses.here, uses.all, uses.cluster, scope.analysis);
+  const others = uses.all.map(({ at }) => at.block.path).filter((path) => path !== document.path);
+  const refusal =
+    whyNotEditable(scope.analysis, others) ??
+    renameRefusal(uses.here, uses.all, uses.cluster, scope.analysis);
   if (refusal !== undefined) return { problem: refusal };
   if (scope.leftOut > 0) return { problem: message(messages.folderTooLarge, { most: scopeMost }) };
   return { scope, uses };

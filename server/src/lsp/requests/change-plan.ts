@@ -26,7 +26,6 @@ export async function changePlan(
   const { path, uri } = document;
   const language = languageOf(session, uri);
   const deployed = readDeployed(params.deployed) ?? document.deployed;
-  await session.documents.settled(document);
   const { rollout } = params;
   const side = (which: 'before' | 'after') => withEdited(document.inputs, rollout?.edited ?? [], which);
   const today = rollout

@@ -29,11 +29,9 @@ export async function clusters(
   const { documents, settings } = session;
   // A file that is not open has a language too.
   if (documents.get(params.uri) === undefined) await settings.learn(params.uri);
-  const answer = await documents.borrow(params.uri, async (document) => {
-    // Nothing asks again for a closed file when its plan arrives late.
-    while (documents.awaitsFiles && !token.isCancellationRequested) await documents.settled(document);
-    return clustersOf(session, document, params, token);
-  });
+  const answer = await documents.borrow(params.uri, (document) =>
+    clustersOf(session, document, params, token),
+  );
   return answer ?? noClusters;
 }
 

@@ -15,7 +15,6 @@ export async function design(
   const { uri, plan = '', inputs, onlyForm, partialResultToken } = params;
   const document = uri === undefined ? unsaved(session, plan) : session.documents.get(uri);
   if (document === undefined) return null;
-  if (uri !== undefined) await session.documents.settled(document);
   if (token.isCancellationRequested) return null;
   const language = uri === undefined ? languageOfAll(session) : languageOf(session, uri);
   const asked = {

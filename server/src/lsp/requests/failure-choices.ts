@@ -24,10 +24,10 @@ const messages: Readonly<Record<MenuWord, Template>> = {
 };
 
 /** `regionwise/domains`: what can fail in a document's clusters, coarse to fine, and the questions that choose from it. */
-export async function failureChoices(session: Session, { uri }: DomainsParams): Promise<MenuAnswer> {
+export function failureChoices(session: Session, { uri }: DomainsParams): MenuAnswer {
   const document = session.documents.get(uri);
   if (document === undefined) return { domains: [] };
-  const { clusters } = await session.documents.settled(document);
+  const { clusters } = session.documents.read(document);
   const language = languageOf(session, uri);
   const domains = domainsOf(clusters);
   const problem = partOnly(clusters, language);

@@ -10,10 +10,10 @@ import { toWorkspaceEdit } from '../methods/fixes';
 import { languageOf, type Session } from '../session';
 
 /** `regionwise/newPlan`: the plan that belongs to a document's cluster, its text only where there is none yet. */
-export async function newPlan(session: Session, { uri, key }: NewPlanParams): Promise<NewPlanAnswer | null> {
+export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanAnswer | null {
   const document = session.documents.get(uri);
   if (document === undefined) return null;
-  const file = planFileOf(session, document, await session.documents.settled(document));
+  const file = planFileOf(session, document, session.documents.read(document));
   if (file === undefined) return null;
   const { cluster, uri: target, text: existing } = file;
   const text = existing ?? planDraft(cluster, languageOf(session, uri));

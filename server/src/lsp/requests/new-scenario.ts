@@ -26,7 +26,7 @@ export async function newScenario(session: Session, { uri }: ScenariosParams): P
 type Draft = ScenarioDraft & { readonly file: string };
 
 async function draftsOf(session: Session, document: OpenDocument): Promise<Draft[]> {
-  const { clusters, analysis, kind } = await session.documents.settled(document);
+  const { clusters, analysis, kind } = session.documents.read(document);
   // A scenario runs on the first whole cluster of the file that it names.
   const cluster = clusters.find(({ fragment }) => !fragment);
   if (cluster === undefined || kind === 'tiup-scale-out' || unanswerable(cluster, analysis) !== undefined)

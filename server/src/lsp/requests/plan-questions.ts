@@ -1,8 +1,10 @@
-import { formatIn, LineIndex, type Template } from '#core/base';
+import { formatIn, LineIndex, render, type Template } from '#core/base';
 import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
+import { refusingFile } from '#core/workspace';
 import type { PlanEdit, PlanQuestionsAnswer, PlanQuestionsParams } from '../../protocol/plan-questions';
 import type { OpenDocument, Reading } from '../documents/document';
+import { whyNotEditable } from '../documents/editable';
 import { messages as common } from '../messages';
 import { languageOf, type Session } from '../session';
 import { type PlanFile, planFileOf } from './new-plan';
@@ -21,21 +23,29 @@ const messages = {
 } satisfies Readonly<Record<string, Template>>;
 
 /** `regionwise/planQuestions`: the next question about a document's cluster, or the edit of its plan. */
-export async function planQuestions(
+export function planQuestions(
   session: Session,
   { uri, answers = {}, keys }: PlanQuestionsParams,
-): Promise<PlanQuestionsAnswer> {
+): PlanQuestionsAnswer {
   const document = session.documents.get(uri);
-  const file = document && planFileOf(session, document, await session.documents.settled(document));
-  return nextPlanStep(file, { answers, keys, language: languageOf(session, uri) });
+  const language = languageOf(session, uri);
+  if (document === undefined) return { message: common.saveWhole[language] };
+  const reading = session.documents.read(document);
+  return nextPlanStep(planFileOf(session, document, reading), reading, { answers, keys, language });
 }
 
 /** The same for a plan that is found already. */
 export function nextPlanStep(
   file: PlanFile | undefined,
+  { clusters: [cluster], analysis }: Reading,
   { answers, keys, language }: Omit<AskOptions, 'text'>,
 ): PlanQuestionsAnswer {
   const format = formatIn(language);
+  const refusal =
+    file === undefined
+      ? cluster && refusingFile(cluster, analysis)?.reason
+      : whyNotEditable(analysis, [file.path]);
+  if (refusal !== undefined) return { message: render(refusal, language) };
   if (file === undefined) return { message: format(common.saveWhole) };
   // Editors keep a byte order mark out of a document's positions.
   const before = file.text?.replace(/^\ufeff/, '');

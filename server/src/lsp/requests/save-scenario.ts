@@ -38,7 +38,7 @@ export async function saveScenario(
   if (document === undefined || uri.startsWith('untitled:')) return { problem: messages.unsaved[language] };
   if (!takesDown(run)) return { problem: messages.nothingDown[language] };
   const { path } = document;
-  const first = (await session.documents.settled(document)).clusters.find(({ fragment }) => !fragment);
+  const first = session.documents.read(document).clusters.find(({ fragment }) => !fragment);
 
   const simulate = async (what: Run): Promise<SimulateResult | { problem: string } | null> => {
     const asked = { ...what, path, language };

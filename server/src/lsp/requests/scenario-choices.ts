@@ -20,7 +20,7 @@ const labels = {
 export async function scenarioChoices(session: Session, { uri }: ScenariosParams): Promise<ScenariosAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { scenarios: [] };
-  const { kind, clusters, analysis } = await session.documents.settled(document);
+  const { kind, clusters, analysis } = session.documents.read(document);
   if (kind === 'scenario') return { scenarios: [fileChoice(uri, document.path, document.getText())] };
   const whole = clusters.filter(({ fragment }) => !fragment);
   if (whole.length === 0) return { scenarios: [] };

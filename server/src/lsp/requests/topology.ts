@@ -4,10 +4,10 @@ import type { Session } from '../session';
 import { subjectsOf } from '../work/subjects';
 
 /** `regionwise/topology`: the file of the cluster that a document is about. */
-export async function topology({ documents }: Session, { uri }: TopologyParams): Promise<TopologyAnswer> {
+export function topology({ documents }: Session, { uri }: TopologyParams): TopologyAnswer {
   const document = documents.get(uri);
   if (document === undefined) return null;
-  const { clusters, analysis } = await documents.settled(document);
+  const { clusters, analysis } = documents.read(document);
   if (clusters.length > 0) return { uri };
   const scenario = document.file?.read.scenario;
   const path = (scenario && namedTopologies(uri, scenario)[0]?.path) ?? document.path;

@@ -35,7 +35,7 @@ export async function whatIf(
   const document = session.documents.get(uri);
   if (document === undefined) return null;
   const language = languageOf(session, uri);
-  const reading = await session.documents.settled(document);
+  const reading = session.documents.read(document);
   if (token.isCancellationRequested) return null;
   const clusters = [...reading.clusters, ...reading.analysis.clusters];
   const found = clusters.find((one) => id === undefined || clusterId(one) === id);

@@ -1,8 +1,9 @@
 import { type Language, render } from '#core/base';
 import type { Analysis } from '#core/check';
 import type { Cluster } from '#core/input';
+import { statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
-import { unanswerable, unfilled } from '#core/workspace';
+import { refusingFile, unanswerable, unfilled, unreadHeadline } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
 import { messages } from '../messages';
 
@@ -15,7 +16,7 @@ export interface LensAnswer {
   readonly tab: ReportTab;
 }
 
-/** What stands in place of every answer where a cluster is a template, or too large. */
+/** Returns what stands in place of every answer where a file cannot be read, or a cluster is a template or too large. */
 export function refusalOf(
   cluster: Cluster,
   analysis: Analysis,
@@ -24,6 +25,10 @@ export function refusalOf(
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
   const sentence = render(problem, language);
-  const title = (unfilled(cluster, analysis) ? messages.notFilledIn : messages.tooLarge)[language];
+  const unread = refusingFile(cluster, analysis);
+  const title =
+    unread === undefined
+      ? (unfilled(cluster, analysis) ? messages.notFilledIn : messages.tooLarge)[language]
+      : `${statusMarks.unknown} ${render(unreadHeadline(unread), language)}`;
   return { titles: [title, '?'], markdown: inlineMarkdown(sentence), tab: 'overview', sentence };
 }

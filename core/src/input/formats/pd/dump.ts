@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
+import { isBinary } from '../../../base/text/binary';
 import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
 import { parseJson } from '../../../base/text/json/json';
 import { type LongText, wholeText } from '../../../base/text/tree/long-text';
@@ -32,6 +33,8 @@ export interface Dump {
   readonly place: Place;
   /** Absent where the file is no dump, or a broken one. */
   readonly contents?: DumpContents;
+  /** The file is valid JSON that no command of pd-ctl prints. */
+  readonly isForeign?: true;
   readonly findings: readonly Finding[];
 }
 
@@ -49,13 +52,16 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   if (content === undefined || content === 'one') {
     const contents = contentsByName(wanted, text.slice(from));
     if (contents !== undefined) return { path, place, contents, findings: [] };
-    const problem = refusal(block, from, content, wanted);
-    return problem === undefined ? tells() : tells(problem);
+    const problem = refusal(block, from, content, wanted ?? partByName(path));
+    if (problem === undefined) return tells();
+    return { ...tells(problem), ...(problem.message.template === messages.noDump && { isForeign: true }) };
   }
   const { contents, fault, findings } = contentsOf(content, block, from, whole);
   if (fault !== undefined) return tells(broken(block, fault, content));
   // An empty `regions/check/miss-peer` is good news, and `regions/count` never has a list.
   if (content === 'regions' && contents === undefined && wanted === undefined) return tells();
+  if (contents === undefined && findings.length === 0 && wanted !== undefined)
+    return tells(dumpFinding([dumpCode.empty, 'warning'], place, messages.emptyList));
   const surprise =
     wanted === undefined || wanted === content
       ? []
@@ -71,6 +77,11 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
     ...(contents === undefined ? {} : { contents }),
     findings: [...surprise, ...findings],
   };
+}
+
+/** These two files hold a part of PD's settings. They are not the usual dump of the settings, which outranks them. */
+function partByName(path: string): DumpKind | undefined {
+  return /(?:^|\/)(?:replication|schedule)\.json$/i.test(path) ? 'config' : undefined;
 }
 
 /** Replies that have a meaning only together with the question. */
@@ -98,6 +109,8 @@ function refusal(
   if (first === '') {
     return dumpFinding([dumpCode.empty, 'error'], { block, from: 0, to: 0 }, messages.emptyFile, { command });
   }
+  if (isBinary(text))
+    return dumpFinding([dumpCode.broken, 'error'], { block, from: 0, to: 0 }, messages.binary, { command });
   // PD's errors begin like a list: `[500] "…"`, `[PD:apiutil:…]`.
   if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
     const line = first.split('\n', 1)[0] ?? '';

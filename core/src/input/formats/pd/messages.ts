@@ -16,6 +16,10 @@ export const messages = {
     en: 'This is not a dump but a message of pd-ctl: “{text}”. Take the dump again with `{command}`.',
     'zh-cn': '这不是转储，而是 pd-ctl 的提示：“{text}”。请重新执行 `{command}`。',
   },
+  binary: {
+    en: 'This file is binary, for example an archive. Unpack it, or take the dump again with `{command}`.',
+    'zh-cn': '这是二进制文件（例如压缩包）。请先解压，或重新执行 `{command}`。',
+  },
   notBootstrapped: {
     en: 'PD answered “{text}”: no TiKV has joined it yet. Start TiKV, or ask the PD of the right cluster, and run `{command}` again.',
     'zh-cn':

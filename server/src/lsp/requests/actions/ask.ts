@@ -16,7 +16,8 @@ export function askAction(
 ): ReportActionAnswer {
   const { session, document, reading, cluster, language } = target;
   if (cluster === undefined) return { message: outdated[language] };
-  const file = planFileOf(session, document, { ...reading, clusters: [cluster, ...reading.clusters] });
-  const next = nextPlanStep(file, { answers, keys, language });
+  const about = { ...reading, clusters: [cluster, ...reading.clusters] };
+  const file = planFileOf(session, document, about);
+  const next = nextPlanStep(file, about, { answers, keys, language });
   return 'edit' in next ? editAnswer(target, [{ path: file?.path ?? '', ...next.edit }], words) : next;
 }

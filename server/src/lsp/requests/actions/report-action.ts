@@ -14,14 +14,14 @@ const unknownAction: Template = {
 };
 
 /** `regionwise/reportAction`: the next question or the edit for a button of the report. */
-export async function reportAction(
+export function reportAction(
   session: Session,
   { uri, cluster: id, action, answers = {} }: ReportActionParams,
-): Promise<ReportActionAnswer> {
+): ReportActionAnswer {
   const language = languageOf(session, uri);
   const document = session.documents.get(uri);
   if (document === undefined) return { message: outdated[language] };
-  const reading = await session.documents.settled(document);
+  const reading = session.documents.read(document);
   // The report of a scenario shows a cluster of another file.
   const clusters = [...reading.clusters, ...reading.analysis.clusters];
   const cluster = clusters.find((one) => id === undefined || clusterId(one) === id);

@@ -1,0 +1,53 @@
+/** Turns what the reader found into a file for the core. */
+
+import { limits, type Message, message, type Template } from '#core/base';
+import { type InputFile, isDumpName, isPlanName } from '#core/workspace';
+import type { FileRead, Unreadable } from './read-text';
+
+const mebibyte = 1024 * 1024;
+
+/** Only a dump of Regions is ever longer, and `--state` reads that piece by piece. */
+export const dumpBytesMost = 64 * mebibyte;
+
+export const fileMessages = {
+  unreadable: {
+    en: '{path}: cannot be read ({reason})',
+    'zh-cn': '{path}：无法读取（{reason}）',
+  },
+  folder: {
+    en: '{path}: cannot be read, because it is a folder',
+    'zh-cn': '{path}：是目录，无法读取',
+  },
+  tooLarge: {
+    en: '{path}: {size} MiB is more than the {limit} MiB that an input file may have',
+    'zh-cn': '{path}：大小为 {size} MiB，超过输入文件的上限 {limit} MiB',
+  },
+} satisfies Record<string, Template>;
+
+/** Returns the size up to which a file beside a topology is read. */
+export function bytesMostOf(path: string): number {
+  return isDumpName(path) ? dumpBytesMost : limits.fileLength;
+}
+
+/**
+ * Returns a file that was found beside another. A plan or a dump that cannot be read is kept with the reason, because the
+ * answer would be wrong without it. Any other unreadable file is left out.
+ */
+export function companionFile(path: string, read: FileRead | undefined): InputFile | undefined {
+  if (read === undefined) return undefined;
+  if ('text' in read) return { path, ...read };
+  if (!isPlanName(path) && !isDumpName(path)) return undefined;
+  return { path, text: '', unreadable: whyUnreadable(path, read, bytesMostOf(path)) };
+}
+
+/** Names the file and the cause. `bytesMost` is the limit that it was read with. */
+export function whyUnreadable(path: string, { unreadable, bytes }: Unreadable, bytesMost: number): Message {
+  if (bytes !== undefined)
+    return message(fileMessages.tooLarge, {
+      path,
+      size: Math.ceil(bytes / mebibyte),
+      limit: bytesMost / mebibyte,
+    });
+  const template = unreadable === 'EISDIR' ? fileMessages.folder : fileMessages.unreadable;
+  return message(template, { path, reason: unreadable });
+}

@@ -1,0 +1,50 @@
+/** Holds a request back until the plan, the dumps and the other files of its document have been read. */
+
+import type { CancellationToken } from 'vscode-languageserver';
+import type { Session } from './session';
+
+export type Handler<P, R> = (session: Session, params: P, token: CancellationToken) => R | Promise<R>;
+
+/** The requests whose answer may edit a closed file. Not every change on a disk is reported, so they read it again. */
+export const editingMethods: ReadonlySet<string> = new Set([
+  'codeAction',
+  'codeAction/resolve',
+  'rename',
+  'executeCommand',
+  'regionwise/reportAction',
+  'regionwise/planQuestions',
+  'regionwise/newPlan',
+]);
+
+/** The places where a request names its document. Lenses and code actions carry it in `data`. */
+interface Addressed {
+  readonly textDocument?: { readonly uri?: string };
+  readonly uri?: string;
+  readonly data?: { readonly uri?: string };
+  readonly position?: unknown;
+  readonly range?: unknown;
+}
+
+/**
+ * Wraps the handler of a request. A request that names no document waits for the files of all open ones. If nothing is
+ * being read, the handler runs at once. `outdated` answers a question about a position in a text that changed during the wait.
+ */
+export function gated<P, R>(
+  session: Session,
+  method: string,
+  outdated: (params: P) => R,
+  handle: Handler<P, R>,
+): (params: P, token: CancellationToken) => Promise<R> {
+  const { documents } = session;
+  return async (params, token) => {
+    const { textDocument, uri, data, position, range }: Addressed = params ?? {};
+    const named = textDocument?.uri ?? uri ?? data?.uri;
+    const own = named === undefined ? documents.all() : [documents.get(named) ?? []].flat();
+    const revision = own[0]?.revision;
+    if (editingMethods.has(method)) for (const document of own) documents.readAgain(document);
+    const waiting = own.filter((document) => documents.awaitsFiles(document));
+    if (waiting.length > 0) await Promise.all(waiting.map((document) => documents.settled(document)));
+    const isAboutPlace = textDocument !== undefined && (position ?? range) !== undefined;
+    return isAboutPlace && own[0]?.revision !== revision ? outdated(params) : handle(session, params, token);
+  };
+}

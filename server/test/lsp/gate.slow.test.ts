@@ -1,0 +1,76 @@
+import { strict as assert } from 'node:assert';
+import { Companions } from '#server/lsp/documents/companions';
+import { LanguageClient } from './language-client';
+import { servedMethods } from './served-methods';
+import { healthy } from './topologies';
+
+const lifeCycle = ['initialize', 'initialized', 'shutdown', 'exit'];
+const isNotification = (method: string) => /\/did[A-Z]|^regionwise\/trust$/.test(method);
+
+describe('language server: a request right after a document is opened', () => {
+  for (const slow of ['topology.plan.yaml', 'state/store.json']) {
+    it(`is not answered before ${slow} has been read, whatever its method`, async () => {
+      const methods = (await servedMethods()).filter(
+        (one) => !lifeCycle.includes(one) && !isNotification(one),
+      );
+      assert.ok(methods.includes('regionwise/report') && methods.includes('regionwise/simulate'));
+      let release = () => {};
+      const held = new Promise<void>((resolve) => {
+        release = resolve;
+      });
+      const client = await LanguageClient.ready({
+        files: new Map([['file:///slow/topology.plan.yaml', 'workload: { data: 10 GB }\n']]),
+        beforeRead: (uri) => (uri === `file:///slow/${slow}` ? held : undefined),
+      });
+      const other = client.openAt('file:///other/topology.yaml', healthy);
+      const uri = client.openAt('file:///slow/topology.yaml', healthy);
+      const answered: string[] = [];
+      // Nearly every handler would answer these at once, most of them with an error or with nothing.
+      const params = { uri, textDocument: { uri }, data: { uri }, position: { line: 0, character: 0 } };
+      const requests = methods.map((method) =>
+        client.request(method, params).finally(() => answered.push(method)),
+      );
+      // Another document does not wait, although its report takes far longer than most of those answers.
+      await client.request('regionwise/report', { uri: other });
+      assert.deepEqual(answered, []);
+      release();
+      await Promise.allSettled(requests);
+      assert.equal(await client.stop(), 0);
+    });
+  }
+});
+
+describe('a plan whose read takes too long', () => {
+  it('counts as unreadable until it arrives', async () => {
+    const timers: (() => void)[] = [];
+    const host = {
+      defer: () => {},
+      after: (_: number, task: () => void) => void timers.push(task),
+      nowMs: () => 0,
+      today: () => '2027-01-01',
+    };
+    let arrive = (_: { text: string }) => {};
+    const read = new Promise<{ text: string }>((resolve) => {
+      arrive = resolve;
+    });
+    const companions = new Companions(
+      host,
+      () => read,
+      () => {},
+    );
+    const uri = 'file:///a.plan.yaml';
+    companions.learn({ uri, path: 'a.plan.yaml', named: false });
+    for (const task of timers) task();
+    await companions.waitFor(uri);
+    assert.deepEqual(
+      [companions.get(uri)?.unreadable?.args.reason, companions.waitFor(uri)],
+      ['ETIMEDOUT', undefined],
+    );
+    arrive({ text: 'version: v8.5.0' });
+    await new Promise(setImmediate);
+    assert.deepEqual(
+      [companions.get(uri)?.unreadable, companions.get(uri)?.getText()],
+      [undefined, 'version: v8.5.0'],
+    );
+  });
+});
