@@ -1,4 +1,5 @@
-import { retentionSize, retentionTime } from '../../input/formats/tiup/retention';
+import { asScalar, find } from '../../base/text/tree/walk';
+import { retentionSize, retentionTime, retentionTimeField } from '../../input/formats/tiup/retention';
 import { pdAndTiDB } from '../example';
 import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
@@ -14,11 +15,11 @@ export const retention: Rule = {
   severity: 'warning',
   title: { en: 'A retention that TiUP does not take', 'zh-cn': 'TiUP 不采用的监控数据保留设置' },
   why: {
-    en: 'TiUP accepts `storage_retention` in whole days, `15d`, and `storage_retention_size` as a whole \
+    en: 'TiUP accepts `storage_retention_time` and the older `storage_retention` in whole days, `15d`, and `storage_retention_size` as a whole \
 number with a unit, `50GB`. It silently replaces anything else: the time by 30 days, the size by no limit. \
 If a size is set, the start script does not pass the time (information).',
     'zh-cn':
-      'TiUP 只接受以整天表示的 `storage_retention`（如 `15d`）和带单位的整数 `storage_retention_size`（如 `50GB`）。其他写\
+      'TiUP 只接受以整天表示的 `storage_retention_time` 或旧字段 `storage_retention`（如 `15d`）和带单位的整数 `storage_retention_size`（如 `50GB`）。其他写\
 法会被静默替换：时间按 30 天，大小按不限制。设置了大小时，启动脚本不会再包含保留时间（提示）。',
   },
   sources: [
@@ -31,7 +32,8 @@ If a size is set, the start script does not pass the time (information).',
   check: function* (cluster, context) {
     for (const { section, node } of instancesOf(cluster, context)) {
       if (section.component !== 'prometheus') continue;
-      const time = writtenIn(node, 'storage_retention');
+      const field = retentionTimeField((name) => asScalar(find(node, name)?.value)?.text);
+      const time = writtenIn(node, field);
       const size = writtenIn(node, 'storage_retention_size');
       if (time !== undefined && retentionTime(time.text) !== time.text.trim()) {
         yield { at: time, template: messages.time, args: { value: time.text } };
@@ -44,7 +46,7 @@ If a size is set, the start script does not pass the time (information).',
           at: time,
           severity: 'information',
           template: messages.both,
-          fixes: removalFix(node, 'storage_retention'),
+          fixes: removalFix(node, field),
           related: [related(size, { en: 'The size.', 'zh-cn': '大小限制。' })],
         };
       }

@@ -6,7 +6,7 @@ import { parseReadableSize } from '../../../base/units/bytes';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
 import { daysOf, keptDays } from '../../../input/formats/operator/monitors';
-import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
+import { retentionSize, retentionTime, retentionTimeField } from '../../../input/formats/tiup/retention';
 import type { Action } from '../../actions/action';
 import type { Edits } from '../deployer';
 import type { Difference } from '../difference/difference';
@@ -57,7 +57,7 @@ function ofServer(cluster: Cluster, id: string): Retention {
   const instance = cluster.instances.find((one) => one.id === id);
   const text = (name: string) => String((instance && deployedAs(cluster, instance))?.values[name] ?? '');
   const bytes = parseReadableSize(retentionSize(text('storage_retention_size')));
-  const time = retentionTime(text('storage_retention_time') || text('storage_retention'));
+  const time = retentionTime(text(retentionTimeField(text)));
   return bytes ? { days: noLimit, bytes } : { days: daysOf(time), bytes: noLimit };
 }
 

@@ -2,6 +2,11 @@
 
 const daysByDefault = '30d';
 
+/** Returns the field that TiUP takes the time from. The deprecated one counts only if the new one is empty. */
+export function retentionTimeField(textOf: (field: string) => string | undefined): string {
+  return textOf('storage_retention_time') ? 'storage_retention_time' : 'storage_retention';
+}
+
 /** Whole days from 1; anything else is thirty days, without a word. */
 export function retentionTime(text: string): string {
   const trimmed = text.trim();

@@ -9,7 +9,7 @@ import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
 import { keptDays } from '../../../input/formats/operator/monitors';
-import { retentionSize, retentionTime } from '../../../input/formats/tiup/retention';
+import { retentionSize, retentionTime, retentionTimeField } from '../../../input/formats/tiup/retention';
 import type { DiskPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import type { Demand } from '../demand';
@@ -66,7 +66,7 @@ export function ownPartsReader(demand: Demand, month: number): (instance: Instan
 function metricsParts(sheet: Sheet, { node }: Instance): DiskPart[] {
   const written = (key: string) => asScalar(find(asMap(node), key)?.value)?.text;
   const size = parseReadableSize(retentionSize(written(sizeKey) ?? ''));
-  const time = written('storage_retention_time') ?? written('storage_retention');
+  const time = written(retentionTimeField(written));
   const seconds = Number.parseInt(retentionTime(time ?? ''), 10) * daySeconds;
   const retention = value(seconds, time === undefined ? tiupDefault : sources.topology);
   const samples = size
