@@ -1,9 +1,20 @@
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import { configEntries } from '../../input/config/walk';
-import { setByTiUP } from '../../input/schemas/config/reactions';
+import { fieldBehindFlag } from '../../input/schemas/config/reactions';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { eachMap, exampleWith, programName } from './judge';
+
+const messages = {
+  ofField: {
+    en: '{key} has no effect: TiUP overrides it when it starts {program}. Set {field} of the instance instead.',
+    'zh-cn': '{key} 不起作用：TiUP 启动 {program} 时会以命令行参数覆盖它。请改为设置实例的 {field}。',
+  },
+  ofTopology: {
+    en: '{key} has no effect: TiUP starts {program} with the value that follows from the topology.',
+    'zh-cn': '{key} 不起作用：TiUP 启动 {program} 时会根据拓扑自动指定。',
+  },
+};
 
 export const setByDeployer: Rule = {
   code: 'config/set-by-deployer',
@@ -29,15 +40,13 @@ conflicting ports and directories look there too.',
   check: eachMap(function* (config) {
     if (config.deployer !== 'tiup') return;
     for (const entry of configEntries(config.map)) {
-      if (entry.value?.kind !== 'scalar' || !setByTiUP(config.component, entry.key)) continue;
+      const field = fieldBehindFlag(config.component, entry.key);
+      if (entry.value?.kind !== 'scalar' || field === undefined) continue;
       const edits = removeBranch(entry.map, entry.pair);
       yield {
         at: entry.pair.key,
-        template: {
-          en: '{key} has no effect: TiUP starts {program} with a flag for it, made of the instance.',
-          'zh-cn': '{key} 不起作用：TiUP 启动 {program} 时会按实例的设置以命令行参数指定。',
-        },
-        args: { key: entry.key, program: programName(config.component) },
+        template: field === '' ? messages.ofTopology : messages.ofField,
+        args: { key: entry.key, program: programName(config.component), field },
         tags: ['unnecessary'],
         fixes:
           edits.length === 0

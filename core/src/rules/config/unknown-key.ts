@@ -11,9 +11,10 @@ import {
 } from '../../input/schemas/config/catalogue';
 import { isComplete, refusesUnknown } from '../../input/schemas/config/reactions';
 import { choiceFix, safeFix } from '../messages';
-import type { Rule, Violation } from '../rule';
+import type { Fix, Rule, Violation } from '../rule';
 import { eachMap, exampleWith, programName, unknownSeverity } from './judge';
 import { renameEdits } from './renamed';
+import { capacityFixes, dirsOfCapacity } from './tiflash-capacity';
 import { removalFixes } from './value-fixes';
 
 export const unknownKey: Rule = {
@@ -98,6 +99,10 @@ const messages = {
     'zh-cn': '{program} 没有配置项 {key}：不起作用。',
   },
   meant: { en: ' Did you mean {meant}?', 'zh-cn': '是否应为 {meant}？' },
+  meantCapacity: {
+    en: ' Did you mean {meant}? It takes a list of bytes, one for each entry of the `dir` beside it, which must be set too.',
+    'zh-cn': '是否应为 {meant}？它需要以字节为单位的列表，与同级的 `dir` 逐项对应，且必须同时设置 `dir`。',
+  },
   elsewhere: { en: ' {other} has it.', 'zh-cn': '{other} 有此配置项。' },
   rename: { en: 'Rename {key} to {meant}', 'zh-cn': '将 {key} 改为 {meant}' },
 };
@@ -121,12 +126,19 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
       : configComponents.find((each) => each !== component && configKeys(each).has(key));
   const refused = refusesUnknown(config, key);
   const stated = refused ? (component === 'tiflash' ? messages.profile : messages.refused) : messages.ignored;
+  const capacityDirs = meant === undefined ? undefined : dirsOfCapacity(meant, entry, config);
+  const question = capacityDirs === undefined ? messages.meant : messages.meantCapacity;
   const more =
-    other !== undefined ? messages.elsewhere : meant !== undefined ? messages.meant : { en: '', 'zh-cn': '' };
+    other !== undefined ? messages.elsewhere : meant !== undefined ? question : { en: '', 'zh-cn': '' };
   const isThere = configEntries(config.map).some((each) => each.key === meant);
   const make = sectioned !== undefined || (meant !== undefined && surely(key, meant)) ? safeFix : choiceFix;
-  const edits =
-    meant === undefined || other !== undefined || isThere ? [] : renameEdits(entry, meant, config);
+  const renameFixes = (): readonly Fix[] => {
+    if (meant === undefined || other !== undefined || isThere) return [];
+    if (capacityDirs !== undefined) return capacityFixes(entry, meant, capacityDirs, config);
+    const edits = renameEdits(entry, meant, config);
+    return edits.length === 0 ? [] : [make(messages.rename, { key, meant }, edits)];
+  };
+  const fixes = renameFixes();
   return {
     at: pair.key,
     template: { en: stated.en + more.en, 'zh-cn': stated['zh-cn'] + more['zh-cn'] },
@@ -137,11 +149,6 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
       other: other === undefined ? '' : programName(other),
     },
     severity: unknownSeverity(config, key),
-    fixes:
-      edits.length === 0
-        ? other === undefined
-          ? removalFixes({ entry }, config)
-          : []
-        : [make(messages.rename, { key, meant: meant ?? '' }, edits)],
+    fixes: fixes.length > 0 || other !== undefined ? fixes : removalFixes({ entry }, config),
   };
 }

@@ -74,42 +74,46 @@ export function isComplete(component: ConfigComponent, key: string): boolean {
   }
 }
 
-/** What TiUP's start scripts give as flags, which win over the file. */
-const byFlags: Readonly<Partial<Record<ConfigComponent, readonly string[]>>> = {
-  pd: [
-    'name',
-    'data-dir',
-    'client-urls',
-    'advertise-client-urls',
-    'peer-urls',
-    'advertise-peer-urls',
-    'initial-cluster',
-    'log.file.filename',
-  ],
-  tikv: [
-    'server.addr',
-    'server.advertise-addr',
-    'server.status-addr',
-    'server.advertise-status-addr',
-    'storage.data-dir',
-    'pd.endpoints',
-    'log.file.filename',
-    'log-file',
-  ],
-  tidb: [
-    'host',
-    'port',
-    'path',
-    'store',
-    'advertise-address',
-    'status.status-port',
-    'log.file.filename',
-    'log.slow-query-file',
-  ],
-  ticdc: ['addr', 'advertise-addr', 'data-dir', 'log-file'],
+/**
+ * The keys that TiUP's start scripts give as flags, which win over the file. Each has the field of the instance that the flag is
+ * made of, or '' where TiUP makes it of the whole topology.
+ */
+const byFlags: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, string>>>>> = {
+  pd: {
+    name: 'name',
+    'data-dir': 'data_dir',
+    'client-urls': 'client_port',
+    'advertise-client-urls': 'advertise_client_addr',
+    'peer-urls': 'peer_port',
+    'advertise-peer-urls': 'advertise_peer_addr',
+    'initial-cluster': '',
+    'log.file.filename': 'log_dir',
+  },
+  tikv: {
+    'server.addr': 'port',
+    'server.advertise-addr': 'advertise_addr',
+    'server.status-addr': 'status_port',
+    'server.advertise-status-addr': 'advertise_status_addr',
+    'storage.data-dir': 'data_dir',
+    'pd.endpoints': '',
+    'log.file.filename': 'log_dir',
+    'log-file': 'log_dir',
+  },
+  tidb: {
+    host: 'listen_host',
+    port: 'port',
+    path: '',
+    store: '',
+    'advertise-address': 'advertise_address',
+    'status.status-port': 'status_port',
+    'log.file.filename': 'log_dir',
+    'log.slow-query-file': 'log_dir',
+  },
+  ticdc: { addr: 'port', 'advertise-addr': 'host', 'data-dir': 'data_dir', 'log-file': 'log_dir' },
 };
 
-/** TiUP sets the key itself when it starts the program. */
-export function setByTiUP(component: ConfigComponent, key: string): boolean {
-  return byFlags[component]?.includes(key) ?? false;
+/** Returns the field of the instance that TiUP sets a key from: '' if there is none, undefined if TiUP does not set the key. */
+export function fieldBehindFlag(component: ConfigComponent, key: string): string | undefined {
+  const fields = byFlags[component] ?? {};
+  return Object.hasOwn(fields, key) ? fields[key] : undefined;
 }

@@ -1,0 +1,48 @@
+/**
+ * The fix for one size under a misspelt name of TiFlash's capacities. TiFlash wants a list of bytes there, and does not start
+ * unless a list of directories of the same length stands beside it. Source: TiFlash, StorageConfigParser.cpp.
+ */
+
+import { editsOverlap, setValue } from '../../base/text/edit/edit';
+import { setTomlValue } from '../../base/text/edit/toml-edit';
+import { asScalar } from '../../base/text/tree/walk';
+import type { ConfigMap } from '../../input/config/maps';
+import { sizeBytes } from '../../input/config/value';
+import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { tomlHostOf } from '../../input/formats/operator/config/config';
+import { choiceFix } from '../messages';
+import type { Fix } from '../rule';
+import { renameEdits } from './renamed';
+
+const title = { en: 'Replace {key} with {to}: [{bytes}]', 'zh-cn': '将 {key} 替换为 {to}: [{bytes}]' };
+
+/** Returns the key of the directories that `to` limits, if `to` is a list of capacities and the entry has a single value. */
+export function dirsOfCapacity(
+  to: string,
+  { value }: ConfigEntry,
+  { component }: ConfigMap,
+): string | undefined {
+  const isList = component === 'tiflash' && /^storage\.(?:main|latest)\.capacity$/.test(to);
+  return isList && value?.kind === 'scalar' ? to.replace(/capacity$/, 'dir') : undefined;
+}
+
+/** Returns the fix that writes the name and the list. There is none unless the same map names exactly one directory. */
+export function capacityFixes(
+  entry: ConfigEntry,
+  to: string,
+  dirsKey: string,
+  config: ConfigMap,
+): readonly Fix[] {
+  const dirs = configEntries(config.map).find(({ key }) => key === dirsKey)?.value;
+  const bytes = sizeBytes(asScalar(entry.value)?.text ?? '', config);
+  const renamed = renameEdits(entry, to, config);
+  if (dirs?.kind !== 'sequence' || dirs.items.length !== 1 || bytes === undefined) return [];
+  const host = tomlHostOf(config.map);
+  const listed =
+    host === undefined
+      ? setValue(entry.map, entry.pair, [bytes])
+      : setTomlValue(host, entry.key.split('.'), [bytes]);
+  const clash = listed.some((one) => renamed.some((other) => editsOverlap(one, other)));
+  if (renamed.length === 0 || listed.length === 0 || clash) return [];
+  return [choiceFix(title, { key: entry.key, to, bytes }, [...renamed, ...listed])];
+}
