@@ -9,6 +9,7 @@ import { levelName, partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
+import { stopsService } from '../../model/results/state';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell } from './failure-cells';
 import { left, ownCommand, type SummaryOptions, summaryOf } from './parts';
@@ -30,6 +31,7 @@ const messages = {
   example: { en: 'Example', 'zh-cn': '示例' },
   one: { en: 'one {level}', 'zh-cn': '1 个 {level}' },
   two: { en: 'two {level}s', 'zh-cn': '2 个 {level}' },
+  twoTikv: { en: 'two TiKV {level}s', 'zh-cn': '2 个 TiKV {level}' },
   simulate: { en: 'See what happens when {domain} fails.', 'zh-cn': '模拟 {domain} 故障，查看其影响。' },
   size: { en: 'Find out how many nodes the load needs.', 'zh-cn': '计算该负载需要多少节点。' },
   why: {
@@ -129,10 +131,20 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
   );
   const pairs = survived
     .filter(({ two }, at) => at === 0 || two?.bad === 0)
-    .flatMap((level) => row(messages.two, level, level.two));
+    .flatMap((level) => [
+      ...row(messages.two, level, level.two),
+      ...row(messages.twoTikv, level, worstOfStores(level)),
+    ]);
   const shown =
     singles.length > rowsMost ? [...singles.slice(0, rowsMost - 1), ...singles.slice(-1)] : singles;
   return [...shown, ...pairs].slice(0, rowsMost);
+}
+
+/** Returns the worst pair that takes only data offline, if the worst of all pairs hides it by stopping PD or TiDB. */
+function worstOfStores({ name, failures, two }: Level): WorstFailure | undefined {
+  if (two === undefined || two.example.lost > 0 || !stopsService(two.example.service)) return undefined;
+  const ofData = failures.filter(({ unavailable, service }) => unavailable > 0 && !stopsService(service));
+  return levelSummary({ level: name, count: 0, failures: ofData }).two;
 }
 
 const repairRanks = [undefined, 'ok', 'unknown', 'warning', 'failed'];
