@@ -25,6 +25,7 @@ import {
   type Workspace,
 } from '../workspace/workspace';
 import { crossClusterFindings } from './cross-cluster';
+import { withHabitsJoined } from './habits';
 import { scenarioFindings } from './scenarios';
 import { settingsFindings } from './settings-findings';
 import { restsOnTemplate } from './templates';
@@ -130,7 +131,7 @@ function linesOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex 
   return kept ?? new LineIndex(file.parsed.text, file.parsed.whole);
 }
 
-/** Findings by file, without those that a comment silences or that were told before. */
+/** Findings by file, without those that a comment silences or that were told before. Each habit is one finding. */
 function sortOut(
   workspace: Workspace,
   all: readonly Finding[],
@@ -152,7 +153,7 @@ function sortOut(
     const bySettings = silencedBySettings(file.governed, workspace.settings, today);
     const findings = found.filter((finding) => !byComment(finding) && !bySettings(finding));
     silenced += found.length - findings.length;
-    byFile.set(file.path, findings);
+    byFile.set(file.path, withHabitsJoined(findings));
   }
   return { byFile, silenced };
 }

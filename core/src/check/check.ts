@@ -1,5 +1,5 @@
 import { anchorOf } from '../base/findings/anchor';
-import type { Edit, Finding, Fix } from '../base/findings/finding';
+import type { Edit, Finding, Fix, Related } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
 import { render } from '../base/messages/message';
 import type { Range } from '../base/text/tree/lines';
@@ -22,10 +22,9 @@ export function toCheckResult(analysis: Analysis): CheckResult {
     .map((file) => ({
       path: file.path,
       kind: file.read.kind,
-      findings: (analysis.byFile.get(file.path) ?? []).map((finding) => ({
-        ...toFindingResult(finding, analysis),
-        anchor: anchorOf(finding.at, file.parsed, file.read.kind === 'sql'),
-      })),
+      findings: (analysis.byFile.get(file.path) ?? []).map((finding) =>
+        toFindingResult(finding, analysis, (at) => anchorOf(at, file.parsed, file.read.kind === 'sql')),
+      ),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
   return {
@@ -40,10 +39,18 @@ export function toCheckResult(analysis: Analysis): CheckResult {
   };
 }
 
-/** One finding in the reader's language, with ranges as the Language Server Protocol has them. */
-export function toFindingResult(finding: Finding, analysis: Analysis): FindingResult {
+/** One finding in the reader's language, with ranges as the Language Server Protocol has them. `anchorAt` adds anchors. */
+export function toFindingResult(
+  finding: Finding,
+  analysis: Analysis,
+  anchorAt?: (at: Place) => string,
+): FindingResult {
   const { code, severity, upstreamPath, topic, tags } = finding;
   const format = (message: Finding['message']) => render(message, analysis.language);
+  const hashesOf = ({ at, message }: Related) => ({
+    fingerprint: fingerprint({ ...finding, message }),
+    ...(anchorAt && { anchor: anchorAt(at) }),
+  });
   return {
     code,
     severity,
@@ -53,9 +60,10 @@ export function toFindingResult(finding: Finding, analysis: Analysis): FindingRe
       path: related.at.block.path,
       range: rangeOf(related.at, analysis),
       message: format(related.message),
+      ...(related.isRepeat && { repeat: hashesOf(related) }),
     })),
     fixes: finding.fixes.filter(({ edits }) => edits.length > 0).map((fix) => toFixResult(fix, analysis)),
-    fingerprint: fingerprint(finding),
+    ...hashesOf(finding),
     ...(upstreamPath === undefined ? {} : { upstreamPath }),
     ...(topic === undefined ? {} : { topic }),
     ...(tags === undefined ? {} : { tags }),

@@ -3,7 +3,7 @@
  * file, a code and two hashes, never a line or a word of the file: lines move, and a file may hold secrets.
  */
 import { groupBy } from '../base/collections/maps';
-import type { BaselineEntry, CheckedFile, CheckResult, FindingResult } from '../model/results/results';
+import type { BaselineEntry, CheckResult, FindingResult } from '../model/results/results';
 import { countBySeverity } from '../model/results/severity';
 
 const baselineSchema = 'regionwise/baseline/1';
@@ -20,7 +20,7 @@ export type BaselinePath = (path: string) => string;
 export function baselineOf(result: CheckResult, within: BaselinePath): Baseline {
   const entries = new Map<string, BaselineEntry>();
   for (const file of result.files) {
-    for (const finding of file.findings) {
+    for (const finding of file.findings.flatMap(placesOf)) {
       const entry = entryOf(within(file.path), finding);
       const known = entries.get(keyOf(entry));
       entries.set(keyOf(entry), { ...entry, count: (known?.count ?? 0) + 1 });
@@ -69,28 +69,55 @@ export function withoutKnown(
   isGone: (path: string) => boolean,
 ): CheckResult {
   const left = baseline.findings.map((entry) => ({ ...entry }));
-  let { files } = result;
+  // Each place of a habit is judged by itself, so that a new place is reported although the others are known.
+  const known = new Set<FindingResult>();
+  const placed = result.files.map((file) => ({ file, habits: file.findings.map(placesOf) }));
   for (const { key, applies } of matchers) {
     const candidates = groupBy(
       left.filter((entry) => entry.count > 0 && applies(entry)),
       key,
     );
-    files = files.map((file) => {
+    for (const { file, habits } of placed) {
       const path = within(file.path);
-      const findings = file.findings.filter((finding) => {
-        const entry = candidates.get(key(entryOf(path, finding)))?.find(({ count }) => count > 0);
-        if (entry !== undefined) entry.count--;
-        return entry === undefined;
-      });
-      return { ...file, findings };
-    });
+      for (const place of habits.flat().filter((one) => !known.has(one))) {
+        const entry = candidates.get(key(entryOf(path, place)))?.find(({ count }) => count > 0);
+        if (entry === undefined) continue;
+        entry.count--;
+        known.add(place);
+      }
+    }
   }
+  const files = placed.map(({ file, habits }) => ({
+    ...file,
+    findings: habits.flatMap((places) => findingOf(places.filter((place) => !known.has(place)))),
+  }));
   const checked = new Set(result.files.map(({ path }) => within(path)));
   const stale = left.filter(({ path }) => checked.has(path) || isGone(path)).filter(({ count }) => count > 0);
-  const known = total(result.files) - total(files);
-  const silenced = result.summary.silenced + known;
+  const silenced = result.summary.silenced + known.size;
   const summary = { ...result.summary, ...countBySeverity(files), silenced };
-  return { ...result, files, summary, baseline: { known, stale } };
+  return { ...result, files, summary, baseline: { known: known.size, stale } };
+}
+
+/** Returns a finding for each place at which this one holds. */
+function placesOf(finding: FindingResult): FindingResult[] {
+  const repeats = finding.related.flatMap(({ range, message, repeat }) =>
+    repeat ? { ...finding, range, message, ...repeat } : [],
+  );
+  return [finding, ...repeats];
+}
+
+/** Returns the finding that stands for these results of `placesOf`, or none for no place. */
+function findingOf([first, ...others]: readonly FindingResult[]): FindingResult[] {
+  if (first === undefined) return [];
+  const ranges = new Set(others.map(({ range }) => range));
+  // The related places that are no repeats explain the first place of the habit, which may be known.
+  const isMoved = first.related.some(({ range }) => range === first.range);
+  return [
+    {
+      ...first,
+      related: first.related.filter(({ range, repeat }) => (repeat ? ranges.has(range) : !isMoved)),
+    },
+  ];
 }
 
 function entryOf(path: string, { code, fingerprint, anchor }: FindingResult): BaselineEntry {
@@ -99,10 +126,6 @@ function entryOf(path: string, { code, fingerprint, anchor }: FindingResult): Ba
 
 function keyOf({ path, code, fingerprint, anchor }: BaselineEntry): string {
   return [path, code, fingerprint, anchor].join('\n');
-}
-
-function total(files: readonly CheckedFile[]): number {
-  return files.reduce((sum, { findings }) => sum + findings.length, 0);
 }
 
 /** A text as a baseline; nothing where it is none. */

@@ -42,6 +42,11 @@ export interface Rule {
   readonly needs?: readonly Role[];
   /** The facts that it judges by. It keeps silent while one of them is unknown. */
   readonly facts?: readonly Fact[];
+  /**
+   * The arguments of its messages that only say where a fault is, such as a store's address. Findings that differ in nothing else
+   * come from one habit, and are joined (`check/habits.ts`). Their fixes must work when all are applied together.
+   */
+  readonly perPlace?: readonly string[];
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
 }
 

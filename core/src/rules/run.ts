@@ -78,6 +78,7 @@ function toFinding(rule: Rule, found: Violation): Finding {
       fix.isDeferred ? fix : { ...fix, edits: distinctEdits(fix.edits) },
     ),
     ...(found.upstreamPath === undefined ? {} : { upstreamPath: found.upstreamPath }),
+    ...(rule.perPlace === undefined ? {} : { perPlace: rule.perPlace }),
     ...(found.topic === undefined ? {} : { topic: found.topic }),
     ...(found.tags === undefined ? {} : { tags: found.tags }),
   };

@@ -52,9 +52,14 @@ export function findingList(files: readonly CheckedFile[], view: View, most?: nu
 function findingItem(path: string, finding: FindingResult, view: View): Markup {
   const { severity, code, message, range, related, fixes } = finding;
   const { language } = view;
-  const others = related.map(
-    (other) => html`<p>${placeLink(other.path, other.range.start, view)} ${prose(other.message)}</p>`,
-  );
+  const link = (other: (typeof related)[number]) => placeLink(other.path, other.range.start, view);
+  const repeats = related.filter(({ repeat }) => repeat).map((other) => html`${link(other)} `);
+  const others = [
+    ...related
+      .filter(({ repeat }) => !repeat)
+      .map((other) => html`<p>${link(other)} ${prose(other.message)}</p>`),
+    ...(repeats.length === 0 ? [] : [html`<p>${repeats}</p>`]),
+  ];
   const buttons = fixes.flatMap((fix) => fixButton(path, finding, fix, view) ?? []);
   const titles =
     buttons.length > 0

@@ -192,7 +192,11 @@ describe('what a person reads', () => {
     assert.match(out, /the same in lines \d+, .*… \(\+47\)/);
     const result = JSON.parse(desk.run(['check', 'many', '--format', 'json']).out) as CheckResult;
     const all = result.files.flatMap(({ findings }) => findings);
-    assert.equal(all.filter(({ message }) => message.includes('raftstore.sync-log')).length, 60);
+    const habits = all.filter(({ message }) => message.includes('raftstore.sync-log'));
+    assert.deepEqual(
+      habits.map(({ related, fixes }) => [related.length, fixes[0]?.edits.length]),
+      [[59, 60]],
+    );
   });
 
   it('an empty file is called empty', () => {

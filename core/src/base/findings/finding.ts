@@ -7,6 +7,8 @@ export type Severity = 'error' | 'warning' | 'information' | 'hint';
 export interface Related {
   readonly at: Place;
   readonly message: Message;
+  /** The same finding holds here too, and `message` is what it says of this place. */
+  readonly isRepeat?: true;
 }
 
 export type { Edit };
@@ -32,6 +34,8 @@ export interface Finding {
   readonly fixes: readonly Fix[];
   /** Path of the value as TiDB Operator or the API server spells it. */
   readonly upstreamPath?: string;
+  /** The `perPlace` of its rule. */
+  readonly perPlace?: readonly string[];
   readonly topic?: string;
   readonly tags?: readonly ('deprecated' | 'unnecessary')[];
 }

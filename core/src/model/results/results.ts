@@ -8,6 +8,7 @@ import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
 import type { Overload } from './overload';
+import type { RelatedResult } from './related-result';
 import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
@@ -74,7 +75,7 @@ export interface FindingResult {
   readonly severity: Severity;
   readonly message: string;
   readonly range: Range;
-  readonly related: readonly { readonly path: string; readonly range: Range; readonly message: string }[];
+  readonly related: readonly RelatedResult[];
   readonly fixes: readonly FixResult[];
   /** The same for the same fault, on whatever line it stands: `findings/fingerprint.ts`. */
   readonly fingerprint: string;

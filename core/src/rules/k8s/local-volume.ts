@@ -30,6 +30,7 @@ Node 的剩余资源时也无法迁移。云主机的本地盘在停机后会被
     good: tidbCluster({ tikv: 'storageClassName: gp3' }),
   },
   onFragments: true,
+  perPlace: ['name'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
       const at = classesOf(set).find(({ text, template }) => !template && isLocalClass(text));

@@ -36,6 +36,7 @@ under another parent (`h1` in `z1` and in `z2`) is another place, and is correct
   sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: { bad: topology('h1'), good: topology('h2') },
+  perPlace: ['machines', 'value'],
   check: function* (_, context) {
     const { levels } = context.locations;
     const finest = levels.at(-1);

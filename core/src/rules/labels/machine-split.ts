@@ -42,6 +42,7 @@ TiFlash 的副本不参与投票，为警告。',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: { bad: topology('h5'), good: topology('h1') },
+  perPlace: ['store', 'value', 'other', 'expected', 'machine'],
   check: function* (cluster, context) {
     const tiflash = context.ofRole('tiflash');
     const trial = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);

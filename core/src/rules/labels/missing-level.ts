@@ -49,6 +49,7 @@ LABELS`.',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: { bad: topology('zone: z3'), good: topology('zone: z3, host: h3') },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     // Pods get their labels from their Nodes.
     if (onKubernetes(cluster)) return;

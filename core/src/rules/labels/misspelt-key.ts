@@ -35,6 +35,7 @@ without an error.',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: { bad: topology('zoen'), good: topology('zone') },
+  perPlace: ['instance'],
   check: function* (_, context) {
     const { levels } = context.locations;
     // TiDB has a use for one key alone.

@@ -50,6 +50,7 @@ v7.5.4、v8.1.2 和 v8.3.0 起才忽略它。Write Node 还自带 `engine_role` 
   liveCheck: 'pd-ctl config show replication',
   example: { bad: topology(), good: topology('learner_config: { server.labels: { zone: z1 } }') },
   facts: ['locationLabels', 'storeLabels'],
+  perPlace: ['store'],
   check: function* (cluster) {
     const { strictlyMatchLabel, locationLabels } = cluster.replication;
     if (!strictlyMatchLabel.value || !isTiUP(cluster)) return;

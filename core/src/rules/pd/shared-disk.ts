@@ -37,6 +37,7 @@ machines that use several.',
   ],
   liveCheck: 'df --output=target <data_dir>; iostat -x 1',
   example: { bad: topology('/data1'), good: topology('/data3') },
+  perPlace: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const user = textOf(context.topology().global, 'user');

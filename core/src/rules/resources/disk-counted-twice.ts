@@ -42,6 +42,7 @@ its part.\n\nWhich directories share a disk, the plan says.',
     good: topology('raftstore.capacity: 1.3TiB'),
     beside: { 'topology.plan.yaml': `hosts:\n${disk}` },
   },
+  perPlace: ['store', 'other'],
   check: function* (cluster, context) {
     const { plan } = context;
     if (!isTiUP(cluster) || plan === undefined) return;

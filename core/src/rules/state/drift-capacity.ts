@@ -27,6 +27,7 @@ is more, the plan is old, or several stores count one disk.',
     good: topologyOf(undefined, '  tikv:\n    raftstore.capacity: 800GiB\n'),
     beside: { 'state/store.json': storeDump(smaller) },
   },
+  perPlace: ['id'],
   check: function* ({ instances, running }) {
     if (running === undefined) return;
     for (const [index, written] of running.written.instances.entries()) {

@@ -20,6 +20,7 @@ Regions, and what the cluster survives is worked out without it.',
     good: topologyOf(),
     beside: { 'state/store.json': storeDump(threeStores) },
   },
+  perPlace: ['id'],
   check: function* (cluster) {
     const { running } = cluster;
     if (running?.state.stores === undefined) return;

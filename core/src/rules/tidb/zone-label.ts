@@ -34,6 +34,7 @@ have it without effect because PD’s location-labels lack `zone`. It is a warni
   sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   liveCheck: "mysql -e \"SHOW CONFIG WHERE type = 'tidb' AND name LIKE 'labels%'\"",
   example: { bad: topology(''), good: topology('labels: { zone: z2 }') },
+  perPlace: ['server'],
   check: function* (cluster, context) {
     const servers = context.ofRole('tidb');
     const labels = servers.flatMap((server) => ownZone(server) ?? []);

@@ -28,6 +28,7 @@ has it goes on until the disk is full: then nothing can be cached any more, and 
     good: disaggregated().replaceAll(`${capacity}: 800000000000`, `${capacity}: 400000000000`),
     beside: { 'topology.plan.yaml': 'hardware:\n  tiflash: { disk: 500 GB }\n' },
   },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const { instance, mode } of disaggregatedNodes(cluster, context)) {

@@ -21,6 +21,7 @@ which is slow and paid by the request.',
     bad: disaggregated().replace('      storage.remote.cache.capacity: 800000000000\n', ''),
     good: disaggregated(),
   },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const { instance, mode, modeNode } of disaggregatedNodes(cluster, context)) {

@@ -33,6 +33,7 @@ PD 不知道该 TiFlash 的位置，TiFlash 副本的 `LOCATION LABELS` 也找�
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: { bad: topology('config'), good: topology('learner_config') },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const seen = new Set<Label['valueAt']>();

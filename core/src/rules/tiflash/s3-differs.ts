@@ -30,6 +30,7 @@ same on every node. Otherwise queries find no data.',
     ),
     good: disaggregated(),
   },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     for (const key of ['endpoint', 'bucket', 'root']) {

@@ -30,6 +30,7 @@ instead.',
     }),
     good: disaggregated({ write: write('') }),
   },
+  perPlace: [],
   check: function* (cluster, context) {
     const seen = new Set<Found['pair']>();
     for (const { instance, modeNode } of disaggregatedNodes(cluster, context)) {

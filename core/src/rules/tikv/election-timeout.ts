@@ -51,6 +51,7 @@ Region 在整个超时期间不可用：1000 个 tick（每个 1 秒）约 17 �
     'pingcap/tiup: embed/examples/cluster/multi-dc.yaml',
   ],
   example: { bad: topology(1000, 1020), good: topology(50, 60) },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     if (findSetting(cluster, context, 'tikv', fewestTicks).length === 0) return;
     const seen = new Set<Found['pair']>();

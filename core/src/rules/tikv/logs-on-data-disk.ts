@@ -36,6 +36,7 @@ data a burst of errors takes the room that PD counts on: from 80 % on it places 
   ],
   liveCheck: 'du -sh <log_dir>',
   example: { bad: topology(''), good: topology('log.file.max-backups: 20') },
+  perPlace: ['store'],
   check: function* (cluster, context) {
     if (limits.some((key) => isLimited(cluster, context, key))) return;
     // Machines are alike, mostly: the first tells of all.

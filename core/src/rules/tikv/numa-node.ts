@@ -42,6 +42,7 @@ TiKV 无法启动。',
   ],
   liveCheck: 'numactl --hardware; numastat -p tikv-server',
   example: { bad: topology(0), good: topology(1) },
+  perPlace: ['host'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || bindings(context.tikv, '', bindingOf).every(({ length }) => length === 0)) return;
     for (const instances of context.byHost.values()) {

@@ -37,6 +37,7 @@ anything else.',
   liveCheck: "pd-ctl member; pd-ctl store | jq '.stores[].store.address'",
   onFragments: true,
   example: { bad: topology('10.0.1.1:2379'), good: topology('http://10.0.1.1:2379') },
+  perPlace: ['value'],
   check: function* (cluster, context) {
     const tls = writtenIn(mapOf(cluster, context, 'global'), 'enable_tls');
     const scheme = context.topology().global.enable_tls === true ? 'https' : 'http';

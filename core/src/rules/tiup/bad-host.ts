@@ -23,6 +23,7 @@ name, without a scheme and without a port: the ports, including that of SSH, hav
   liveCheck: 'getent hosts 10.0.3.2',
   onFragments: true,
   example: { bad: topology('http://10.0.3.2'), good: topology('10.0.3.2') },
+  perPlace: ['host'],
   check: function* (cluster, context) {
     yield* ofInstances(instancesOf(cluster, context));
   },

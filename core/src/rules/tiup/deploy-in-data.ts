@@ -33,6 +33,7 @@ is in it: the binaries and scripts of the inner instance, which goes on running 
   ],
   onFragments: true,
   example: { bad: topology('/data1/tidb'), good: topology('/deploy/tidb') },
+  perPlace: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const user = textOf(context.topology().global, 'user');

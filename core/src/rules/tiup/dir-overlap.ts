@@ -62,6 +62,7 @@ same machine, or is inside it, and if logs are below the data: removing one woul
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, CheckClusterDirOverlap', 'pingcap/tiup issue 1047'],
   example: { bad: topology('/data/cdc/log'), good: topology('/data/cdc-log') },
   // Takes the topology with its directories as they are written, and expands them itself.
+  perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const user = textOf(topology.global, 'user');
     const deploy = absDir(user, textOf(topology.monitored, 'deploy_dir'));

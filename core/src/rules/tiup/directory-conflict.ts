@@ -48,6 +48,7 @@ export const directoryConflict: Rule = {
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, dirConflictsDetect'],
   onFragments: true,
   example: { bad: topology('/data1'), good: topology('/data2') },
+  perPlace: ['host', 'owner'],
   check: onTopology(dirConflict, storageTwice),
 };
 

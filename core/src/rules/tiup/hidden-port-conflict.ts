@@ -41,6 +41,7 @@ on the port does not start.',
   liveCheck: 'ss -lntp',
   onFragments: true,
   example: { bad: topology(12020), good: topology(3000) },
+  perPlace: ['host'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const ng = ngOf(cluster, instances);

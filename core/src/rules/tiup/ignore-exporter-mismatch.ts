@@ -39,6 +39,7 @@ export const ignoreExporterMismatch: Rule = {
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateMonitorAgent'],
   onFragments: true,
   example: { bad: topology('10.0.1.1'), good: topology('10.0.1.2') },
+  perPlace: ['host'],
   check: onTopology(function* ({ instances }) {
     const first = new Map<string, EffectiveInstance>();
     for (const instance of sharingHosts(instances)) {

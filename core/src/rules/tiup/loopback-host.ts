@@ -32,6 +32,7 @@ itself: a TiKV there never reaches this PD, and PD never finds that store.',
   ],
   liveCheck: "pd-ctl store | jq '.stores[].store.address'",
   example: { bad: topology('127.0.0.1'), good: topology('10.0.3.1') },
+  perPlace: [],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const other = instances.find((instance) => hostOf(instance) !== '' && !isLoopback(hostOf(instance)));

@@ -40,6 +40,7 @@ export const platformMismatch: Rule = {
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, platformConflictsDetect'],
   onFragments: true,
   example: { bad: topology('arch: arm64'), good: topology('') },
+  perPlace: ['host'],
   check: onTopology(function* ({ instances }) {
     const before = new Map<string, EffectiveInstance>();
     for (const instance of sharingHosts(instances)) {

@@ -90,6 +90,7 @@ first clash. The second process could not start.',
   liveCheck: 'ss -lnt',
   onFragments: true,
   example: { bad: topology('port: 4001'), good: topology('port: 4001', 'status_port: 10081') },
+  perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const taken = new Map<string, Owner>();
     const free = freePorts(topology);

@@ -41,6 +41,7 @@ the first.',
   liveCheck: 'systemctl cat <component>-<port> | grep WorkingDirectory',
   onFragments: true,
   example: { bad: topology('tidb'), good: topology('tidb-4001') },
+  perPlace: ['other'],
   check: function* (cluster, context) {
     const user = textOf(context.topology().global, 'user');
     const taken = new Map<string, EffectiveInstance>();

@@ -1,9 +1,10 @@
+import { remembered } from '../../base/collections/remembered';
 import { replaceScalar } from '../../base/text/edit/edit';
-import type { MapNode, ScalarNode } from '../../base/text/tree/node';
+import type { MapNode } from '../../base/text/tree/node';
 import { pdAndTiDB } from '../example';
 import { choiceFix } from '../messages';
-import type { Fix, Rule, Violation } from '../rule';
-import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
+import type { Rule, Violation } from '../rule';
+import { instancesOf, mapOf, writtenIn } from './instances';
 
 const fields = ['deploy_dir', 'data_dir', 'log_dir'];
 
@@ -26,38 +27,37 @@ relative to the home.',
   liveCheck: "ls -d '/home/tidb/~'",
   example: {
     bad: `global:\n  deploy_dir: ~/tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
-    good: `global:\n  deploy_dir: tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
+    good: `global:\n  deploy_dir: /home/tidb/tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
   },
+  perPlace: ['field', 'dir'],
   check: function* (cluster, context) {
-    yield* tildes(mapOf(cluster, context, 'global'));
-    yield* tildes(mapOf(cluster, context, 'monitored'));
-    yield* ofInstances(instancesOf(cluster, context));
+    const maps = [
+      mapOf(cluster, context, 'global'),
+      mapOf(cluster, context, 'monitored'),
+      ...instancesOf(cluster, context).map(({ node }) => node),
+    ];
+    for (const map of maps) {
+      if (map !== undefined) yield* tildes(map, String(context.topology().global.user));
+    }
   },
 };
 
-const ofInstances = eachInstance(({ node }) => tildes(node));
+const messages = {
+  tilde: {
+    en: '{field} {dir} is not the home: TiUP creates a directory named ~. Write the whole path.',
+    'zh-cn': '{field} {dir} 并不指家目录：TiUP 会创建名为 ~ 的目录。请填写完整路径。',
+  },
+  home: { en: 'Write {home} for ~', 'zh-cn': '将 ~ 改为 {home}' },
+};
 
-function* tildes(map: MapNode | undefined): Iterable<Violation> {
-  for (const field of fields) {
+/** Returns the directories of a map that begin with `~`. The `data_dir` of TiFlash may be a list with commas. */
+const tildes = remembered((map: MapNode, user: string): readonly Violation[] => {
+  const home = user === 'root' ? '/root' : `/home/${user}`;
+  return fields.flatMap((field) => {
     const at = writtenIn(map, field);
-    if (at === undefined || !/^~(?:\/|$)/.test(at.text)) continue;
-    yield {
-      at,
-      template: {
-        en: '{field} {dir} is not the home: TiUP creates a directory named ~. Write the whole path, or for \
-a deploy directory only the path below the home.',
-        'zh-cn':
-          '{field} {dir} 并不指家目录：TiUP 会创建名为 ~ 的目录。请填写完整路径；部署目录也可以只写相对家目录的路径。',
-      },
-      args: { field, dir: at.text },
-      fixes: field === 'deploy_dir' ? belowHome(at) : [],
-    };
-  }
-}
-
-/** A relative deploy directory lies below the home already. */
-function belowHome(at: ScalarNode): Fix[] {
-  const dir = at.text.replace(/^~\/*/, '');
-  const title = { en: 'Write it below the home: {dir}', 'zh-cn': '写成家目录下的路径：{dir}' };
-  return dir === '' ? [] : [choiceFix(title, { dir }, replaceScalar(at, dir))];
-}
+    if (at === undefined || !/^~(?:\/|$)/.test(at.text)) return [];
+    const whole = at.text.replace(/(?<=^|,\s*)~(?=[/,]|$)/g, () => home);
+    const fixes = [choiceFix(messages.home, { home }, replaceScalar(at, whole))];
+    return { at, template: messages.tilde, args: { field, dir: at.text }, fixes };
+  });
+});

@@ -1,8 +1,8 @@
 import { escapeMarkdown, type Language } from '#core/base';
 import { type CheckResult, severities } from '#core/model';
-import { alike, elsewhere } from './alike';
 import { checkedCount, countOf, notUnderstoodLines } from './check-text';
 import { countFiles, countSeverity, words } from './messages';
+import { repeatsLine } from './repeats';
 
 /** A summary and one table a file, for a comment below a pull request. */
 export function checkMarkdown(result: CheckResult, language: Language): string {
@@ -22,10 +22,11 @@ export function checkMarkdown(result: CheckResult, language: Language): string {
   for (const { path, findings } of result.files) {
     if (findings.length === 0) continue;
     lines.push('', `### ${escapeMarkdown(path)}`, '', '| | | |', '|---|---|---|');
-    for (const { first, others } of alike(findings)) {
-      const { severity, code, message, range } = first;
+    for (const finding of findings) {
+      const { severity, code, message, range } = finding;
       const at = `${range.start.line + 1}:${range.start.character + 1}`;
-      const more = others.length === 0 ? '' : `<br>${escapeMarkdown(elsewhere(others, language))}`;
+      const repeats = repeatsLine(finding, language);
+      const more = repeats === undefined ? '' : `<br>${escapeMarkdown(repeats)}`;
       lines.push(`| ${at} | **${severity}** \`${code}\` | ${escapeMarkdown(message)}${more} |`);
     }
   }

@@ -18,8 +18,8 @@ import {
 } from '#core/model';
 import type { Style } from '../style';
 import { excerpt } from '../text/excerpt';
-import { alike, elsewhere } from './alike';
 import { countFiles, countSeverity, words } from './messages';
+import { repeatsLine } from './repeats';
 
 export interface Print {
   readonly style: Style;
@@ -38,10 +38,9 @@ export function checkText(result: CheckResult, texts: ReadonlyMap<string, string
   const outages: string[] = [];
   for (const file of result.files) {
     const lines = file.findings.length === 0 ? [] : (texts.get(file.path) ?? '').split(/\r\n|\n|\r/);
-    for (const { first, others } of alike(file.findings)) {
-      const block = findingLines(file.path, first, lines, print);
-      if (others.length > 0) block.push(`        ${elsewhere(others, print.language)}`);
-      (first.code === outageCode ? outages : blocks).push(block.join('\n'));
+    for (const finding of file.findings) {
+      const block = findingLines(file.path, finding, lines, print);
+      (finding.code === outageCode ? outages : blocks).push(block.join('\n'));
     }
   }
   const summary = [
@@ -127,12 +126,15 @@ export function findingLines(
   const shown = excerpt(lines, finding.range);
   if (shown !== undefined)
     out.push(style.faint(shown.source), style.faint(shown.margin) + paint(shown.underline));
-  for (const related of finding.related.slice(0, relatedShown)) {
+  const others = finding.related.filter(({ repeat }) => repeat === undefined);
+  for (const related of others.slice(0, relatedShown)) {
     const place = where(related.path, related.range);
     out.push(`        ${words.also[language]} ${place}  ${sanitizeLine(related.message)}`);
   }
-  const hidden = finding.related.length - relatedShown;
+  const hidden = others.length - relatedShown;
   if (hidden > 0) out.push(`        ${render(message(words.moreRelated, { count: hidden }), language)}`);
+  const repeats = repeatsLine(finding, language);
+  if (repeats !== undefined) out.push(`        ${repeats}`);
   const blank = language === 'en' ? ' ' : '';
   for (const { title } of finding.fixes) {
     out.push(

@@ -1,0 +1,92 @@
+/** Joins the findings that one habit causes at many places, such as `~/` in every directory, into one finding. */
+
+import { groupBy } from '../base/collections/maps';
+import { remembered } from '../base/collections/remembered';
+import type { Edit, Finding, Fix } from '../base/findings/finding';
+import { message, type Template } from '../base/messages/message';
+import { distinctEdits, editsOverlap } from '../base/text/edit/edit';
+import { absolute } from '../base/text/tree/place';
+
+/** Two findings are still easy to read, and each keeps its own underline. */
+const placesLeast = 3;
+
+const everywhere: Template = {
+  en: '{fix}, and likewise in {count} more places',
+  'zh-cn': '{fix}，并同样修改其余 {count} 处',
+};
+
+/**
+ * Returns the findings of one file with each habit joined at its first place. The other places become related places, and each
+ * fix covers all of them. `findings` must be in the order of their places.
+ */
+export function withHabitsJoined(findings: readonly Finding[]): Finding[] {
+  const groups = groupBy(findings, (finding) => habitOf(finding) ?? finding);
+  return findings.flatMap((finding) => {
+    const group = groups.get(habitOf(finding) ?? finding) ?? [];
+    if (group.length < placesLeast) return [finding];
+    return group[0] === finding ? [joined(finding, group.slice(1))] : [];
+  });
+}
+
+/**
+ * Returns a key that is equal for findings that say the same. A finding with related places is about a pair of places, such as
+ * two equal names, and one fix does not suit all pairs. It has a key only if its rule says so with `perPlace`.
+ */
+const habitOf = remembered(({ code, severity, message, related, upstreamPath, perPlace }: Finding) => {
+  if (related.length > 0 && perPlace === undefined) return undefined;
+  const shared = Object.entries(message.args).filter(([name]) => !perPlace?.includes(name));
+  return JSON.stringify([code, severity, upstreamPath, message.template.en, shared]);
+});
+
+function joined(first: Finding, others: readonly Finding[]): Finding {
+  const { template, args } = first.message;
+  // The count stays out of the arguments, because baselines store a hash of them.
+  const counted = {
+    en: `${template.en} The same holds in ${others.length} more places.`,
+    'zh-cn': `${template['zh-cn']}另有 ${others.length} 处相同。`,
+  };
+  const repeats = others.map(({ at, message }) => ({ at, message, isRepeat: true }) as const);
+  const kinds = groupBy(
+    [first, ...others].flatMap(({ fixes }) => fixes.map((fix, position) => ({ fix, position }))),
+    ({ fix, position }) => `${position} ${fix.safe} ${fix.title.template.en}`,
+  );
+  const alsoAt = others.map(({ at }) => at);
+  return {
+    ...first,
+    message: message(counted, args),
+    related: [...first.related, ...repeats],
+    fixes: [...kinds.values()].map(([head, ...rest]) =>
+      fixForAll(
+        head.fix,
+        rest.map(({ fix }) => fix),
+        alsoAt,
+      ),
+    ),
+  };
+}
+
+/** Returns one fix that makes the edits of all. If their edits overlap, it makes those of the first alone. */
+function fixForAll(first: Fix, others: readonly Fix[], alsoAt: NonNullable<Fix['alsoAt']>): Fix {
+  const all = [first, ...others];
+  if (others.length === 0 || all.some(({ isDeferred }) => isDeferred)) return first;
+  const edits = distinctEdits(all.flatMap((fix) => fix.edits));
+  if (hasOverlap(edits)) return first;
+  // One edit may mend all places, such as a setting in `server_configs`.
+  const isOneEdit = edits.length === first.edits.length;
+  const title = isOneEdit ? first.title : message(everywhere, { fix: first.title, count: others.length });
+  return { title, safe: first.safe, edits, alsoAt: [...(first.alsoAt ?? []), ...alsoAt] };
+}
+
+function hasOverlap(edits: readonly Edit[]): boolean {
+  return [...groupBy(edits, ({ at }) => at.block.path).values()].some((ofFile) =>
+    [...ofFile]
+      .sort((a, b) => absolute(a.at).from - absolute(b.at).from)
+      .some((edit, index, sorted) => {
+        const next = sorted[index + 1];
+        return (
+          next !== undefined &&
+          (editsOverlap(edit, next) || absolute(edit.at).from === absolute(next.at).from)
+        );
+      }),
+  );
+}

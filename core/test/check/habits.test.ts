@@ -1,0 +1,101 @@
+import { strict as assert } from 'node:assert';
+import { parse, stringify } from 'yaml';
+import type { Finding } from '#core/base/findings/finding';
+import { applyEdits } from '#core/base/text/edit/edit';
+import { analyse } from '#core/check/analyse';
+import { check } from '#core/check/check';
+import { exampleFiles, examplePath } from '#core/check/example-files';
+import { baselineOf, withoutKnown } from '#core/present/baseline';
+import { catalogue } from '#core/rules/catalogue';
+import type { RuleExample } from '#core/rules/rule';
+
+const options = { language: 'en' } as const;
+
+/** Returns a topology with one TiKV for each directory. */
+const withDirs = (...dirs: readonly string[]) =>
+  `pd_servers: [{ host: 10.0.0.1 }]\ntikv_servers:\n${dirs
+    .map((dir, index) => `  - host: 10.0.1.${index + 1}\n    data_dir: ${dir}\n`)
+    .join('')}`;
+
+const checked = (text: string) => check([{ path: 'topology.yaml', text }], options);
+
+/** Returns the lines of each finding about `~`, counted from 1. */
+const tildeLines = ({ files }: ReturnType<typeof checked>) =>
+  files
+    .flatMap(({ findings }) => findings)
+    .filter(({ code }) => code === 'tiup/tilde-dir')
+    .map((finding) => [finding, ...finding.related].map(({ range }) => range.start.line + 1));
+
+describe('one habit gives one finding', () => {
+  const silenced = withDirs('~/a', '~/b', '~/c', '~/d').replace(
+    '    data_dir: ~/a',
+    '    # regionwise-disable-next-line tiup/tilde-dir\n$&',
+  );
+  for (const [name, text, lines] of [
+    ['two places stay two findings', withDirs('~/a', '~/b', '/c'), [[4], [6]]],
+    ['three places are one finding', withDirs('~/a', '~/b', '~/c'), [[4, 6, 8]]],
+    ['a comment silences only its own place', silenced, [[7, 9, 11]]],
+  ] as const) {
+    it(name, () => assert.deepEqual(tildeLines(checked(text)), lines));
+  }
+
+  describe('with a baseline', () => {
+    const against = (before: string, now: string) => {
+      const baseline = baselineOf(checked(before), (path) => path);
+      const result = withoutKnown(
+        checked(now),
+        baseline,
+        (path) => path,
+        () => false,
+      );
+      return { lines: tildeLines(result), stale: result.baseline?.stale.length };
+    };
+    const three = withDirs('~/a', '~/b', '~/c');
+    for (const [name, before, now, lines, stale] of [
+      ['nothing is new', three, three, [], 0],
+      ['a new place is reported alone', three, withDirs('~/a', '~/b', '~/c', '~/d'), [[10]], 0],
+      ['single findings stay known once they are joined', withDirs('~/a', '~/b', '/c'), three, [[8]], 0],
+      ['the others stay known once the first is corrected', three, withDirs('/a', '~/b', '~/c'), [], 1],
+    ] as const) {
+      it(name, () => assert.deepEqual(against(before, now), { lines, stale }));
+    }
+  });
+
+  it('the fix of a habit corrects every place, and brings no new error, for each rule', () => {
+    const tried = catalogue.flatMap(({ code, example }) => {
+      const text = multiplied(example.bad);
+      const before = text === undefined ? [] : findings(example, text);
+      const habits = before.filter(
+        (one) => one.code === code && one.related.some(({ isRepeat }) => isRepeat),
+      );
+      return habits.flatMap(({ fixes }) =>
+        fixes.map(({ edits }) => {
+          const after = findings(example, applyEdits(text ?? '', edits));
+          const isNew = (one: Finding) =>
+            one.severity === 'error' && !before.some((old) => old.code === one.code);
+          const left = after.filter((one) => one.code === code).length;
+          const others = before.filter((one) => one.code === code).length - 1;
+          assert.deepEqual([code, left, after.filter(isNew).map((one) => one.code)], [code, others, []]);
+          return code;
+        }),
+      );
+    });
+    assert.ok(tried.includes('tiup/port-conflict') && tried.includes('labels/missing-level'), tried.join());
+  });
+});
+
+function findings(example: RuleExample, text: string): readonly Finding[] {
+  return analyse(exampleFiles(example, text), options).byFile.get(examplePath(example)) ?? [];
+}
+
+/** Returns a topology with three copies of each instance, on other machines. Other files give undefined. */
+function multiplied(text: string): string | undefined {
+  if (!/^\w+_servers:/m.test(text)) return undefined;
+  const copies = (items: unknown) =>
+    [0, 1, 2].flatMap((copy) => JSON.parse(JSON.stringify(items).replaceAll('"10.0.', `"10.${copy}.`)));
+  const sections = Object.entries(parse(text)).map(([name, value]) => [
+    name,
+    name.endsWith('_servers') ? copies(value) : value,
+  ]);
+  return (/^# regionwise.*\n/m.exec(text)?.[0] ?? '') + stringify(Object.fromEntries(sections));
+}
