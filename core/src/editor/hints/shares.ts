@@ -63,7 +63,7 @@ function usesByValue(cluster: Cluster): Map<Place, Use[]> {
     if (host && resources.machineMemoryBytes) machines.set(host.value, resources.machineMemoryBytes.value);
   const uses = new Map<Place, Use[]>();
   for (const instance of cluster.instances) {
-    const memory = instance.host ? machines.get(instance.host.value) : podMemory(instance);
+    const memory = instance.host ? machines.get(instance.host.value) : instance.resources.memoryBytes?.value;
     for (const setting of settingsOf(instance)) {
       const seen = instance.resources.memoryBytes?.value ?? memory;
       const part = setting.isShare ? seen && seen * setting.amount : setting.amount;
@@ -107,12 +107,6 @@ function limitIn(node: YamlNode | undefined): SizedSetting | undefined {
   const key = 'memory_limit';
   const at = asScalar(find(asMap(find(asMap(node), 'resource_control')?.value), key)?.value);
   return at && { key, resource: 'memory', at, amount: parseSystemdSize(at.text) ?? 0, isShare: false };
-}
-
-/** A Pod with a request and no limit may take whatever its Node has. */
-function podMemory({ node, resources: { memoryBytes, machineMemoryBytes } }: Instance): number | undefined {
-  const has = (key: string) => find(asMap(find(asMap(node), key)?.value), 'memory') !== undefined;
-  return (has('requests') && !has('limits') ? machineMemoryBytes : memoryBytes)?.value;
 }
 
 /** Unknown too if a setting may be about any of several disks. */

@@ -6,10 +6,10 @@ import type { Edit, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity, parseSystemdSize } from '../../base/units/bytes';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
 import { amountIn, instanceSettings } from '../../input/config/instance-settings';
 import { findPath } from '../../input/formats/keys';
-import { dataVolume } from '../../input/formats/operator/groups/pods';
-import { readPodResources } from '../../input/formats/operator/resources';
+import { componentDisk, dataVolume, groupDisk, quantityOf } from '../../input/formats/operator/resources';
 import { cacheKeys } from '../../model/sizing/memory/stated-cache';
 import { type NewSize, processLimit, writeSizes } from '../../rules/resources/memory/write-sizes';
 import type { Part } from './planned-sizes';
@@ -28,12 +28,12 @@ const settingKeys: Readonly<Record<Part, readonly string[]>> = {
 
 /** Bytes that the file allows a store: its Pod's size, `memory_limit` or `raftstore.capacity`. */
 export function limitOf(cluster: Cluster, store: Instance, part: Part): number | undefined {
-  if (cluster.kind === 'tidbcluster') {
-    const spec = cluster.kubernetes?.podSets.find(({ pods }) => pods === store.node)?.spec;
-    return readPodResources(asMap(store.node), 'tikv', spec)[part === 'disk' ? 'diskBytes' : 'memoryBytes']
-      ?.value;
+  const set = podSetOf(cluster, store);
+  if (set !== undefined) {
+    if (part === 'memory') return quantityOf(set.container.limits.memory)?.value;
+    const isGroup = cluster.kind === 'operator-v2';
+    return (isGroup ? groupDisk(set.pods, 'tikv') : componentDisk(set.pods, 'tikv', set.spec))?.value;
   }
-  if (cluster.kind === 'operator-v2') return parseKubernetesQuantity(podSizes(store, part)[0]?.text ?? '');
   if (part === 'disk')
     return amountIn(instanceSettings(cluster, 'tikv')(store).stated('raftstore.capacity')) || undefined;
   const key = `resource_control.${processLimit}`;
@@ -59,11 +59,10 @@ export function scaleLimits(
   const settings = scaled(settingKeys[part], (store, key) => amountIn(settingsOf(store).stated(key)));
   const isProcess = part === 'memory' && cluster.kubernetes === undefined;
   const limits = scaled(isProcess ? [processLimit] : [], (store) => limitOf(cluster, store, part));
-  const pods = changed.flatMap(([store, factor]) =>
-    cluster.kubernetes === undefined
-      ? []
-      : podSizes(store, part).flatMap((size) => scaleQuantity(size, factor)),
-  );
+  const pods = changed.flatMap(([store, factor]) => {
+    const set = podSetOf(cluster, store);
+    return set === undefined ? [] : podSizes(set, part).flatMap((size) => scaleQuantity(size, factor));
+  });
   const keys = [...new Set([...limits, ...settings].map(({ key }) => key))].join(', ');
   return {
     edits: [...pods, ...[settings, limits].flatMap((sizes) => writeSizes(cluster, sizes).map(asPlain))],
@@ -77,12 +76,16 @@ function asPlain({ at, newText }: Edit): Edit {
   return { at, newText: isQuoted ? newText : newText.replace(/"(\d+[GM](?:iB)?)"/g, '$1') };
 }
 
-/** The requests and limits of a TidbCluster's component, or the one size of a group. */
-function podSizes({ node }: Instance, part: Part): ScalarNode[] {
-  const pods = asMap(node);
-  const key = part === 'disk' ? 'storage' : 'memory';
-  const maps = ['limits', 'requests', 'resources'].map((name) => asMap(find(pods, name)?.value));
-  return [...maps, pods && dataVolume(pods)].flatMap((map) => asScalar(find(map, key)?.value) ?? []);
+function podSetOf({ kubernetes }: Cluster, store: Instance): PodSet | undefined {
+  return kubernetes?.podSets.find(({ pods }) => pods === store.node);
+}
+
+/** Returns each place where a manifest requests or limits the memory or the volume of these Pods. */
+function podSizes({ pods, container }: PodSet, part: Part): ScalarNode[] {
+  if (part === 'memory')
+    return [...new Set([container.limits.memory, container.requests.memory])].flatMap((size) => size ?? []);
+  const maps = [...['limits', 'requests'].map((name) => asMap(find(pods, name)?.value)), dataVolume(pods)];
+  return maps.flatMap((map) => asScalar(find(map, 'storage')?.value) ?? []);
 }
 
 function scaleQuantity(scalar: ScalarNode, factor: number): readonly Edit[] {

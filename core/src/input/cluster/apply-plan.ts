@@ -121,6 +121,8 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
   return present<Resources>({
     cpuCores: smaller(limits.cpuCores, cpuCores),
     memoryBytes: smaller(limits.memoryBytes, memoryBytes),
+    requestedCores: limits.requestedCores,
+    requestedMemoryBytes: limits.requestedMemoryBytes,
     machineCores: cpuCores,
     machineMemoryBytes: memoryBytes,
     machineDiskBytes: disk?.wholeBytes,

@@ -27,8 +27,10 @@ export type { Label, Role };
 /** Hardware that the file or the plan promises; absent where nothing is said. Bytes and cores. */
 export interface Resources {
   readonly cpuCores?: Sourced<number>;
-  /** `isRequest`: a Pod asks for it and has no limit, so its process sees the whole Node. */
-  readonly memoryBytes?: Sourced<number> & { readonly isRequest?: boolean };
+  readonly memoryBytes?: Sourced<number>;
+  /** What a Pod requests. Its Node has at least this much, and the Pod may use more. */
+  readonly requestedCores?: Sourced<number>;
+  readonly requestedMemoryBytes?: Sourced<number>;
   /** The store's part, where several share a disk. */
   readonly diskBytes?: Sourced<number>;
   /** TiFlash's first disk, where it is so small that `diskBytes` is less than `allBytes` of all its disks. */

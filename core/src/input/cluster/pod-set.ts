@@ -1,5 +1,5 @@
 import type { Role } from '../../base/facts/roles';
-import type { MapNode, Place } from '../../base/text/tree/node';
+import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
 
 /** Pods of one description: a component of a TidbCluster, a group of TiDB Operator v2. */
 export interface PodSet {
@@ -17,11 +17,20 @@ export interface PodSet {
   /** The `spec` around it, whose settings hold where `pods` has none. */
   readonly spec: MapNode;
   readonly scheduling: Scheduling;
+  readonly container: Container;
   /** As the instances have it, and also where their number is not known. */
   readonly config: MapNode | undefined;
   /** TiFlash alone. */
   readonly learnerConfig: MapNode | undefined;
 }
+
+/** The amounts that the server's container gets, as they are written. In TiDB Operator v2 one value may be both. */
+export interface Container {
+  readonly requests: Amounts;
+  readonly limits: Amounts;
+}
+
+export type Amounts = Readonly<Record<'cpu' | 'memory', ScalarNode | undefined>>;
 
 /** What a manifest asks of Kubernetes' scheduler for the Pods of a set. */
 export interface Scheduling {

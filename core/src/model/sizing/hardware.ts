@@ -15,6 +15,8 @@ export interface StatedShape {
   readonly usualNodes: number;
   readonly cpuCores?: number;
   readonly memoryBytes?: number;
+  /** What a Pod requests, and 0 without a request. A machine that is assumed for it is at least this large. */
+  readonly requested: { readonly cpuCores: number; readonly memoryBytes: number };
   readonly diskBytes?: number;
   readonly diskIops?: number;
   readonly diskBytesPerSecond?: number;
@@ -41,6 +43,10 @@ export function statedShapes(
     return {
       count: nodes.length,
       usualNodes: cpuCores ? sum(cores.map((own = cpuCores) => own / cpuCores)) : nodes.length,
+      requested: {
+        cpuCores: median(nodes.map(({ resources }) => resources.requestedCores?.value)) ?? 0,
+        memoryBytes: median(nodes.map(({ resources }) => resources.requestedMemoryBytes?.value)) ?? 0,
+      },
       planned:
         planned !== undefined ||
         nodes.some(({ resources: { cpuCores, memoryBytes, diskBytes } }) =>

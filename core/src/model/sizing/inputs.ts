@@ -86,7 +86,12 @@ function nodeInputs(subject: Subject, profile: Profile): Inputs {
   const assumptions: Message[] = [];
   for (const role of sizedRoles) {
     const stated = shapes[role];
-    const advised = advisedShapes[profile][role];
+    const usual = advisedShapes[profile][role];
+    const advised = {
+      ...usual,
+      cpuCores: Math.max(usual.cpuCores, stated.requested.cpuCores),
+      memoryBytes: Math.max(usual.memoryBytes, stated.requested.memoryBytes),
+    };
     const add = (what: 'cpuCores' | 'memoryBytes' | 'diskBytes', name: string, unit: string): string[] => {
       const known = stated[what];
       const source = known === undefined ? shapeSource[profile] : statedBy(stated);

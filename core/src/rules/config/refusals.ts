@@ -22,7 +22,7 @@ import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import { findPath } from '../../input/formats/keys';
 import { configKey } from '../../input/schemas/config/catalogue';
 import type { RuleContext } from '../context';
-import { cpuLimit, memoryLimit, podSetsOf } from '../k8s/pod-sets';
+import { podSetsOf } from '../k8s/pod-sets';
 import { related } from '../messages';
 import type { Violation } from '../rule';
 import { programName } from './judge';
@@ -89,8 +89,6 @@ const servers: readonly Server[] = [serverOf('tikv', tikvChecks), serverOf('pd',
 interface Member {
   readonly config?: YamlNode | undefined;
   readonly resources: Resources;
-  /** A Pod without a limit sees all of its Node, of which its requests are only a part. */
-  readonly unlimited?: { readonly cores: boolean; readonly memory: boolean };
 }
 
 function membersOf({ component }: Server, cluster: Cluster, context: RuleContext): readonly Member[] {
@@ -99,16 +97,15 @@ function membersOf({ component }: Server, cluster: Cluster, context: RuleContext
   return podSetsOf(cluster, component).map((set) => ({
     config: set.config,
     resources: instances.find(({ id }) => id === set.instances[0])?.resources ?? {},
-    unlimited: { cores: cpuLimit(set) === undefined, memory: memoryLimit(set) === undefined },
   }));
 }
 
-function machineOf({ resources, unlimited }: Member): Machine {
+function machineOf({ resources }: Member): Machine {
   const memoryBytes = resources.memoryBytes?.value || Number.NaN;
   return {
-    cores: unlimited?.cores ? Number.NaN : resources.cpuCores?.value || Number.NaN,
-    memoryBytes: unlimited?.memory ? Number.NaN : memoryBytes,
-    leastMemoryBytes: memoryBytes,
+    cores: resources.cpuCores?.value || Number.NaN,
+    memoryBytes,
+    leastMemoryBytes: memoryBytes || (resources.requestedMemoryBytes?.value ?? Number.NaN),
   };
 }
 
@@ -186,7 +183,7 @@ function hasTlsOn({ root, fragment, kind }: Cluster): boolean {
 
 function isSameMachine(a: Member, b: Member): boolean {
   return (
-    a.unlimited === b.unlimited &&
+    a.resources.requestedMemoryBytes?.value === b.resources.requestedMemoryBytes?.value &&
     a.resources.cpuCores?.value === b.resources.cpuCores?.value &&
     a.resources.memoryBytes?.value === b.resources.memoryBytes?.value
   );

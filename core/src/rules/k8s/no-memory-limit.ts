@@ -1,4 +1,4 @@
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
@@ -50,7 +50,7 @@ storage.block-cache.capacity。',
       };
     }
     for (const set of podSetsOf(cluster, 'tidb', 'tiflash')) {
-      const request = asScalar(findPath(set.pods, 'requests.memory')?.value);
+      const request = set.container.requests.memory;
       if (request === undefined || set.instances.length === 0 || isBounded(set)) continue;
       yield {
         at: request,
@@ -66,14 +66,12 @@ which other Pods count on. Set limits.memory.',
   },
 };
 
-/** v1's or v2's. */
-function hasLimit({ pods }: PodSet): boolean {
-  return find(asMap((find(pods, 'limits') ?? find(pods, 'resources'))?.value), 'memory') !== undefined;
-}
-
 /** By a limit or by the size of the cache. `memory-usage-limit` does not make the cache smaller. */
 function isSized(set: PodSet): boolean {
-  return hasLimit(set) || findPath(set.config, 'storage.block-cache.capacity') !== undefined;
+  return (
+    set.container.limits.memory !== undefined ||
+    findPath(set.config, 'storage.block-cache.capacity') !== undefined
+  );
 }
 
 const ownLimits = [
@@ -88,7 +86,7 @@ function isBounded(set: PodSet): boolean {
   const isBytes = (key: string) =>
     /^[1-9][^%]+$/.test(asScalar(findPath(set.config, key)?.value)?.text ?? '');
   return (
-    hasLimit(set) ||
+    set.container.limits.memory !== undefined ||
     ownLimits.some(isBytes) ||
     ['nodeSelector', 'tolerations'].some((key) => find(set.pods, key) !== undefined)
   );

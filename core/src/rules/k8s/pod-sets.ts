@@ -31,18 +31,3 @@ export function settingPlaces(cluster: Cluster, key: string): readonly ScalarNod
     return scalar === undefined || scalar.template ? [] : [scalar];
   });
 }
-
-export function memoryLimit(set: PodSet): ScalarNode | undefined {
-  return limitOf(set, 'memory');
-}
-
-export function cpuLimit(set: PodSet): ScalarNode | undefined {
-  return limitOf(set, 'cpu');
-}
-
-/** v1 has limits; v2 has one number for both. */
-function limitOf({ pods }: PodSet, resource: string): ScalarNode | undefined {
-  const limits = asMap((find(pods, 'limits') ?? find(pods, 'resources'))?.value);
-  const scalar = asScalar(find(limits, resource)?.value);
-  return scalar?.template ? undefined : scalar;
-}

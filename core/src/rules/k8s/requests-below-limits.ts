@@ -1,9 +1,8 @@
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { tidbCluster } from './example';
-import { memoryLimit, podSetsOf } from './pod-sets';
+import { podSetsOf } from './pod-sets';
 
 const example = (memory: string) =>
   tidbCluster({ tikv: 'limits:\n  memory: 32Gi' }).replace(
@@ -14,9 +13,9 @@ const example = (memory: string) =>
 export const requestsBelowLimits: Rule = {
   code: 'k8s/requests-below-limits',
   severity: 'warning',
-  title: { en: 'Less memory is reserved than is used', 'zh-cn': '预留的内存少于使用的内存' },
+  title: { en: 'Less memory is reserved than may be used', 'zh-cn': '预留的内存少于可使用的内存' },
   why: {
-    en: 'The scheduler fills a Node by the requests of its Pods, but TiKV, PD and TiFlash use what their \
+    en: 'The scheduler fills a Node by the requests of its Pods, but TiKV, PD and TiFlash may use what their \
 limit allows: TiKV uses 45 % of the limit for its block cache alone. If the requests are lower, a full Node \
 promises more than it has. Then the kernel kills processes, and Kubernetes first evicts the Pods that use \
 more than they requested.',
@@ -32,20 +31,18 @@ Node 承诺的内存会超过实际拥有的内存，此时内核会终止进程
   example: { bad: example('16Gi'), good: example('32Gi') },
   onFragments: true,
   check: function* (cluster) {
-    if (cluster.kind !== 'tidbcluster') return;
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
-      const limit = memoryLimit(set);
-      const request = asScalar(find(asMap(find(set.pods, 'requests')?.value), 'memory')?.value);
-      if (limit === undefined || request === undefined || request.template) continue;
+      const [request, limit] = [set.container.requests.memory, set.container.limits.memory];
+      if (limit === undefined || request === undefined) continue;
       const [wanted, most] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));
       if (wanted === undefined || most === undefined || wanted >= most) continue;
       yield {
         at: request,
         template: {
-          en: '{name} reserves {request} of memory and may use {limit}: on a full Node it is the first to be killed or evicted. Request as \
-much as the limit.',
+          en: '{name} reserves {request} of memory and may use {limit}. While it uses more than it reserves, a full Node \
+evicts or kills it before other Pods. Request as much as the limit.',
           'zh-cn':
-            '{name} 预留 {request} 内存而上限为 {limit}：Node 内存不足时会最先被终止或驱逐。请使 requests 等于 limits。',
+            '{name} 预留 {request} 内存而上限为 {limit}。实际用量超过预留时，Node 内存不足会优先驱逐或终止它。请使 requests 等于 limits。',
         },
         args: { name: set.name, request: request.text, limit: limit.text },
         fixes: [valueFix(request, limit.text)],

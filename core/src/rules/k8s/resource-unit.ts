@@ -1,5 +1,3 @@
-import type { ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { choiceFix, valueFix } from '../messages';
@@ -7,6 +5,7 @@ import { memoryLeast } from '../resources/memory/settings';
 import type { Rule, Violation } from '../rule';
 import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
+import { hasTokenRequests, tokenRequests } from './token-requests';
 
 /** More than any machine has. */
 const coresMost = 1000;
@@ -18,10 +17,11 @@ export const resourceUnit: Rule = {
   why: {
     en: 'Kubernetes takes memory in bytes and CPU in cores: `memory: 16` are 16 bytes, and `cpu: 8000` are 8,000 cores, not 8. With a \
 limit below 64 MiB no server of TiDB starts. With such a request it starts, but a full Node evicts it first. A Pod that asks for more \
-cores than any Node has stays Pending.',
+cores than any Node has stays Pending.\n\nBeside a request of less than one core, a tiny request of memory is taken as intended. \
+The fix then requests the limit, or without a limit what `size` expects the Pod to use.',
     'zh-cn':
       'Kubernetes 中内存以字节、CPU 以核为单位：`memory: 16` 是 16 字节，`cpu: 8000` 是 8000 核而不是 8 核。limits 不足 64 MiB 时 TiDB 的任何组件都无法启动；requests 过小时可以启动，但 Node 内存不足时会最先被驱逐；\
-请求的核数超过所有 Node 时，Pod 会一直处于 Pending。',
+请求的核数超过所有 Node 时，Pod 会一直处于 Pending。\n\n如果 CPU 的 requests 也不足 1 核，则认为极小的内存 requests 是有意为之，修复时改为 limits 的值；没有 limits 时改为 `size` 预计的用量。',
   },
   sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
   liveCheck: 'kubectl describe pod',
@@ -30,9 +30,11 @@ cores than any Node has stays Pending.',
     good: tidbCluster({ tikv: 'limits:\n  memory: 32Gi' }),
   },
   onFragments: true,
-  check: function* (cluster) {
+  check: function* (cluster, { plan }) {
+    const tokens = podSetsOf(cluster).filter(hasTokenRequests);
+    yield* tokenRequests(cluster, plan, tokens);
     for (const set of podSetsOf(cluster)) {
-      yield* slipsOf(set, 'memory');
+      if (!tokens.includes(set)) yield* slipsOf(set, 'memory');
       yield* slipsOf(set, 'cpu');
     }
   },
@@ -62,9 +64,10 @@ type Resource = 'memory' | 'cpu';
 
 /** Kubernetes refuses a request above its limit, so the two are corrected together. */
 function* slipsOf(set: PodSet, resource: Resource): Iterable<Violation> {
-  const request = written(set, 'requests', resource);
+  const { requests, limits } = set.container;
+  const limit = limits[resource];
   // A group of TiDB Operator v2 has one amount for both.
-  const limit = written(set, 'limits', resource) ?? written(set, 'resources', resource);
+  const request = requests[resource] === limit ? undefined : requests[resource];
   const [meantRequest, meantLimit] = [request, limit].map((at) => at && corrected(at.text, resource));
   const [wanted, most] = [meantRequest ?? request?.text, meantLimit ?? limit?.text];
   const isAbove =
@@ -92,9 +95,4 @@ function corrected(text: string, resource: Resource): string | undefined {
   if (amount >= memoryLeast) return undefined;
   // Nobody has a thousand gibibytes for one Pod.
   return `${number}${number < 1000 ? 'Gi' : 'Mi'}`;
-}
-
-function written({ pods }: PodSet, key: string, resource: Resource): ScalarNode | undefined {
-  const at = asScalar(find(asMap(find(pods, key)?.value), resource)?.value);
-  return at?.template ? undefined : at;
 }

@@ -1,5 +1,5 @@
 import { find } from '../../base/text/tree/walk';
-import { dataVolume } from '../../input/formats/operator/groups/pods';
+import { dataVolume } from '../../input/formats/operator/resources';
 import { itemsOf, textOf } from '../../input/formats/operator/validate/component';
 import { related } from '../messages';
 import type { Rule } from '../rule';

@@ -52,6 +52,14 @@ describe('the commands for manifests', () => {
     [v1, {}, 'block cache beside a key', /key-id = \\"'"\$\{orders_tikv_config_key_id:\?\}"'\\"/],
     [v1, {}, 'new password', /^\w+=.*\$\{ORDERS_TIDB_ENV_DB_PASSWORD:\?.*UNDO .*\$\{OLD_ORDERS_TIDB_ENV_DB/],
     [v1, {}, 'setting in place', /password = false.*restartedAt.*UNDO [^;]*1500[^;]*; UNDO [^;]*restartedAt/],
+    // TiDB Operator makes no volume of these figures, so they can also shrink and be taken back.
+    [v1, {}, tc({ tidb: { requests: { storage: '8Gi' } } }), /^[^;]*"8Gi"[^;]*; UNDO [^;]*$/],
+    [
+      v1,
+      tc({ tiflash: { requests: { storage: '8Gi' } } }),
+      tc({ tiflash: { requests: { storage: '4Gi' } } }),
+      /^[^;]*"4Gi"[^;]*; UNDO [^;]*"8Gi"[^;]*$/,
+    ],
     [v1, {}, 'store label', /patch .*nvme.*UNDO/],
     [v1, {}, 'metadata', /\{"metadata":\{"labels":\{"team":"db"\}.*UNDO .*"team":null/],
     [v1, {}, 'TiCDC without Pods', /^[^;]*"ticdc":\{"replicas":0\}[^;]*; UNDO [^;]*"ticdc":null/],

@@ -5,6 +5,7 @@ import { asMap, find } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { textAt } from '../../../input/formats/operator/detect';
+import { claimsRequestedStorage } from '../../../input/formats/operator/resources';
 import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/update/stored-object';
 import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';
 import type { Json } from '../../../input/schemas/operator/schema';
@@ -127,7 +128,8 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
         : [];
     const isClass = pairs.flat().map(([[key]]) => key === 'storageClassName');
     const changesClass = isClass.includes(true) || (path.at(-1) === 'storageClassName' && old === undefined);
-    const usual = changesClass && !isClass.includes(false) ? 'quiet' : meaningOf(below, old, value);
+    const isQuiet = (changesClass && !isClass.includes(false)) || isDroppedStorage(own, below, old, value);
+    const usual = isQuiet ? 'quiet' : meaningOf(below, old, value);
     const [had, has] = [was, manifest].map((one) => hasPods(own.length > 0 ? named(one) : one.sets));
     const isIdle = sets.length === 1 && !(had && has) && usual !== 'quiet';
     const idle = had || has ? (usual === 'replicas' ? usual : 'set') : 'quiet';
@@ -143,6 +145,23 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
       at: full.reduce<YamlNode | undefined>((node, key) => find(asMap(node), key)?.value, manifest.root),
     };
   });
+}
+
+/** Says whether all that changes is a `storage` figure which TiDB Operator v1 drops, such as TiDB's `requests.storage`. */
+function isDroppedStorage(
+  [set]: readonly PodSet[],
+  path: string,
+  old: Json | undefined,
+  value: Json,
+): boolean {
+  const [kind, key] = path.split('.');
+  if (set === undefined || (kind !== 'requests' && kind !== 'limits')) return false;
+  // `limits.storage` is in the environment of TiKV and TiFlash, whose Pods restart when it changes.
+  const isRead =
+    kind === 'requests' ? claimsRequestedStorage(set.role) : ['tikv', 'tiflash'].includes(set.role);
+  const keys =
+    key === undefined ? leaves(old ?? {}, value ?? {}, [], undefined).map(([[first]]) => first) : [key];
+  return !isRead && keys.every((one) => one === 'storage');
 }
 
 /** A map that comes or goes as a whole means as much as the weightiest of its fields. */

@@ -13,8 +13,8 @@ import {
   tiflashDataPath,
 } from '../../schemas/operator/managed-keys';
 import { configTree } from './config/config';
-import { dataVolume } from './groups/pods';
 import { problem } from './problem';
+import { dataVolume } from './resources';
 import { itemsOf, textOf } from './validate/component';
 
 const managed: Template = {

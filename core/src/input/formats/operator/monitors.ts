@@ -9,7 +9,7 @@ import { textAt } from './detect';
 import { kindOf, objectsOf } from './kind';
 import { podNames } from './pod-names';
 import { podCount } from './pods';
-import { quantityAt, readPodResources } from './resources';
+import { componentContainer, podResources, quantityAt } from './resources';
 import { itemsOf } from './validate/component';
 
 const kinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
@@ -77,7 +77,7 @@ function prometheusOf(root: MapNode): MonitorPods[] {
     (id): Instance => ({
       ...{ role: 'monitoring', section: section.name, id, host: undefined, port: byDefault(9090) },
       ...{ labels: [], misplacedLabels: [], place: pair, head: pair.key, node, config: undefined },
-      resources: { ...readPodResources(node, 'monitoring'), ...(diskBytes && { diskBytes }) },
+      resources: podResources(componentContainer(node, 'prometheus'), diskBytes),
     }),
   );
   return [{ section, instances }];

@@ -12,7 +12,7 @@ import { configTree } from './config/config';
 import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
 import { podNames } from './pod-names';
-import { readPodResources } from './resources';
+import { componentContainer, componentDisk, podResources } from './resources';
 
 export interface PodSource {
   readonly cluster: string;
@@ -38,7 +38,10 @@ export function readPods(source: PodSource): Instance[] {
       ? readLabels(learnerConfig, 'server.labels', 'learner-config')
       : readLabels(config, role === 'tikv' ? 'server.labels' : 'labels', 'config');
   const head: Place = replicas ?? source.pair.key;
-  const resources = readPodResources(component, role, source.spec);
+  const resources = podResources(
+    componentContainer(component, source.suffix),
+    componentDisk(component, role, source.spec),
+  );
   const mode = role === 'tiflash' ? modeOf(config) : undefined;
   return podNames(source.cluster, source.suffix, podCount(replicas), source.annotations).map((id) => {
     return {

@@ -1,58 +1,157 @@
-/** What a manifest asks of its nodes for one Pod. */
+/** The CPU, the memory and the data volume that TiDB Operator gives one Pod. */
 
+import { present } from '../../../base/collections/present';
 import type { Role } from '../../../base/facts/roles';
-import type { MapNode } from '../../../base/text/tree/node';
+import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
+import { isUnder } from '../../cluster/apply-plan';
 import type { Resources } from '../../cluster/cluster';
+import type { Container } from '../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../cluster/source';
 import { isLocalClass } from '../../schemas/operator/local-class';
+import { findPath } from '../keys';
+import { configTree } from './config/config';
+import { itemsOf, textOf } from './validate/component';
 
-/** Limits count before requests: a Pod gets no more. The disk is the volume that is claimed, of TiKV what it may use of it. */
-export function readPodResources(component: MapNode | undefined, role: Role, spec?: MapNode): Resources {
-  const requests = asMap(find(component, 'requests')?.value);
-  const limits = asMap(find(component, 'limits')?.value);
-  const cpuCores = quantityAt(limits, 'cpu') ?? quantityAt(requests, 'cpu');
-  const requested = quantityAt(requests, 'memory');
-  const memoryBytes = quantityAt(limits, 'memory') ?? (requested && { ...requested, isRequest: true });
-  const claimed = quantityAt(requests, 'storage') ?? claimedBytes(component);
-  const capacity = role === 'tikv' ? quantityAt(limits, 'storage') : undefined;
-  const storageClass = find(component, 'storageClassName') ?? find(spec, 'storageClassName');
-  const isWhole = isLocalClass(asScalar(storageClass?.value)?.text ?? '');
-  const diskBytes = claimed === undefined ? undefined : usable(claimed, capacity, isWhole);
-  return {
-    ...(cpuCores === undefined ? {} : { cpuCores }),
-    ...(memoryBytes === undefined ? {} : { memoryBytes }),
-    ...(diskBytes === undefined ? {} : { diskBytes }),
-  };
+/**
+ * Returns the requests and limits of a component of a TidbCluster. An entry of `additionalContainers` with the name of the
+ * server's container is merged over them (TiDB Operator v1.6, pkg/manager/member/utils.go, MergePatchContainers).
+ */
+export function componentContainer(component: MapNode | undefined, name: string): Container {
+  const [requests, limits] = [mapAt(component, 'requests'), mapAt(component, 'limits')];
+  return containerOf(requests, limits, namedIn(component, 'additionalContainers', name));
 }
 
 /**
- * TiKV takes `limits.storage` as its capacity and tells PD the smaller of that and its file system (components/raftstore/src/
- * store/worker/pd.rs). A claim of a local volume gets a whole disk, whatever it asks for.
+ * Returns the requests and limits of a group. TiDB Operator v2 sets both to `resources`, and then merges the container of
+ * `overlay.pod` over them (pkg/utils/k8s/pod.go, GetResourceRequirements; pkg/overlay).
  */
-function usable(claimed: Sourced<number>, capacity: Sourced<number> | undefined, isWhole: boolean) {
+export function groupContainer(pods: MapNode, name: string): Container {
+  const both = mapAt(pods, 'resources');
+  return containerOf(both, both, namedIn(mapAt(pods, 'overlay', 'pod', 'spec'), 'containers', name));
+}
+
+function containerOf(requests: MapNode | undefined, limits: MapNode | undefined, patch?: MapNode): Container {
+  const amounts = (own: MapNode | undefined, key: keyof Container) => {
+    const patched = mapAt(patch, 'resources', key);
+    const amount = (resource: string) => asScalar((find(patched, resource) ?? find(own, resource))?.value);
+    return { cpu: amount('cpu'), memory: amount('memory') };
+  };
+  return { requests: amounts(requests, 'requests'), limits: amounts(limits, 'limits') };
+}
+
+/**
+ * Returns what a Pod has. Only a limit bounds it: a request decides where the Pod is scheduled, and without a limit the
+ * process sees and may use its whole Node. Kubernetes takes a limit of 0 as none.
+ */
+export function podResources(
+  { requests, limits }: Container,
+  diskBytes: Sourced<number> | undefined,
+): Resources {
+  const amount = (scalar: ScalarNode | undefined) => {
+    const quantity = quantityOf(scalar);
+    return quantity?.value ? quantity : undefined;
+  };
+  return present<Resources>({
+    cpuCores: amount(limits.cpu),
+    memoryBytes: amount(limits.memory),
+    requestedCores: amount(requests.cpu),
+    requestedMemoryBytes: amount(requests.memory),
+    diskBytes,
+  });
+}
+
+/**
+ * Says whether TiDB Operator v1 claims a volume of `requests.storage`. It drops that figure for all other components
+ * (pkg/controller/controller_utils.go, ContainerResource and the callers of ParseStorageRequest).
+ */
+export function claimsRequestedStorage(component: string): boolean {
+  return component === 'pd' || component === 'tikv' || component === 'pump';
+}
+
+/** Returns the size of the volume that holds the data of a component of a TidbCluster, or nothing if it has none. */
+export function componentDisk(component: MapNode | undefined, role: Role, spec?: MapNode) {
+  if (role === 'tiflash') return claimedBytes(component);
+  if (role === 'ticdc') {
+    const volumes = itemsOf(component, 'storageVolumes').map(({ map }) => ({
+      paths: [textOf(map, 'mountPath')],
+      size: quantityAt(map, 'storageSize'),
+    }));
+    return sorterVolume(component, volumes);
+  }
+  const claimed = claimsRequestedStorage(role)
+    ? quantityAt(mapAt(component, 'requests'), 'storage')
+    : undefined;
+  if (claimed === undefined || role !== 'tikv') return claimed;
+  // TiKV takes `limits.storage` as its capacity, and tells PD the smaller of that and its file system
+  // (components/raftstore/src/store/worker/pd.rs). A claim of a local volume gets a whole disk, whatever it asks for.
+  const capacity = quantityAt(mapAt(component, 'limits'), 'storage');
   if (capacity === undefined || capacity.value <= 0) return claimed;
-  return isWhole || capacity.value < claimed.value ? capacity : claimed;
+  const storageClass = textOf(component, 'storageClassName') ?? textOf(spec, 'storageClassName');
+  return isLocalClass(storageClass ?? '') || capacity.value < claimed.value ? capacity : claimed;
 }
 
-/** The quantity under a key, where it can be read. */
-export function quantityAt(map: MapNode | undefined, key: string): Sourced<number> | undefined {
-  const scalar = asScalar(find(map, key)?.value);
-  const value = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
-  return scalar === undefined || value === undefined ? undefined : fromFile(value, scalar);
+/** Returns the size of the volume that holds the data of a group, or nothing if it has none. */
+export function groupDisk(pods: MapNode, role: Role): Sourced<number> | undefined {
+  if (role === 'ticdc') {
+    const volumes = itemsOf(pods, 'volumes').map(({ map }) => ({
+      paths: itemsOf(map, 'mounts').map((mount) => textOf(mount.map, 'mountPath')),
+      size: quantityAt(map, 'storage'),
+    }));
+    return sorterVolume(pods, volumes);
+  }
+  const hasData = role === 'pd' || role === 'tikv' || role === 'tiflash';
+  return hasData ? quantityAt(dataVolume(pods), 'storage') : undefined;
 }
 
-/** TiFlash's volumes together. Where one cannot be read the sum would mislead, so there is none. */
+/** Returns the volume with the last mount of type `data`. TiDB Operator v2 uses no other (pkg/apiutil, DataDir). */
+export function dataVolume(pods: MapNode): MapNode | undefined {
+  return itemsOf(pods, 'volumes').findLast(({ map }) =>
+    itemsOf(map, 'mounts').some((mount) => textOf(mount.map, 'type') === 'data'),
+  )?.map;
+}
+
+interface Volume {
+  readonly paths: readonly (string | undefined)[];
+  readonly size: Sourced<number> | undefined;
+}
+
+/** Returns the size of the volume under TiCDC's `data-dir`. TiDB Operator does not point TiCDC at any volume by itself. */
+function sorterVolume(pods: MapNode | undefined, volumes: readonly Volume[]): Sourced<number> | undefined {
+  const directory = asScalar(findPath(configTree(find(pods, 'config')?.value), 'data-dir')?.value)?.text;
+  if (directory === undefined) return undefined;
+  return volumes.find(({ paths }) => paths.some((path) => path && isUnder(directory, path)))?.size;
+}
+
+/** Returns the sum of TiFlash's volumes. Where one cannot be read the sum would mislead, so there is none. */
 function claimedBytes(component: MapNode | undefined): Sourced<number> | undefined {
   const claims = asSequence(find(component, 'storageClaims')?.value);
   if (claims === undefined || claims.items.length === 0) return undefined;
   let sum = 0;
   for (const claim of claims.items) {
-    const resources = asMap(find(asMap(claim), 'resources')?.value);
-    const size = quantityAt(asMap(find(resources, 'requests')?.value), 'storage');
+    const size = quantityAt(mapAt(asMap(claim), 'resources', 'requests'), 'storage');
     if (size === undefined) return undefined;
     sum += size.value;
   }
   return fromFile(sum, claims);
+}
+
+/** Returns the quantity under a key, where it can be read. */
+export function quantityAt(map: MapNode | undefined, key: string): Sourced<number> | undefined {
+  return quantityOf(asScalar(find(map, key)?.value));
+}
+
+/** Returns the quantity that a scalar spells, where it can be read. */
+export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | undefined {
+  const value = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
+  return scalar === undefined || value === undefined ? undefined : fromFile(value, scalar);
+}
+
+function mapAt(map: MapNode | undefined, ...keys: readonly string[]): MapNode | undefined {
+  return keys.reduce((outer, key) => asMap(find(outer, key)?.value), map);
+}
+
+function namedIn(map: MapNode | undefined, list: string, name: string): MapNode | undefined {
+  return itemsOf(map, list).find((item) => textOf(item.map, 'name') === name)?.map;
 }

@@ -14,6 +14,7 @@ import { jsonType } from './decode';
 import { textAt } from './detect';
 import { podLabels } from './pod-labels';
 import { configsOf, readPods } from './pods';
+import { componentContainer } from './resources';
 import { readScheduling } from './scheduling';
 
 const withoutPdSettings: Shown = {
@@ -49,6 +50,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
       ...{
         pods: component,
         spec,
+        container: componentContainer(component, suffix),
         scheduling: readScheduling(component, spec, podLabels(name, suffix, component, spec)),
         ...configsOf(component, role, mounted),
       },

@@ -5,7 +5,6 @@ import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { instanceSettings } from '../../../input/config/instance-settings';
 import { isPartitionedEngine } from '../../../input/config/storage-engine';
 import type { CacheSize } from './cache-bytes';
-import { seenMemory } from './seen-memory';
 import { hasOwnSettings } from './settings';
 import { statedCache } from './stated-cache';
 
@@ -35,7 +34,7 @@ export const machineCaches = remembered((cluster: Cluster): readonly MachineCach
   for (const instance of cluster.instances) {
     if (instance.role !== 'tikv') continue;
     const { configuredBytes, isPartitioned } = hasOwnSettings(instance) ? read(instance) : shared;
-    const memoryBytes = seenMemory(instance)?.value;
+    const memoryBytes = instance.resources.memoryBytes?.value;
     const machine = instance.host?.value ?? instance.id;
     const list = byMachine.get(machine) ?? [];
     byMachine.set(machine, list);

@@ -10,7 +10,6 @@ import type { BudgetPart } from '../../results/budget';
 import type { OutcomeStatus } from '../../results/outcome';
 import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
 import { idleNeeds, type ProcessNeeds } from './process-needs';
-import { seenMemory } from './seen-memory';
 import { type SystemNeeds, storingBytes, systemNeeds } from './system-needs';
 
 /** A process on its machine. */
@@ -94,7 +93,7 @@ function copyFor(
 }
 
 function capOf(instance: Instance): number | undefined {
-  const seen = seenMemory(instance);
+  const seen = instance.resources.memoryBytes;
   return seen?.origin === 'plan' ? undefined : seen?.value;
 }
 

@@ -15,7 +15,6 @@ import type { Plan } from '../../../input/formats/plan/plan';
 import type { MemoryPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import { value } from '../given';
-import { seenMemory } from './seen-memory';
 import { memorySettings } from './settings';
 
 /** A part of a budget with the formula that gives it. */
@@ -137,7 +136,7 @@ export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, 
       const name = tiflashMode === 'write' || tiflashMode === 'compute' ? tiflashMode : role;
       const kind = kinds[name];
       if (kind === undefined) continue;
-      const [seen, settings] = [seenMemory(instance), settingsOf(instance)];
+      const [seen, settings] = [instance.resources.memoryBytes, settingsOf(instance)];
       let key = `${name} ${seen?.value} ${seen?.origin}`;
       for (const { name, expression } of settings) key += ` ${name}=${expression}`;
       const make = () => {

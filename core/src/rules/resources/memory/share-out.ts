@@ -11,7 +11,6 @@ import { levelOut } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
 import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
 import type { BudgetedProcess, MemoryBudget } from '../../../model/sizing/memory/machines';
-import { seenMemory } from '../../../model/sizing/memory/seen-memory';
 import type { RuleContext } from '../../context';
 import { deferredFix } from '../../messages';
 import { usualCacheShare } from '../../usual-cache';
@@ -75,7 +74,7 @@ function sizesOn(
   const others = sum(processes.map(({ needs }) => (needs.limitFormula === undefined ? needs.bytes : 0)));
   const room = share * (totalBytes ?? Number.POSITIVE_INFINITY) - others - (tenants?.memoryLimitBytes ?? 0);
   const takers = limited.map(({ instance, needs }) => {
-    const seen = seenMemory(instance)?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
+    const seen = instance.resources.memoryBytes?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
     const usual = Math.min(share, usualShares[instance.role === 'tikv' ? 'tikv' : 'others']) * seen;
     return { count: 1, weight: 1, held: 0, least: 0, most: Math.min(needs.limitBytes ?? usual, usual) };
   });
@@ -94,7 +93,7 @@ function sizesOf(cluster: Cluster, taker: BudgetedProcess, bytes: number): NewSi
     const memory = bytes / usualShares.tikv;
     const cache = Math.min(
       defaultCacheShare() * memory,
-      cacheShare * (seenMemory(instance)?.value ?? memory),
+      cacheShare * (instance.resources.memoryBytes?.value ?? memory),
     );
     return [
       ...lower(cacheKey, cache, cacheBytesOf(taker) || Number.POSITIVE_INFINITY),

@@ -11,7 +11,6 @@ import {
   idleMemoryBudgets,
   type MemoryBudget,
 } from '../../../model/sizing/memory/machines';
-import { seenMemory } from '../../../model/sizing/memory/seen-memory';
 import { cacheBytesOf, cacheKey, limitKeys, memoryLeast, typedSetting, usageLimitKey } from './settings';
 
 /** A block cache is too large for its process's limit, the caches are for their machine, or the processes are as a whole. */
@@ -99,6 +98,7 @@ function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Pl
 /** `k8s/resource-unit` reports a Pod of a few bytes, and `resources/usage-limit` a limit that TiKV refuses. */
 function hasOwnRule(cluster: Cluster, { taker: { instance, needs }, ofBytes }: MemoryShortage): boolean {
   if (cluster.kubernetes !== undefined && ofBytes < memoryLeast) return true;
-  const isAbove = (needs.limitBytes ?? 0) > (seenMemory(instance)?.value ?? Number.POSITIVE_INFINITY);
+  const isAbove =
+    (needs.limitBytes ?? 0) > (instance.resources.memoryBytes?.value ?? Number.POSITIVE_INFINITY);
   return isAbove && instance.role === 'tikv' && typedSetting(cluster, instance, usageLimitKey) !== undefined;
 }

@@ -9,6 +9,7 @@ import { groupKinds } from '../../../schemas/operator/groups';
 import { readReplication } from '../../replication';
 import { versionOf } from '../../version';
 import { configTree } from '../config/config';
+import { groupContainer } from '../resources';
 import type { GroupObject } from './objects';
 import { groupConfigs, readGroupPods, sectionOf } from './pods';
 import { readGroupScheduling } from './scheduling';
@@ -46,6 +47,7 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
     podSets.push({
       ...{ role, name: sectionOf(object), instances: found.map(({ id }) => id), head },
       countAt: asScalar(find(spec, 'replicas')?.value) ?? head,
+      container: groupContainer(pods, kind.suffix),
       ...{ pods, spec, scheduling: readGroupScheduling(spec, pods), ...groupConfigs(pods, role) },
     });
   }

@@ -2,15 +2,13 @@
 
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
-import { parseKubernetesQuantity } from '../../../../base/units/bytes';
-import type { Instance, Label, Resources } from '../../../cluster/cluster';
+import type { Instance, Label } from '../../../cluster/cluster';
 import { byDefault } from '../../../cluster/source';
 import type { GroupKind } from '../../../schemas/operator/groups';
 import { readLabels } from '../../tiup/labels';
 import { configTree } from '../config/config';
 import { modeOf, podCount } from '../pods';
-import { quantityAt } from '../resources';
-import { itemsOf, textOf } from '../validate/component';
+import { groupContainer, groupDisk, podResources } from '../resources';
 import type { GroupObject } from './objects';
 
 /** One instance a replica; `pods` is the group's `spec.template.spec`. */
@@ -21,7 +19,7 @@ export function readGroupPods(group: GroupObject, kind: GroupKind, pods: MapNode
   const { config, learnerConfig } = groupConfigs(pods, role);
   const mode = role === 'tiflash' ? modeOf(config) : undefined;
   const labels = labelsOf(pods, role === 'tikv' ? config : learnerConfig, role);
-  const resources = resourcesOf(pods);
+  const resources = podResources(groupContainer(pods, suffix), groupDisk(pods, role));
   const name = find(asMap(find(group.root, 'metadata')?.value), 'name');
   return Array.from({ length: podCount(replicas) }, (_, ordinal) => {
     const id = `${group.name}-${suffix}-${ordinal}`;
@@ -62,28 +60,4 @@ function labelsOf(pods: MapNode, config: MapNode | undefined, role: Instance['ro
   const own = readLabels(asMap(find(pods, 'server')?.value), 'labels', 'store-labels');
   if (role === 'tikv') return [...own, ...readLabels(config, 'server.labels', 'config')];
   return role === 'tiflash' ? [...own, ...readLabels(config, 'server.labels', 'learner-config')] : own;
-}
-
-/** CPU and memory are requests and limits at once. The disk is the volume that the data is mounted from. */
-function resourcesOf(pods: MapNode): Resources {
-  const resources = asMap(find(pods, 'resources')?.value);
-  const cpuCores = quantityAt(resources, 'cpu');
-  const memoryBytes = quantityAt(resources, 'memory');
-  const volume = dataVolume(pods);
-  const scalar = asScalar(find(volume, 'storage')?.value);
-  const bytes = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
-  return {
-    ...(cpuCores === undefined ? {} : { cpuCores }),
-    ...(memoryBytes === undefined ? {} : { memoryBytes }),
-    ...(scalar === undefined || bytes === undefined
-      ? {}
-      : { diskBytes: { value: bytes, origin: 'file', at: scalar } as const }),
-  };
-}
-
-/** The volume with the last mount of type `data`: TiDB Operator uses no other (pkg/apiutil, DataDir). */
-export function dataVolume(pods: MapNode): MapNode | undefined {
-  return itemsOf(pods, 'volumes').findLast(({ map }) =>
-    itemsOf(map, 'mounts').some((mount) => textOf(mount.map, 'type') === 'data'),
-  )?.map;
 }

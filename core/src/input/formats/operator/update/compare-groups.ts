@@ -4,8 +4,8 @@ import type { Template } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import { podSpec } from '../group';
-import { dataVolume } from '../groups/pods';
 import { effectiveJson, sameJson } from '../json';
+import { dataVolume } from '../resources';
 import { risk } from '../risk';
 import { itemsOf, textOf } from '../validate/component';
 

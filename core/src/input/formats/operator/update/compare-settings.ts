@@ -12,6 +12,7 @@ import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { configValues } from '../config/values';
 import { sameJson } from '../json';
+import { claimsRequestedStorage } from '../resources';
 import { risk } from '../risk';
 import { type Component, componentOf, textOf, valuePlace } from '../validate/component';
 import { replicasOf } from './compare';
@@ -62,7 +63,7 @@ export function compareSettings(root: MapNode, old: MapNode): Finding[] {
       if (now === undefined || was === undefined || replicasOf(was.map) === 0) return [];
       return [
         ...notLoaded(spec, now, was),
-        ...together(now, was),
+        ...(claimsRequestedStorage(key) ? together(now, was) : []),
         ...(key === 'tiflash' ? fewerTiFlash(now, was) : []),
         ...storageClass(spec, before, now, was),
       ];

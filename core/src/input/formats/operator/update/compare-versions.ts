@@ -5,13 +5,13 @@ import type { Finding } from '../../../../base/findings/finding';
 import type { Template } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import type { Container } from '../../../cluster/pod-set';
 import { isLocalClass } from '../../../schemas/operator/local-class';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { podSpec } from '../group';
-import { dataVolume } from '../groups/pods';
-import { quantityAt } from '../resources';
+import { componentContainer, dataVolume, groupContainer, quantityOf } from '../resources';
 import { risk } from '../risk';
 import { componentOf, textOf } from '../validate/component';
 
@@ -53,8 +53,7 @@ interface Part {
   readonly version: ScalarNode | undefined;
   readonly pods: MapNode;
   readonly storageClass: string | undefined;
-  /** The maps that say what a Pod reserves, the one that counts first. */
-  readonly reserved: readonly (MapNode | undefined)[];
+  readonly container: Container;
 }
 
 /** Of two states of one object, whichever its kind. */
@@ -84,7 +83,7 @@ function partsOf(root: MapNode): Part[] {
         version: asScalar((find(map, 'version') ?? find(spec, 'version'))?.value),
         pods: map,
         storageClass: textOf(map, 'storageClassName') ?? textOf(spec, 'storageClassName'),
-        reserved: ['requests', 'limits'].map((name) => asMap(find(map, name)?.value)),
+        container: componentContainer(map, key),
       },
     ];
   });
@@ -93,13 +92,14 @@ function partsOf(root: MapNode): Part[] {
 function groupPart(root: MapNode, pods: MapNode): Part {
   const name = textOf(asMap(find(root, 'metadata')?.value), 'name') ?? '';
   const kind = textOf(root, 'kind') ?? '';
+  const component = kind.replace(/Group$/, '').toLowerCase();
   return {
     name: `${kind} ${name}`,
-    component: kind.replace(/Group$/, '').toLowerCase(),
+    component,
     version: asScalar(find(pods, 'version')?.value),
     pods,
     storageClass: textOf(dataVolume(pods), 'storageClassName'),
-    reserved: [asMap(find(pods, 'resources')?.value)],
+    container: groupContainer(pods, component),
   };
 }
 
@@ -149,8 +149,9 @@ function moreOnLocal(now: Part, was: Part): Finding[] {
   const { storageClass, name } = now;
   if (storageClass === undefined || !isLocalClass(storageClass)) return [];
   for (const what of ['cpu', 'memory'] as const) {
-    const [wanted, before] = [now, was].map(({ reserved }) =>
-      reserved.map((map) => quantityAt(map, what)).find((quantity) => quantity !== undefined),
+    // Kubernetes takes the limit as the request where there is none.
+    const [wanted, before] = [now, was].map(({ container: { requests, limits } }) =>
+      quantityOf(requests[what] ?? limits[what]),
     );
     const [at, old] = [wanted?.at, before?.at];
     if (wanted === undefined || at === undefined || before === undefined || old === undefined) continue;

@@ -10,6 +10,7 @@ import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { decodeReplicas } from '../decode';
 import { effectiveJson, sameJson } from '../json';
+import { claimsRequestedStorage } from '../resources';
 import { risk } from '../risk';
 import { componentOf, itemsOf, textOf } from '../validate/component';
 import { messages } from './messages';
@@ -26,7 +27,7 @@ export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
       if (now === undefined || was === undefined) return [];
       return [
         ...subDirectory(key, now.map, was.map, now.head),
-        ...shrunkRequest(now.map, was.map),
+        ...(claimsRequestedStorage(key) ? shrunkRequest(now.map, was.map) : []),
         // A TiFlash without Pods is made anew with whatever volumes it has then.
         ...(replicasOf(was.map) === 0 ? [] : volumeLists(key, now.map, was.map)),
       ];
