@@ -17,6 +17,7 @@ import { absolute } from '../base/text/tree/place';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
+import { withPodsKept } from '../input/formats/operator/domains';
 import { withMonitors } from '../input/formats/operator/monitors';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
@@ -209,7 +210,7 @@ function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
     };
   const dumped = withUnfinishedUpgrade(planned(today, wanted));
   const before = isFromDumps ? withoutDrift(dumped) : dumped;
-  const written = planned(wanted, today);
+  const written = withPodsKept(planned(wanted, today), before, now?.sites ?? []);
   const after =
     wanted.cluster.version.origin === 'default' ? { ...written, version: before.version } : written;
   return {

@@ -106,14 +106,13 @@ function laterStates(
 
 /** The cluster with the version, the hardware and the places of a plan. */
 export function plannedBy(cluster: Cluster, plan: Plan): Cluster {
-  const planned = withPlan(withSites(cluster, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
-  const instances = planned.instances.map((instance) => {
+  const instances = cluster.instances.map((instance) => {
     // A Pod stands in the plan under its name.
     const isPlaced = instance.role === 'tiflash' || instance.host === undefined;
     const host = isPlaced ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
     return host === undefined ? instance : { ...instance, plannedDomains: labelsOf(host) };
   });
-  return { ...planned, instances };
+  return withPlan(withSites({ ...cluster, instances }, plan.sites), hardwareOf(withFullLevel(plan, cluster)));
 }
 
 /** Spells `objectives.survive` as the cluster spells that level. */

@@ -6,7 +6,7 @@ import { knowsFill } from '../../model/description/fill';
 import { type ChangeStep, interrupts } from '../../model/results/change-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { trouble, verdictOf } from '../../model/results/verdict';
-import { assumedFacts, roomAssumptions } from '../conditions/assumptions';
+import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { listed } from '../survive/messages';
 import { unclassifiedKeys } from './classes/refusals';
 import type { Runbook } from './runbook';
@@ -70,7 +70,7 @@ export function changeOutcome(
     message(one, { verdict, keys: listed(unknown, language) }),
   );
   const checks = [
-    { what: 'order' },
+    { what: 'order', rests: scaleInAssumptions(difference.before, difference.removed) },
     ...(unknown.length === 0 ? [] : [{ what: 'settings', trouble: trouble('unknown', ...doubts) }]),
     {
       what: 'service',

@@ -2,6 +2,9 @@
 
 import { localized, message, type Template } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { find } from '../../base/text/tree/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { podsInTurn } from '../../input/formats/operator/domains';
 import { cpuUnchecked } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { type Fact, factSources } from '../../model/description/facts';
@@ -15,6 +18,7 @@ const messages = {
     'zh-cn': '有 TiDB 保持可用（文件中未列出 TiDB）',
   },
   ownNodes: { en: 'each Pod has a Node of its own', 'zh-cn': '每个 Pod 独占一个 Node' },
+  inTurn: { en: 'the Pods stand in the zones in turn', 'zh-cn': 'Pod 按序号轮流分布在各可用区' },
   load: { en: 'the remaining {scopes} can carry the load', 'zh-cn': '剩余的 {scopes} 能够承载负载' },
 } satisfies Record<string, Template>;
 
@@ -75,6 +79,20 @@ function nodeAssumptions({ nodes }: Description, role: string): Assumption[] {
         },
       ]
     : [];
+}
+
+/**
+ * A scale-in takes the Pods with the highest numbers, wherever they run, and a spread constraint does not restore the balance. Only
+ * with `schedulePolicies` does TiDB Operator v2 choose the Pods by their zones.
+ */
+export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[]): Assumption[] {
+  const sets = (cluster.kubernetes?.podSets ?? []).filter(
+    ({ instances, spec }) =>
+      !find(spec, 'schedulePolicies') && removed.some(({ id }) => instances.includes(id)),
+  );
+  const isOpen = podsInTurn(cluster).some(({ id }) => sets.some(({ instances }) => instances.includes(id)));
+  const clause = message(messages.withSource, { clause: message(messages.inTurn), source: podsSource });
+  return isOpen ? [{ sources: ['hosts'], clause }] : [];
 }
 
 /** The key of the plan that says where nodes stand. */

@@ -15,6 +15,7 @@ import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, partsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
+import { podsInTurn } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { unlistedInstance } from '../../input/formats/pd/apply';
 import { memberOf } from '../../input/formats/pd/match';
@@ -112,6 +113,8 @@ export interface Description {
   readonly refusedRules: readonly Message[];
   /** Those of them that are about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
+  /** The one of them that says that the zones of Pods are assumed, or none. */
+  readonly zoneAssumptions: readonly Message[];
 }
 
 /** Descriptions by cluster and plan: lens, hover and report ask about the same one. */
@@ -182,6 +185,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     rules: rules === undefined ? noRules : ruleView(rules.list),
   });
   const unknownFacts = unknownFactMessages(cluster, standings);
+  const zoneAssumptions = podsInTurn(cluster).length > 0 ? [message(messages.podsInTurn)] : [];
   const isolation = cluster.replication.isolationLevel.value;
   return {
     name: cluster.name,
@@ -222,8 +226,10 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
     refusedRules: ruled.assumptions.filter(({ template }) => template === messages.rulesRefused),
     unknownFacts,
+    zoneAssumptions,
     assumptions: [
       ...unknownFacts,
+      ...zoneAssumptions,
       ...stateAssumptions(cluster, nodes, schedulers, standings),
       ...(dump === undefined || isWhole ? [] : [partOfRegions(dump)]),
       ...(dump === undefined ? [] : surplusAssumption(version)),

@@ -56,7 +56,10 @@ export function standingsOf(cluster: Cluster): Standings {
     storeLabels: standing(
       stores !== undefined,
       'store-labels',
-      instances.some(({ role, labels }) => role === 'tikv' && labels.length > 0),
+      instances.some(
+        ({ role, labels }) =>
+          role === 'tikv' && labels.some(({ where }) => where !== 'plan' && where !== 'scheduling'),
+      ),
     ),
     storeStates: states(stores !== undefined, 'tikv'),
     memberStates: states(members?.[0]?.isHealthy !== undefined, 'pd'),

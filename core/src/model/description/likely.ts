@@ -5,6 +5,7 @@ import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
+import { statedLabels } from '../../input/formats/operator/domains';
 import { factSources, type Standings } from './facts';
 
 const messages = {
@@ -96,16 +97,9 @@ function likelyLevels(stores: readonly Instance[]): string[] {
     .map(({ key }) => key);
 }
 
-/** TiDB Operator gives a store the location labels of its Node, also under the short names `region`, `zone` and `host`. */
+/** TiDB Operator gives a store the location labels of its Node. */
 function withNodeLabels(instance: Instance, levels: readonly string[]): Instance {
-  const { plannedDomains = [], host } = instance;
-  if (!isTiKV(instance) || host !== undefined) return instance;
-  const labels = levels.flatMap((level) => {
-    const isShort = ['region', 'zone', 'host'].includes(level);
-    const found =
-      plannedDomains.find(({ key }) => key === level) ??
-      plannedDomains.find(({ key }) => isShort && rankOf(key) === rankOf(level));
-    return found === undefined ? [] : { ...found, key: level };
-  });
+  const labels =
+    isTiKV(instance) && instance.host === undefined ? statedLabels(instance.plannedDomains, levels) : [];
   return labels.length === 0 ? instance : { ...instance, labels };
 }

@@ -55,6 +55,11 @@ healthy one first.',
     'zh-cn':
       '{type}-scheduler 正在运行，但其作用的 store 未知。请将 `pd-ctl scheduler config {type}-scheduler` 的输出保存为转储目录下的 {type}.json。',
   },
+  podsInTurn: {
+    en: 'Pods are assumed to stand in the zones in turn, which Kubernetes does not promise. Give the zone of each under `hosts` in the plan: `kubectl get pods -o wide` shows their Nodes.',
+    'zh-cn':
+      '假设 Pod 按序号轮流分布在各可用区，Kubernetes 并不保证这一点。请在规划文件的 `hosts` 中填写各 Pod 的可用区，其所在 Node 可用 `kubectl get pods -o wide` 查看。',
+  },
   membersAlive: {
     en: 'PD members are assumed to be alive: no dump of `pd-ctl health` was given.',
     'zh-cn': '假设 PD 成员均存活：未提供 `pd-ctl health` 的转储。',

@@ -53,7 +53,10 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
       table: { columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) },
     }),
     // A refusal names the outage itself, and leaves the rest of the recovery to `why`.
-    notes: now === undefined || !result.ok ? [] : [{ text: now.sentence }],
+    notes: [
+      ...(now === undefined || !result.ok ? [] : [{ text: now.sentence }]),
+      ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
+    ],
     next: now?.next.slice(0, 1) ?? [],
     sections: [],
   };

@@ -1,4 +1,5 @@
-import { podsByZone } from '../../input/formats/operator/domains';
+import { zonesInTurn } from '../../input/formats/operator/domains';
+import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { listed } from '../messages';
 import type { Rule } from '../rule';
 import { groups } from './groups-example';
@@ -22,7 +23,7 @@ multiple of the zones. Different weights are respected.',
   ],
   liveCheck: 'kubectl get pod -o wide -l pingcap.com/component=tikv',
   example: { bad: groups({ stores: 7 }), good: groups({}) },
-  check: function* (cluster) {
+  check: function* (cluster, { tikv }) {
     const [set, ...others] = podSetsOf(cluster, 'tikv').filter(({ instances }) => instances.length > 0);
     const zones = set?.scheduling.zones;
     if (set === undefined || zones === undefined || others.length > 0 || !zones.even) return;
@@ -30,8 +31,10 @@ multiple of the zones. Different weights are respected.',
     const isWeighted = new Set(zones.values.map(({ weight }) => weight)).size > 1;
     if (isWeighted || count < zones.values.length || count % zones.values.length === 0) return;
     if (cluster.replication.maxReplicas.value < zones.values.length) return;
-    const counts = podsByZone(count, zones).map(
-      (pods, index) => `${zones.values[index]?.name ?? ''}: ${pods}`,
+    const stated = tikv.map(({ labels }) => labels.find(({ key }) => isZoneKey(key))?.value);
+    const placed = zonesInTurn(stated, zones).map((zone, index) => zone?.name ?? stated[index]);
+    const counts = zones.values.map(
+      ({ name }) => `${name}: ${placed.filter((zone) => zone === name).length}`,
     );
     const fewer = count - (count % zones.values.length);
     yield {

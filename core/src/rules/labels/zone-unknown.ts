@@ -117,7 +117,9 @@ function unnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[] {
   const levels = cluster.replication.locationLabels.value;
   if (!isZoneKey(cluster.survive?.value ?? '') || !levels.some(isZoneKey)) return [];
   const [spread] = podSetsOf(cluster, 'tikv').flatMap((set) => unnamedZoneSpread(set) ?? []);
-  if (spread === undefined) return [];
+  const isPlaced = ({ role, labels }: Instance) =>
+    role !== 'tikv' || labels.some(({ key }) => isZoneKey(key));
+  if (spread === undefined || cluster.instances.every(isPlaced)) return [];
   const region = levels.some(isRegionKey) ? { region: 'region-1' } : {};
   const sites = ['zone-a', 'zone-b', 'zone-c'].map((zone) => ({ zone, ...region }));
   const edits = setPlanKey(cluster.path, plan, 'sites', sites);

@@ -1,42 +1,128 @@
-/** The labels that stores will get from their Nodes, where a manifest says in which zones its Pods run. */
+/**
+ * The labels that Pods get from their Nodes. TiDB Operator copies the values of PD's location labels from the Node of each Pod
+ * (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go). The plan's `hosts` can state them. Where it does
+ * not, Pods that a manifest spreads evenly are assumed to stand in the zones in turn, each on a Node of its own.
+ */
+import { sum } from '../../../base/collections/sum';
 import type { Cluster, Instance, Label } from '../../cluster/cluster';
-import type { PodSet, Spread, Zones } from '../../cluster/pod-set';
+import type { PodSet, Spread, Zone, Zones } from '../../cluster/pod-set';
 import type { Site } from '../plan/plan';
 import { isZoneKey, isZoneSpread } from './scheduling';
 
-/**
- * Labels for the Pods whose zones are known. TiDB Operator copies the values of PD's location labels from the Node of each
- * Pod (pkg/manager/member/node.go; v2: pkg/controllers/tikv/tasks/store_labels.go); below the zone a Pod is taken to have
- * a Node of its own. Where a level is neither, nothing is known and the cluster stays as it is.
- */
+/** Returns the cluster with the labels that its manifests alone give to the Pods. */
 export function withDomains(cluster: Cluster): Cluster {
-  return placePods(cluster, new Map());
+  return withSites(cluster, []);
 }
 
-/** Gives the plan's zones to the Pods that a manifest spreads evenly without naming zones. */
+/**
+ * Returns the cluster with the labels of its Pods. Those in `plannedDomains` outrank every assumption. The sites name the zones of
+ * Pods that a manifest spreads evenly without naming any.
+ */
 export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
   const { kubernetes } = cluster;
-  if (kubernetes === undefined || sites.length === 0) return cluster;
-  const values = [...new Map(sites.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values()];
+  if (kubernetes === undefined) return cluster;
+  const levels = cluster.replication.locationLabels.value;
+  const stated = new Map(cluster.instances.map((pod) => [pod.id, statedLabels(pod.plannedDomains, levels)]));
+  const known = [...sites, ...sitesOfPods(stated, sites.length > 0)];
+  const values = [...new Map(known.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values()];
   const podSets = kubernetes.podSets.map((set) => {
     const spread = unnamedZoneSpread(set);
-    if (spread === undefined) return set;
+    if (spread === undefined || values.length === 0) return set;
     const zones = { key: spread.topologyKey, at: spread.at, values, even: true };
     return { ...set, scheduling: { ...set.scheduling, zones } };
   });
   const regions = new Map(
-    sites.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
+    known.flatMap(({ zone, region }) => (region === undefined ? [] : [[zone, region] as const])),
   );
-  return placePods({ ...cluster, kubernetes: { ...kubernetes, podSets } }, regions);
+  const assumed = assumedLabels(podSets, levels, regions, stated);
+  const instances = cluster.instances.map((pod) =>
+    withLabels(pod, stated.get(pod.id) ?? [], assumed.get(pod.id) ?? []),
+  );
+  return instances.every((pod, index) => pod === cluster.instances[index]) && values.length === 0
+    ? cluster
+    : { ...cluster, instances, kubernetes: { ...kubernetes, podSets } };
 }
 
-/** Whether `sites` in a plan would place the stores. Names alone do not, if PD has other levels than the zone and the host. */
+/** Returns a later state of a cluster in which the Pods stay where the plan or a dump has them today, unless its own plan moves them. */
+export function withPodsKept(later: Cluster, today: Cluster, sites: readonly Site[]): Cluster {
+  if (later.kubernetes === undefined || later.running !== undefined) return later;
+  const levels = later.replication.locationLabels.value;
+  const dumped = dumpedPods(today);
+  const known = new Map(
+    today.instances.map((pod) => [
+      pod.id,
+      statedLabels(dumped.has(pod.id) ? pod.labels : pod.plannedDomains, levels),
+    ]),
+  );
+  const instances = later.instances.map((pod) => {
+    const own = statedLabels(pod.plannedDomains, levels);
+    const kept = (known.get(pod.id) ?? []).filter(({ key }) => !own.some((label) => label.key === key));
+    return kept.length === 0 ? pod : { ...pod, plannedDomains: [...(pod.plannedDomains ?? []), ...kept] };
+  });
+  return instances.every((pod, index) => pod === later.instances[index])
+    ? later
+    : withSites({ ...later, instances }, sites);
+}
+
+/** Says whether `sites` in a plan would place stores. Names alone do not, if PD has other levels than the zone and the host. */
 export function takesSites(cluster: Cluster): boolean {
   const isUnnamed = cluster.kubernetes?.podSets.some((set) => set.role === 'tikv' && unnamedZoneSpread(set));
+  const placed = ({ instances }: Cluster) => instances.filter(({ labels }) => zoneLabel(labels)).length;
   return (
-    isUnnamed === true &&
-    withSites(cluster, [{ zone: 'any', at: cluster.place }]).instances !== cluster.instances
+    isUnnamed === true && placed(withSites(cluster, [{ zone: 'any', at: cluster.place }])) > placed(cluster)
   );
+}
+
+/** Returns the Pods that may run in several zones, and whose zone neither the plan nor a dump gives. */
+export function podsInTurn(cluster: Cluster): Instance[] {
+  const { kubernetes, instances } = cluster;
+  const sets =
+    kubernetes?.podSets.filter(({ scheduling }) => (scheduling.zones?.values.length ?? 0) > 1) ?? [];
+  const dumped = dumpedPods(cluster);
+  const open = new Set(sets.flatMap((set) => set.instances).filter((id) => !dumped.has(id)));
+  return instances.filter(({ id, labels }) => open.has(id) && zoneLabel(labels)?.where === 'scheduling');
+}
+
+function dumpedPods({ running }: Cluster): ReadonlySet<string> {
+  return new Set([...(running?.storeOf.keys() ?? [])].map(({ id }) => id));
+}
+
+/** Returns those labels of a Node that are location labels, under the names of these levels. `zone` is `topology.kubernetes.io/zone`. */
+export function statedLabels(ofNode: readonly Label[] | undefined, levels: readonly string[]): Label[] {
+  return levels.flatMap((level) => {
+    const isAlias = [isRegionKey, isZoneKey, isHostKey].find((is) => is(level));
+    const found = ofNode?.find(({ key }) => key === level) ?? ofNode?.find(({ key }) => isAlias?.(key));
+    return found === undefined ? [] : { ...found, key: level };
+  });
+}
+
+type LabelsByPod = ReadonlyMap<string, readonly Label[]>;
+
+/** Fewer zones than this are more likely a list that is not finished than all that Kubernetes has. */
+const zonesLeast = 3;
+
+/** Returns the zones in which the plan has Pods. They stand for `sites` where there are none. */
+function sitesOfPods(stated: LabelsByPod, hasSites: boolean): Site[] {
+  const sites = [...stated.values()].flatMap((labels): Site[] => {
+    const [zone, region] = [zoneLabel(labels), labels.find(({ key }) => isRegionKey(key))];
+    return zone === undefined
+      ? []
+      : [{ zone: zone.value, at: zone.valueAt, ...(region && { region: region.value }) }];
+  });
+  return !hasSites && new Set(sites.map(({ zone }) => zone)).size >= zonesLeast ? sites : [];
+}
+
+/** What a manifest or a dump says of a Pod comes first, then the plan, and then what is assumed. */
+function withLabels(pod: Instance, stated: readonly Label[], assumed: readonly Label[]): Instance {
+  if (stated.length + assumed.length === 0) return pod;
+  const labels = [...pod.labels.filter(({ where }) => where !== 'scheduling')];
+  for (const label of [...stated, ...assumed])
+    if (!labels.some(({ key }) => key === label.key)) labels.push(label);
+  return { ...pod, labels };
+}
+
+function zoneLabel(labels: readonly Label[] | undefined): Label | undefined {
+  return labels?.find(({ key }) => isZoneKey(key));
 }
 
 /** The constraint that spreads Pods over zones that nothing names. A skew above 1 does not say how many each zone gets. */
@@ -44,40 +130,39 @@ export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Sp
   return zones === undefined ? spread.find((one) => isZoneSpread(one) && one.maxSkew === 1) : undefined;
 }
 
-function placePods(cluster: Cluster, regions: ReadonlyMap<string, string>): Cluster {
-  const levels = cluster.replication.locationLabels.value;
-  const podSets = cluster.kubernetes?.podSets ?? [];
-  const knowsRegions = podSets.every(
-    ({ scheduling }) => scheduling.zones?.values.every(({ name }) => regions.has(name)) ?? true,
-  );
-  const isKnown = (level: string) =>
-    isZoneKey(level) || isHostKey(level) || (knowsRegions && isRegionKey(level));
-  if (!levels.some(isZoneKey) || !levels.every(isKnown)) return cluster;
-  const stores = podSets.filter(({ role, instances }) => role === 'tikv' && instances.length > 0);
-  if (stores.length === 0 || !stores.every(({ scheduling }) => scheduling.zones?.even)) return cluster;
+/** Returns a value of each level for the Pods. It returns none if a level or the zone of a store cannot be told. */
+function assumedLabels(
+  podSets: readonly PodSet[],
+  levels: readonly string[],
+  regions: ReadonlyMap<string, string>,
+  stated: LabelsByPod,
+): LabelsByPod {
   const labels = new Map<string, readonly Label[]>();
+  if (!levels.some(isZoneKey)) return labels;
   for (const set of podSets) {
+    const own = set.instances.map((id) => zoneLabel(stated.get(id)));
     const { zones } = set.scheduling;
-    if (zones === undefined || !zones.even) continue;
-    const places = zonesInTurn(set.instances.length, zones).map((index) => zones.values[index]);
-    set.instances.forEach((id, index) => {
-      const zone = places[index];
-      if (zone === undefined) return;
-      labels.set(
-        id,
-        levels.map((level) => {
-          const region = isRegionKey(level) ? regions.get(zone.name) : undefined;
-          return placeLabel(level, region ?? (isZoneKey(level) ? zone.name : id), zone.at, set);
-        }),
-      );
-    });
+    const dealt = zones?.even
+      ? zonesInTurn(
+          own.map((label) => label?.value),
+          zones,
+        )
+      : [];
+    for (const [index, id] of set.instances.entries()) {
+      const [zone, at] = [own[index]?.value ?? dealt[index]?.name, own[index]?.valueAt ?? dealt[index]?.at];
+      const assumedValue = (level: string) => {
+        if (isRegionKey(level)) return regions.get(zone ?? '');
+        return isZoneKey(level) ? zone : isHostKey(level) ? id : undefined;
+      };
+      const all = levels.flatMap((level) => {
+        const value = stated.get(id)?.find(({ key }) => key === level)?.value ?? assumedValue(level);
+        return value === undefined || at === undefined ? [] : placeLabel(level, value, at, set);
+      });
+      if (all.length === levels.length) labels.set(id, all);
+      else if (set.role === 'tikv') return new Map();
+    }
   }
-  const instances = cluster.instances.map((instance): Instance => {
-    const own = labels.get(instance.id) ?? [];
-    const missing = own.filter(({ key }) => !instance.labels.some((label) => label.key === key));
-    return missing.length === 0 ? instance : { ...instance, labels: [...instance.labels, ...missing] };
-  });
-  return { ...cluster, instances };
+  return podSets.some(({ role, instances }) => role === 'tikv' && instances.length > 0) ? labels : new Map();
 }
 
 /** `topology.kubernetes.io/region`, or a label of that name. */
@@ -93,30 +178,24 @@ function placeLabel(key: string, value: string, at: Label['valueAt'], { head }: 
   return { key, value, keyAt: head, valueAt: at, notString: false, where: 'scheduling' };
 }
 
-/** How many Pods each zone gets. */
-export function podsByZone(pods: number, zones: Zones): number[] {
-  const turns = zonesInTurn(pods, zones);
-  return zones.values.map((_, index) => turns.filter((turn) => turn === index).length);
-}
-
 /**
- * The zone of each Pod: one after the other to the zone that is furthest below its share, empty ones first
- * (pkg/utils/topology/scheduler.go). With equal weights that is also what a strict spread allows.
+ * Returns the zone of each Pod whose zone is not `stated`. One after the other goes to the zone that is furthest below its share,
+ * empty ones first (pkg/utils/topology/scheduler.go). With equal weights that is also what a strict spread allows.
  */
-function zonesInTurn(pods: number, { values }: Zones): number[] {
-  const turns: number[] = [];
-  const counts = values.map(() => 0);
-  const sum = values.reduce((total, { weight }) => total + weight, 0);
-  for (let total = 0; total < pods; total++) {
-    let best = 0;
-    let bestScore = Number.NEGATIVE_INFINITY;
-    values.forEach(({ weight }, index) => {
-      const count = counts[index] ?? 0;
-      const score = count === 0 ? Number.MAX_SAFE_INTEGER : weight * total - count * sum;
-      if (score > bestScore) [best, bestScore] = [index, score];
-    });
+export function zonesInTurn(
+  stated: readonly (string | undefined)[],
+  { values }: Zones,
+): (Zone | undefined)[] {
+  const counts = values.map(({ name }) => stated.filter((zone) => zone === name).length);
+  const weights = sum(values.map(({ weight }) => weight));
+  return stated.map((zone) => {
+    if (zone !== undefined) return undefined;
+    const total = sum(counts);
+    const scores = values.map(({ weight }, index) =>
+      counts[index] ? weight * total - counts[index] * weights : Number.MAX_SAFE_INTEGER,
+    );
+    const best = scores.indexOf(Math.max(...scores));
     counts[best] = (counts[best] ?? 0) + 1;
-    turns.push(best);
-  }
-  return turns;
+    return values[best];
+  });
 }
