@@ -5,6 +5,7 @@ import { launchChromium } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { acts } from './acts';
 import { changes } from './changes';
+import { closedFiles } from './closed-files';
 import { clusterView } from './cluster-view';
 import { design } from './design';
 import { startEditor } from './editor';
@@ -39,6 +40,7 @@ async function main(): Promise<void> {
     await scenarios(workbench, editor, tally);
     await changes(workbench, editor, tally);
     await whatIf(workbench, editor, tally);
+    await closedFiles(workbench, editor, tally);
     await design(workbench, editor, tally);
     await importClipboard(workbench, editor, tally);
     await clusterView(workbench, editor, tally);

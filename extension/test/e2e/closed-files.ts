@@ -1,0 +1,54 @@
+import { strict as assert } from 'node:assert';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chinese, encodings } from '../../../server/test/unreadable-files';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** A topology outside the workspace, whose closed plan and dumps another program writes. */
+export async function closedFiles(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const folder = join(editor.workspace, '../outside');
+  const plan = join(folder, 'far.plan.yaml');
+  const text = `# ${chinese}\n${readFileSync('samples/three-zones/topology.plan.yaml', 'utf8')}`;
+  const encoded = (name: string) => encodings.find(([one]) => one === name)?.[1](text) ?? Buffer.of();
+  const notice = (hasText: string) => page.locator('.notification-list-item', { hasText }).first();
+  const applyMoreData = async (result: string) => {
+    const data = workbench.webview().getByRole('slider', { name: 'Data' });
+    const compared = workbench.webview().locator('main:not([data-stale])', { hasText: /2\.4 → / });
+    await workbench.repeatUntil(() => data.press('PageUp'), compared);
+    await workbench.clickUntil(
+      workbench.webview().getByRole('button', { name: 'Apply', exact: true }),
+      notice(result),
+    );
+  };
+
+  await tally.step('the lens follows a dump outside the workspace that cannot be read', async () => {
+    cpSync('samples/three-zones/topology.yaml', join(folder, 'far.yaml'));
+    writeFileSync(plan, encoded('GBK'));
+    await workbench.closeAll();
+    await workbench.openFile(join(folder, 'far.yaml'));
+    await workbench.lenses(/✓ Survives/);
+    mkdirSync(join(folder, 'state/store.json'), { recursive: true });
+    await workbench.lenses(/store\.json cannot be read/);
+    rmSync(join(folder, 'state'), { recursive: true });
+    await workbench.lenses(/✓ Survives/);
+  });
+
+  await tally.step('Apply leaves a closed plan in GBK as it is', async () => {
+    await workbench.runCommand('Regionwise: Open What If');
+    await applyMoreData('not in UTF-8');
+    assert.deepEqual(readFileSync(plan), encoded('GBK'));
+  });
+
+  await tally.step('Apply edits a closed plan that has changed, and keeps it in UTF-16', async () => {
+    const longer = `\ufeff# one\n# two\n${text}`;
+    writeFileSync(plan, Buffer.from(longer, 'utf16le'));
+    await applyMoreData('Changed far.plan.yaml');
+    const saved = readFileSync(plan, 'utf16le');
+    assert.notEqual(saved, longer);
+    assert.equal(saved.replace(/data: .*/, ''), longer.replace(/data: .*/, ''));
+    await workbench.closeAll();
+  });
+}
