@@ -11,6 +11,7 @@ export function calibrationOf(runs: readonly Run[], heldOut: readonly HeldOut[])
   return {
     coefficients: predictor.fit.coefficients,
     cpuError: predictor.cpuError(),
+    pointError: predictor.pointError(),
     latencyError: band(predictor.ratiosAbroad('p95')),
     loadError: band(acrossLoads(runs)),
     errors: Object.fromEntries(errors),

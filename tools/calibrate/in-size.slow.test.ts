@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { size } from '#core/commands/size';
 import { calibration } from '#core/engines/formula/generated/calibration';
+import { fittedRuns } from './generated/runs';
 import { general, modelOf } from './model';
+import { parseRuns } from './run-table';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
 pd_servers: [{ host: 10.0.2.1 }]
@@ -9,16 +11,17 @@ tidb_servers: [{ host: 10.0.3.1 }, { host: 10.0.3.2 }]
 tikv_servers:
 ${[1, 2, 3].map((n) => `  - { host: 10.0.1.${n}, config: { server.labels: { zone: z${n} } } }`).join('\n')}`;
 
-function sized(plan: string) {
+function sized(plan: string, cores = 16) {
   const files = [
     { path: 'a.yaml', text: topology },
-    { path: 'a.plan.yaml', text: `${plan}\nhardware: { default: { cpu: 16 } }` },
+    { path: 'a.plan.yaml', text: `${plan}\nhardware: { default: { cpu: ${cores} } }` },
   ];
   const answer = size(files, { language: 'en' });
   assert.ok(answer.ok);
   const { figures, assumptions, latency } = answer.result;
   return {
     latency: latency ?? '',
+    figures,
     said: assumptions.join('\n'),
     figure: (named: string) => figures.find(({ name }) => name === named)?.value ?? Number.NaN,
   };
@@ -49,6 +52,17 @@ describe('CPU in size', () => {
       assert.equal(figure('latency.cpuUse').toFixed(3), '1.000');
     });
   }
+
+  it('has a range for point gets that holds the published peaks', () => {
+    const peaks = parseRuns(fittedRuns).filter((run) => run.isPeak && run.benchmark === 'point_select');
+    const held = peaks.filter(({ version, throughput = 0, tidbNodes, tidbCores }) => {
+      const qps = Math.round((throughput * 2) / tidbNodes);
+      const plan = `version: ${version}\nworkload: { qps: ${qps}, statements: { pointGet: 100 % }, costPerQuery: simple }`;
+      const use = sized(plan, tidbCores).figures.find(({ name }) => name === 'latency.cpuUse');
+      return (use?.low ?? Infinity) <= 1 && (use?.high ?? 0) >= 1;
+    });
+    assert.ok(held.length >= 0.8 * peaks.length && peaks.length > 10, `${held.length} of ${peaks.length}`);
+  });
 
   it('follows a measurement, and says how the interval shrinks', () => {
     // 20 % of 32 cores, twice the load, at 80 % use.

@@ -59,12 +59,26 @@ export class Predictor {
    * with which nine of ten peaks reach the load that is allowed at the CPU limit.
    */
   cpuError(): Interval {
-    this.abroad ??= inNewEnvironments(this.runs);
-    const ratios = this.abroad.flatMap(({ run, modelled }) =>
-      run.isPeak && run.throughput !== undefined ? [modelled.capacity / run.throughput] : [],
-    );
+    const ratios = this.peakRatios(() => true);
     const high = quantile(ratios, 0.9);
     return { low: quantile(ratios, 0.1), mid: Math.max(quantile(ratios, 0.5), high * cpuLimit), high };
+  }
+
+  /**
+   * Returns the further factor on TiDB's time of a point get. Point gets vary more between environments than other queries,
+   * and on the fastest machines they lie below `cpuError`. The low ends of both factors multiply to the lowest tenth of their peaks.
+   */
+  pointError(): Interval {
+    const ratios = this.peakRatios(({ benchmark }) => benchmark === 'point_select');
+    return { low: Math.min(1, quantile(ratios, 0.1) / this.cpuError().low), mid: 1, high: 1 };
+  }
+
+  /** Returns the modelled capacity by the measured one for some peaks, each by a fit without its environment. */
+  private peakRatios(isWanted: (run: Run) => boolean): number[] {
+    this.abroad ??= inNewEnvironments(this.runs);
+    return this.abroad.flatMap(({ run, modelled }) =>
+      run.isPeak && run.throughput !== undefined && isWanted(run) ? [modelled.capacity / run.throughput] : [],
+    );
   }
 
   private correction(setup: Setup, measure: Measure, without?: string) {

@@ -90,6 +90,15 @@ export const statementCosts: readonly Formula[] = [
   },
   ...errorsOf('tidb', 'TiDB'),
   ...errorsOf('tikv', 'TiKV'),
+  fittedError(
+    'tidb_point_error',
+    calibration.pointError,
+    { en: 'Further error of a point get on TiDB', 'zh-cn': 'TiDB 点查开销的额外误差' },
+    {
+      en: 'Point gets vary more between machines than other queries. On the fastest ones they cost less than the common range allows.',
+      'zh-cn': '点查开销在不同机器间的差异大于其他查询；在最快的机器上低于通用的误差范围。',
+    },
+  ),
   ...costsOf('tidb', 'TiDB'),
   ...costsOf('tikv', 'TiKV'),
 ];
@@ -128,6 +137,8 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
   });
   const cost = (what: string, micros: number, en: string, zh: string) =>
     fitted(`${role}_${what}_cost`, micros, 'us', title(en, zh).en, title(en, zh)['zh-cn']);
+  // Reads fill TiDB first, so the published peaks say nothing about TiKV's error.
+  const pointError = role === 'tidb' ? ' * tidb_point_error' : '';
   return [
     cost('point', c[`${role}Point`], 'a point get', '点查'),
     cost('range', c[`${role}Range`], 'a range scan', '范围扫描'),
@@ -173,7 +184,7 @@ function costsOf(role: 'tidb' | 'tikv', name: string): Formula[] {
     {
       name: `${role}_cost`,
       unit: 'us',
-      expression: `((point_share * ${role}_point_cost + range_share * ${role}_range_cost * scan_factor + \
+      expression: `((point_share * ${role}_point_cost${pointError} + range_share * ${role}_range_cost * scan_factor + \
 read_share * ${role}_read_cost) * mix_factor * ${role}_query_factor + write_share * ${role}_write_cost) * \
 (1 + ${c.idleCores} cores / ${role}_node_cores) * release_factor * ${role}_cpu_error`,
       title: title('a query', '平均每查询'),

@@ -28,6 +28,11 @@ export const calibration = {
     "mid": 1.16,
     "high": 1.45
   },
+  "pointError": {
+    "low": 0.647,
+    "mid": 1,
+    "high": 1
+  },
   "latencyError": {
     "low": 0.753,
     "mid": 1,
