@@ -16,17 +16,35 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # The group `quick` of .ci/run, which itself needs Debian. One command a step: PowerShell reports only the last one.
   quick:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: ubuntu-latest, shell: bash }
+          - { os: macos-latest, shell: bash }
+          - { os: windows-latest, shell: powershell }
+    runs-on: ${{ matrix.os }}
+    defaults:
+      run:
+        shell: ${{ matrix.shell }}
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 20
           cache: npm
-      - run: .ci/run quick
+      - run: npm ci
+      - run: npm test
+      - run: npm start
+      - run: npx --offline regionwise check samples/three-zones
+      - name: Install the command as the README says
+        run: npm install --global "./$(npm pack --silent)"
+      - run: regionwise --version
       - name: Try the action on a sample
+        if: runner.os == 'Linux'
         uses: ./
         with:
           paths: samples/three-zones

@@ -47,10 +47,10 @@ describe('the code cache', () => {
   ];
   for (const [name, change, word, isKept] of cases) {
     it(name, () => {
-      const { ino } = statSync(cache);
+      const { ino } = statSync(cache, { bigint: true });
       change();
       assertPrints(word);
-      assert.equal(statSync(cache).ino === ino, isKept);
+      assert.equal(statSync(cache, { bigint: true }).ino === ino, isKept);
     });
   }
 

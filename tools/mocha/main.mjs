@@ -18,12 +18,13 @@ const { values: flags, positionals: paths } = parseArgs({
 const isSlow = (file) => file.endsWith('.slow.test.ts');
 const testsIn = (folder) =>
   readdirSync(folder, { recursive: true })
-    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`)
+    .map((file) => `${folder}/${file}`)
     .filter((file) => file.endsWith('.test.ts') && (flags.all || isSlow(file) === (flags.slow === true)))
     .sort();
 // The slow files go first, so that no core waits for one of them at the end.
 const files = (paths.length > 0 ? paths : roots)
   .flatMap((path) => (statSync(path).isDirectory() ? testsIn(path) : path))
+  .map((file) => file.replaceAll('\\', '/'))
   .sort((a, b) => isSlow(b) - isSlow(a));
 
 mkdirSync('out', { recursive: true });

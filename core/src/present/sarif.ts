@@ -111,7 +111,10 @@ function region({ start, end }: Range): object {
   };
 }
 
-/** A relative reference: each part of the path percent-encoded. */
+/** Returns a relative reference, or a `file:` URI for a drive or a share of Windows, which no reference can name. */
 function artifact(path: string): object {
-  return { uri: path.split('/').map(encodeURIComponent).join('/') };
+  const drive = /^[a-z]:(?=\/)/i.exec(path)?.[0] ?? '';
+  const encoded = path.slice(drive.length).split('/').map(encodeURIComponent).join('/');
+  if (drive !== '') return { uri: `file:///${drive}${encoded}` };
+  return { uri: path.startsWith('//') ? `file:${encoded}` : encoded };
 }

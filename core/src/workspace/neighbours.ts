@@ -7,7 +7,7 @@ import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
 import type { ReadFile } from './join';
-import { resolvePath, sameFolder } from './paths';
+import { resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
 
 /** A file that belongs to another one by its name. */
@@ -74,16 +74,18 @@ export function neighboursOf(path: string, directives: readonly Directive[]): re
 /** The topologies that a scenario names. What belongs to these belongs to the scenario too. */
 export function topologiesOf({ topology, events }: Scenario): readonly string[] {
   const named = [topology, ...events.map((event) => (event.kind === 'do' ? event.topology : undefined))];
-  return [...new Set(named.flatMap((name) => name?.value ?? []))].filter(isLocalYaml);
+  return [...new Set(named.flatMap((name) => name?.value ?? []).map(withSlashes))].filter(isLocalYaml);
 }
 
 function basesOf(directives: readonly Directive[]): string[] {
-  return directives.flatMap(({ name, value }) => (name === 'base' ? [value] : [])).filter(isLocalYaml);
+  return directives
+    .flatMap(({ name, value }) => (name === 'base' ? [withSlashes(value)] : []))
+    .filter(isLocalYaml);
 }
 
 /** YAML on the same drive: a text from elsewhere must not have us read anything else, or ask another machine. */
 export function isLocalYaml(name: string): boolean {
-  return /^(?!\/\/)[^\\:]+\.ya?ml$/i.test(name);
+  return /^(?!\/\/)[^:]+\.ya?ml$/i.test(withSlashes(name));
 }
 
 function isPlacementName(name: string): boolean {

@@ -9,16 +9,27 @@ export function sameFolder(one: string, other: string): boolean {
   return folderOf(one) === folderOf(other);
 }
 
-/** `relative` as seen from the file `from`: `a/b.yaml` and `../c.yaml` give `c.yaml`. */
-export function resolvePath(from: string, relative: string): string {
-  if (relative.startsWith('/')) return relative;
-  const parts = folderOf(from)
+/** Returns a path that a file names with `/` in place of the backslashes of Windows. */
+export function withSlashes(path: string): string {
+  return path.replaceAll('\\', '/');
+}
+
+/** What `..` cannot leave: a share such as `//nas/ops/`, a drive such as `D:/`, or `/`. */
+const rootPattern = /^(?:\/\/[^/]+\/[^/]+\/|[a-z]:\/|\/)/i;
+
+/** Returns `written` as seen from the file `from`: `a/b.yaml` and `../c.yaml` give `c.yaml`. It may have backslashes. */
+export function resolvePath(from: string, written: string): string {
+  const relative = withSlashes(written);
+  if (rootPattern.test(relative)) return relative;
+  const root = rootPattern.exec(from)?.[0] ?? '';
+  const parts = folderOf(from.slice(root.length))
     .split('/')
     .filter((part) => part !== '');
   for (const part of relative.split('/')) {
     if (part === '' || part === '.') continue;
-    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
-    else parts.push(part);
+    if (part !== '..') parts.push(part);
+    else if (parts.length > 0 && parts.at(-1) !== '..') parts.pop();
+    else if (root === '') parts.push(part);
   }
-  return (from.startsWith('/') ? '/' : '') + parts.join('/');
+  return root + parts.join('/');
 }

@@ -5,6 +5,7 @@ import { readArguments } from './arguments';
 import { type Command, isRefusal, type Refusal, refuse } from './command';
 import { commands } from './commands';
 import { type ExitCode, exitCode } from './exit';
+import { expandWildcards } from './files/spelling';
 import { commonFlags, versionFlag } from './flags';
 import { commandHelp, programHelp } from './help';
 import { languageOf } from './language';
@@ -57,7 +58,8 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
   }
   const missed: Message[] = [];
   const miss = (message: Message) => void missed.push(message);
-  const { operands: paths, flags } = read;
+  const { operands, flags } = read;
+  const paths = await expandWildcards(operands, terminal.cwd);
   const ended = await command.run({ paths, flags, language, style: paint, terminal, miss });
   for (const message of missed) complain(render(message, language), terminal);
   return missed.length > 0 && !isRefusal(ended) ? exitCode.unusable : ended;

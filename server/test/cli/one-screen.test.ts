@@ -60,7 +60,10 @@ describe('an answer in the terminal', () => {
     it(`fits 30 lines of 100 columns: samples/${name}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !file.includes('scenario'))
-        .map((file) => ({ path: file, text: readFileSync(`samples/${name}/${file}`, 'utf8') }));
+        .map((file) => ({
+          path: file.replaceAll('\\', '/'),
+          text: readFileSync(`samples/${name}/${file}`, 'utf8'),
+        }));
       assertAnswersFit(files, at % 2 === 0 ? 'en' : 'zh-cn');
     });
   }

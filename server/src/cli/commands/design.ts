@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { limits, message, render, toEnd } from '#core/base';
 import { designing, platforms, sizeFlags } from '#core/generate';
 import { builtInCatalogues, environments } from '#core/input';
@@ -9,6 +9,7 @@ import { designPage } from '../../report/design/page';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
+import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { writePage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
@@ -254,7 +255,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     if (result.ok && at < 0 && chosen === 'safer') return refuse(message(messages.noSafer));
     // Where the cheapest design is recommended, it is listed only as the cheapest.
     const files = (answer.result.files[Math.max(0, at)] ?? []).map(({ path, text }) => ({
-      path: join(output, path),
+      path: pathIn(output, path),
       text,
     }));
     const problem = await writeNewFiles(files, terminal.cwd);

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { message, render, type Template } from '#core/base';
 import { importFiles } from '#core/generate';
 import { importSummary } from '#core/present';
@@ -7,6 +6,7 @@ import { type Call, type Command, isRefusal, type Refusal, refuse } from '../com
 import { type ExitCode, exitCode } from '../exit';
 import { addToFolder } from '../files/add-import';
 import { readNamed } from '../files/read-named';
+import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { allFlag, formatFlag } from '../flags';
 import { liveFlags } from '../live/flags';
@@ -84,7 +84,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const written =
     output === undefined
       ? []
-      : answer.result.files.map(({ path, text }) => ({ path: join(output, path), text }));
+      : answer.result.files.map(({ path, text }) => ({ path: pathIn(output, path), text }));
   const problem = await writeNewFiles(written, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
   for (const { path } of written) terminal.err(`${render(message(words.written, { path }), language)}\n`);

@@ -1,4 +1,4 @@
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { message, render } from '#core/base';
 import {
   beginCluster,
@@ -19,6 +19,7 @@ import {
   refuse,
 } from '../command';
 import { type ExitCode, exitCode } from '../exit';
+import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
 import { words } from '../messages';
@@ -134,7 +135,7 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
     terminal.copy(isJson ? toJson({ schema: 'regionwise/new/1', files: made }) : made[0].text);
     return exitCode.clean;
   }
-  const files = made.map(({ name, text }) => ({ path: join(dirname(output), name), text }));
+  const files = made.map(({ name, text }) => ({ path: pathIn(dirname(output), name), text }));
   const problem = await writeNewFiles(files, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
   for (const { path } of files) terminal.out(`${render(message(words.written, { path }), language)}\n`);

@@ -1,7 +1,7 @@
 /** `import FILE --update`: saved output goes into the folder of an earlier import. */
 
 import { readFile, rename } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { message, render, type Template } from '#core/base';
 import { addToImport, dumpPath, importedPaths } from '#core/generate';
 import { importSummary } from '#core/present';
@@ -15,6 +15,7 @@ import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { withDrafts } from './drafts';
 import { replaceFile } from './replace';
+import { pathIn } from './spelling';
 
 const noImport: Template = {
   en: '{folder} has no earlier import. Leave out --update for the first one.',
@@ -38,14 +39,14 @@ export async function addToFolder(
       // A file that is there and cannot be read must not be written anew.
       const reason = reasonOf(error);
       if (reason !== 'ENOENT')
-        return refuse(message(words.cannotWrite, { path: join(folder, path), reason }));
+        return refuse(message(words.cannotWrite, { path: pathIn(folder, path), reason }));
     }
   }
   if (files.length === 0) return refuse(message(noImport, { folder }));
   const answer = addToImport({ topology, files }, given, { language, today: today() });
   if (!answer.ok) return refuse(answer.problem);
   const changed = answer.result.files.map(({ path, text }) => ({
-    path: join(folder, path),
+    path: pathIn(folder, path),
     absolute: absoluteOf(path),
     text,
     oldText: files.find((file) => file.path === path)?.text,

@@ -18,6 +18,7 @@ import {
   resolvePath,
   topologiesOf,
 } from '#core/workspace';
+import { isSameName } from './spelling';
 
 /** A file with its absolute path. */
 export interface LocatedFile {
@@ -71,7 +72,12 @@ export class Companions {
       if (isDump && !this.withDumps) continue;
       // Most names are of the same folder, and most of these are not there.
       const [first = ''] = name.split('/');
-      if (!first.startsWith('.') && !there.includes(first) && !name.startsWith('/')) continue;
+      if (
+        !first.startsWith('.') &&
+        !there.some((listed) => isSameName(listed, first)) &&
+        !name.startsWith('/')
+      )
+        continue;
       const isTold = isPlanName(name) || /\.scenario\.yaml$/.test(name);
       const role = {
         ...(isDump ? { state: true as const } : {}),

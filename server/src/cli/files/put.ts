@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { fstatSync, type Stats, writeFileSync } from 'node:fs';
+import { fstatSync, type Stats, statSync, writeFileSync } from 'node:fs';
 import {
   chmod,
   chown,
@@ -26,7 +26,7 @@ import { holdingSignals } from './signals';
 export async function putFile(path: string, content: string | Uint8Array): Promise<void> {
   const old = await stat(path).catch(() => undefined);
   if (old !== undefined && !old.isFile()) return writeFile(path, content);
-  const output = old === undefined ? undefined : ownOutput(old, path);
+  const output = old === undefined ? undefined : ownOutput(path);
   // `/dev/stdout` behind `> FILE`: another file in its place would get nothing of what is printed later.
   if (output !== undefined) return writeFileSync(output, content);
   const target = await behindLinks(path);
@@ -51,12 +51,13 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
 const mayStandAlone = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
 /** What is open for writing already, where it goes into this very file: standard output, or as `/dev/fd/5` names it. */
-function ownOutput({ dev, ino }: Stats, path: string): number | undefined {
+function ownOutput(path: string): number | undefined {
   const named = /\/fd\/(\d{1,4})$/.exec(path)?.[1];
   return [1, 2, ...(named === undefined ? [] : [Number(named)])].find((output) => {
     try {
-      const { dev: device, ino: node } = fstatSync(output);
-      return device === dev && node === ino;
+      // The ids of files on Windows have 64 bits, and as numbers those of two files can be equal.
+      const [file, opened] = [statSync(path, { bigint: true }), fstatSync(output, { bigint: true })];
+      return file.dev === opened.dev && file.ino === opened.ino;
     } catch {
       return false;
     }

@@ -14,6 +14,7 @@ import { headOf, isCandidate } from './candidates';
 import { Companions, type LocatedFile } from './companions';
 import { type Entry, entriesOf } from './entries';
 import { SettingsLookup } from './settings';
+import { asListed } from './spelling';
 
 const mebibyte = 1024 * 1024;
 
@@ -54,12 +55,15 @@ export async function readInput(
   const unread: Message[] = [];
   /** Of every file read, where it is. */
   const seen = new Map<string, InputFile | undefined>();
-  const operands = new Set(paths.map((path) => resolve(terminal.cwd, path)));
+  const listed = new Map<string, string>();
+  for (const path of paths) listed.set(path, await asListed(resolve(terminal.cwd, path)));
+  const operands = new Set(listed.values());
   let stdin: string | undefined;
   for (const path of paths) {
     if (path === '-') {
       if (stdin !== undefined) continue;
-      const absolute = stdinFilename === undefined ? undefined : resolve(terminal.cwd, stdinFilename);
+      const absolute =
+        stdinFilename === undefined ? undefined : await asListed(resolve(terminal.cwd, stdinFilename));
       stdin =
         absolute === undefined
           ? anonymous
@@ -74,7 +78,7 @@ export async function readInput(
       if (absolute !== undefined) seen.set(absolute, file);
       continue;
     }
-    const found = await filesAt(path, terminal.cwd);
+    const found = await filesAt(path, listed.get(path) ?? path);
     if (!('files' in found)) {
       refusals.push(found);
       continue;
@@ -100,10 +104,7 @@ export async function readInput(
   const named = [...seen].flatMap(([absolute, file]) => (file === undefined ? [] : [{ file, absolute }]));
   const located = new Map([...named, ...companions].map(({ file, absolute }) => [file.path, absolute]));
   const all = [...files, ...companions.map(({ file }) => file)];
-  const tops = [
-    terminal.cwd,
-    ...paths.filter((path) => path !== '-').map((path) => resolve(terminal.cwd, path)),
-  ];
+  const tops = [terminal.cwd, ...[...listed].flatMap(([path, absolute]) => (path === '-' ? [] : absolute))];
   const governed = await underSettings(all, located, terminal.cwd, new SettingsLookup(tops));
   return { ...governed, refusals, unread, ...(stdin === undefined ? {} : { stdin }) };
 }
@@ -159,8 +160,7 @@ interface Named {
   readonly locked: { readonly folder: string; readonly error: unknown }[];
 }
 
-async function filesAt(path: string, cwd: string): Promise<Named | Message> {
-  const absolute = resolve(cwd, path);
+async function filesAt(path: string, absolute: string): Promise<Named | Message> {
   try {
     const info = await stat(absolute);
     if (info.isDirectory()) {

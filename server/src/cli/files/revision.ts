@@ -15,6 +15,11 @@ const notInGit: Template = {
     '{operand} 不是文件，git 也无法读取：{reason}。请直接给出旧文件，或在含有该历史的仓库中使用 REVISION:PATH。',
 };
 
+const lostLink: Template = {
+  en: '{operand} is a symbolic link to a file that this revision does not have. Give the old file itself.',
+  'zh-cn': '{operand} 是符号链接，其目标不在该版本中。请直接给出旧文件。',
+};
+
 /** One letter before the colon is a drive of Windows. A revision never begins with `-`, so git takes it for no option. */
 export function revisionOf(
   operand: string,
@@ -36,6 +41,7 @@ export async function readRevision(
   const scratch = await mkdtemp(join(tmpdir(), 'regionwise-'));
   try {
     const entry = await git.entry(revision, path).catch(() => git.entry(revision, `/${path}`));
+    if (entry.isLostLink) return refuse(message(lostLink, { operand: `${revision}:${path}` }));
     const wanted = entry.isFolder
       ? entry.files.filter(
           (file) => mayBelong(file.path) && !/(?:^|\/)state\//.test(file.path.slice(entry.path.length)),

@@ -1,7 +1,7 @@
 /** `import --update`: a new reading goes into the folder of an earlier one. The topology is left alone. */
 
 import { lstat, readFile, rename, rm } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { message, render } from '#core/base';
 import { dumpPath, type Imported, updatePlan } from '#core/generate';
 import { toJson } from '#core/model';
@@ -11,6 +11,7 @@ import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { removeNamed, withDrafts } from '../files/drafts';
 import { replaceFile } from '../files/replace';
+import { pathIn } from '../files/spelling';
 import { words } from '../messages';
 import { printWarnings } from '../output/warnings';
 import { messages } from './messages';
@@ -28,7 +29,7 @@ export async function updateFolder(
   const { flags, language, terminal } = call;
   const absoluteOf = (name: string) => resolve(terminal.cwd, folder, name);
   const newTextOf = (name: string) => String(imported.files.find((file) => file.path === name)?.text ?? '');
-  const path = join(folder, planName);
+  const path = pathIn(folder, planName);
   const oldText = await readFile(absoluteOf(planName)).then(decode, (error: unknown) =>
     message(messages.noPlan, { path, reason: reasonOf(error) }),
   );
@@ -40,10 +41,10 @@ export async function updateFolder(
   const ids = [oldMembers, newTextOf(members)].flatMap(
     (text) => /"cluster_id":\s*(\d+)/.exec(text)?.[1] ?? [],
   );
-  if (new Set(ids).size > 1) return refuse(message(messages.otherCluster, { path: join(folder, members) }));
+  if (new Set(ids).size > 1) return refuse(message(messages.otherCluster, { path: pathIn(folder, members) }));
 
   const dumps = imported.files.filter((file) => file.path.startsWith('state/'));
-  const staged = dumps.map((dump) => ({ path: join(folder, dump.path), text: dump.text }));
+  const staged = dumps.map((dump) => ({ path: pathIn(folder, dump.path), text: dump.text }));
   const problem = await withDrafts(staged, terminal.cwd, async (drafts) => {
     for (const { path, target } of drafts) {
       const old = await lstat(target).catch(() => undefined);
@@ -56,14 +57,14 @@ export async function updateFolder(
       if (flags.has('pd')) await rm(absoluteOf(dumpPath('regions')), { force: true });
       for (const { draft, target } of drafts) await rename(draft, target);
     } catch (error) {
-      return message(words.cannotWrite, { path: join(folder, 'state'), reason: reasonOf(error) });
+      return message(words.cannotWrite, { path: pathIn(folder, 'state'), reason: reasonOf(error) });
     }
     await removeNamed(absoluteOf('state'), (name) => oldDraftName.test(name));
     return undefined;
   });
   if (problem !== undefined) return refuse(problem);
 
-  const files = [path, ...dumps.map((dump) => join(folder, dump.path))];
+  const files = [path, ...dumps.map((dump) => pathIn(folder, dump.path))];
   const warnings = [...imported.result.warnings, ...update.warnings.map((one) => render(one, language))];
   const result = { ...imported.result, files, warnings };
   printWarnings(result, call);
@@ -73,7 +74,7 @@ export async function updateFolder(
     ...update.changes
       .filter(({ before, after }) => before !== after)
       .map(({ key, before, after }) => `  ${key}: ${before === undefined ? '' : `${before} → `}${after}`),
-    ...(dumps.length > 0 ? [updated(join(folder, 'state'))] : []),
+    ...(dumps.length > 0 ? [updated(pathIn(folder, 'state'))] : []),
   ];
   terminal.out(flags.text('format') === 'json' ? toJson(result) : `${lines.join('\n')}\n`);
   return exitCode.clean;

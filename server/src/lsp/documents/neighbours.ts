@@ -38,7 +38,7 @@ function located(uri: string, path: string, names: ReturnType<typeof byName>): N
 /** A relative path as the URI that it names from a document; nothing where that is none. */
 export function resolveUri(uri: string, relative: string): string | undefined {
   if (resolved.size > resolvedMost) resolved.clear();
-  const encoded = relative.split('/').map(encodeURIComponent).join('/');
+  const encoded = relative.split(/[/\\]/).map(encodeURIComponent).join('/');
   return cached(resolved, `${uri} ${encoded}`, () => {
     try {
       return new URL(encoded, uri).href;
