@@ -3,7 +3,7 @@
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import { printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
-import type { DrAutoSyncResult, DrMoment } from '../../model/results/replication-result';
+import type { DrAutoSyncResult, DrMoment } from '../../model/results/simulation/replication-result';
 import type { Exposure } from '../../simulator/simulation/replication';
 import type { Ending } from './ending';
 

@@ -9,11 +9,11 @@ import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
 import type { Overload } from './overload';
 import type { RelatedResult } from './related-result';
-import type { DrAutoSyncResult } from './replication-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
+import type { DrAutoSyncResult } from './simulation/replication-result';
 import type { CatchUp, WrittenResult } from './writes-result';
 
 export interface CheckResult {

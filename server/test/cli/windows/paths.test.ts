@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import type { CheckResult } from '#core/model';
-import { healthy, misspelt } from '../lsp/topologies';
+import { healthy, misspelt } from '../../lsp/topologies';
+import { Desk } from '../command';
 import { asOnWindows } from './as-on-windows';
-import { Desk } from './command';
 
 const plan =
   'workload: { data: 10 GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }\n';

@@ -4,7 +4,7 @@ import * as disk from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join, resolve, win32 } from 'node:path';
 import { buildSync } from 'esbuild';
-import type { runInProcess } from './in-process';
+import type { runInProcess } from '../in-process';
 
 /** Returns a function that runs a command. `C:\a` is the folder `C/a` below `root`, and `\\nas\share` is `nas/share`. */
 export function asOnWindows(root: string): typeof runInProcess {
