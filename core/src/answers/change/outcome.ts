@@ -9,6 +9,7 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { listed } from '../survive/messages';
 import { unclassifiedKeys } from './classes/refusals';
+import { apiAssumptions } from './procedures/api-version';
 import type { Runbook } from './runbook';
 
 const messages = {
@@ -70,7 +71,10 @@ export function changeOutcome(
     message(one, { verdict, keys: listed(unknown, language) }),
   );
   const checks = [
-    { what: 'order', rests: scaleInAssumptions(difference.before, difference.removed) },
+    {
+      what: 'order',
+      rests: [...scaleInAssumptions(difference.before, difference.removed), ...apiAssumptions(difference)],
+    },
     ...(unknown.length === 0 ? [] : [{ what: 'settings', trouble: trouble('unknown', ...doubts) }]),
     {
       what: 'service',

@@ -2,9 +2,10 @@
 
 import type { Template } from '../../../base/messages/message';
 import type { Dependence } from '../../../input/schemas/changes/change-class';
-import { dependenceWords } from '../../../input/schemas/changes/words';
+import { dependenceWords, procedureWords } from '../../../input/schemas/changes/words';
 import type { Difference } from '../difference/difference';
 import { isPersisted, type SettingChange } from '../difference/settings';
+import { switchesApi } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
 
 const newCluster: Template = {
@@ -49,10 +50,12 @@ function judgedSettings({ before, settings, inherited, switchesTiflash }: Differ
   return [...settings, ...inherited.filter((one) => hasPeers(one) && !bindsOnlyItsNode(one))];
 }
 
-/** A setting with a procedure is judged in `procedures`. */
+/** A setting with another procedure than that of the API version is judged in `procedures`. */
 export const refuseByClass: Phase = (book) => {
   for (const { way, key, at } of judgedSettings(book.difference)) {
     if (way?.how === 'never') book.refuse(because(way.because), key, {}, at);
+    if (way?.how === 'procedure' && way.procedure === 'api-version' && !switchesApi(book.difference))
+      book.refuse({ reason: procedureWords[way.procedure], instead: newCluster }, key, {}, at);
   }
   // What TiUP itself refuses, and `pd_mode`, have refusals of their own.
   for (const { way, name, instance, isEditable, at } of book.difference.fields) {

@@ -17,6 +17,7 @@ import type { Edits } from '../deployer';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, valueInForce } from '../difference/settings';
 import { deployedAs } from '../difference/tiup-fields';
+import { apiConditions, apiUndo } from '../procedures/api-version';
 import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
@@ -203,13 +204,14 @@ function add(
   const resizes = settings.some(({ key }) => key === 'raftstore.capacity');
   if (resizes) takeWantedCapacities(book);
   book.add({
-    kind: { ...kind, undo: encryptionUndo(settings) ?? kind.undo },
+    kind: { ...kind, undo: encryptionUndo(settings) ?? apiUndo(settings) ?? kind.undo },
     args: { keys: book.names([...keys].map((id) => ({ id }))), role: [...roles].join(', ') },
     before: [
       ...(settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')
         ? [message(binlogEnds)]
         : []),
       ...encryptionConditions(settings),
+      ...apiConditions(settings),
       ...prerequisites(settings, manifests),
     ],
     commands: [...first, ...book.deployer.edit(edits, restarted), ...expiredMetrics(book.difference, edits)],

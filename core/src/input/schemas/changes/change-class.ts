@@ -1,7 +1,7 @@
 /** How a setting or a field changes in a running cluster. */
 
 /** Changes that take several steps in a fixed order. */
-export type Procedure = 'encryption' | 'tls' | 'tiflash-bucket';
+export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket';
 
 /** What depends on a value that cannot change. */
 export type Dependence =

@@ -13,6 +13,9 @@ const otherStores = base.replace(/(10\.0\.\d\.)(\d\n {4}config)/g, '$11$2');
 const certificate = (folder: string) =>
   ['ca', 'cert', 'key'].map((name) => `security.${name}-path: /${folder}/${name}.pem`).join();
 
+const apiV2 = 'storage.api-version: 2, storage.enable-ttl: true';
+const withoutTiDB = base.replace(/tidb_servers:\n(?: {2}.*\n)+/, '');
+
 table('the class of a setting', [
   [
     'Titan off where it is on by default',
@@ -42,11 +45,36 @@ table('the class of a setting', [
     ['wal-dir', 'tiup scale-out'],
   ],
   [
-    'new stores with another API',
+    'API V2 for all stores',
     base,
-    tikv('storage.api-version: 2, storage.enable-ttl: true', otherStores),
-    ['refused: ', 'is stored'],
+    tikv(apiV2),
+    ['before: TiKV holds only TiDB’s data', 'api-version: 2', 'enable-ttl: true', 'reload -R tikv'],
+    ['refused'],
   ],
+  [
+    'back to API V1',
+    tikv(apiV2),
+    base,
+    ['before: TiKV holds only TiDB’s data', 'reload -R tikv'],
+    ['refused'],
+  ],
+  ['TTL without API V2', base, tikv('storage.enable-ttl: true'), ['refused: storage.enable-ttl']],
+  [
+    'API V2 for one store',
+    base,
+    base.replace(
+      '      server.labels:',
+      '      storage: { api-version: 2, enable-ttl: true }\n      server.labels:',
+    ),
+    ['refused: ', 'all stores'],
+  ],
+  [
+    'API V2 where other clients wrote the data',
+    withoutTiDB,
+    tikv(apiV2, withoutTiDB),
+    ['refused: ', 'only TiDB’s data'],
+  ],
+  ['new stores with another API', base, tikv(apiV2, otherStores), ['refused: ', 'is stored']],
   [
     'another encoding for TiFlash',
     withTiflash,

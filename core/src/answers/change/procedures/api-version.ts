@@ -1,0 +1,51 @@
+/**
+ * The switch of TiKV between API V1 and V2. A store scans its data when it starts with the other version, and refuses only if it finds
+ * a key that TiDB did not write (TiKV: check_api_version). It compares `enable-ttl` only between two files of version 1
+ * (check_critical_cfg_with), so that setting can change in the same restart.
+ */
+
+import { type Message, message, type Template } from '../../../base/messages/message';
+import { isTiKV } from '../../../input/cluster/cluster';
+import type { Assumption } from '../../../model/results/verdict';
+import type { Difference } from '../difference/difference';
+import type { SettingChange } from '../difference/settings';
+
+const messages = {
+  before: {
+    en: 'TiKV holds only TiDB’s data: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
+    'zh-cn': 'TiKV 中只有 TiDB 的数据，没有 RawKV 或 TxnKV 客户端写入过。store 发现其他 key 时将无法启动。',
+  },
+  undo: {
+    en: 'Do the same with the old values, but only while TiKV holds only TiDB’s data. The first key of another client closes the way back.',
+    'zh-cn': '用原值再执行一次，前提是 TiKV 中仍只有 TiDB 的数据。其他客户端一旦写入，便无法回退。',
+  },
+  assumed: { en: 'TiKV holds only TiDB’s data', 'zh-cn': 'TiKV 中只有 TiDB 的数据' },
+} satisfies Record<string, Template>;
+
+/** Says whether all stores that stay get the other version. A cluster without TiDB cannot, because its data is of other clients. */
+export function switchesApi({ before, kept, settings }: Difference): boolean {
+  const switched = new Set(settings.filter(isApiVersion).flatMap(({ instances }) => instances));
+  const stores = kept.filter(isTiKV);
+  const hasTiDB = before.instances.some(({ role }) => role === 'tidb');
+  return hasTiDB && stores.length > 0 && stores.every((store) => switched.has(store));
+}
+
+/** Returns what must hold before the step that restarts stores with these settings. */
+export function apiConditions(settings: readonly SettingChange[]): Message[] {
+  return settings.some(isApiVersion) ? [message(messages.before)] : [];
+}
+
+/** Returns how that step is taken back, if it switches the version. */
+export function apiUndo(settings: readonly SettingChange[]): Template | undefined {
+  return settings.some(isApiVersion) ? messages.undo : undefined;
+}
+
+/** Returns the same condition for the verdict. No file or dump shows it. */
+export function apiAssumptions({ settings }: Difference): Assumption[] {
+  return settings.some(isApiVersion) ? [{ sources: [], clause: message(messages.assumed) }] : [];
+}
+
+/** Without a known version, a default that is written out counts as a change. It switches nothing. */
+function isApiVersion({ role, key, before = '1', after = '1' }: SettingChange): boolean {
+  return role === 'tikv' && key === 'storage.api-version' && before !== after;
+}
