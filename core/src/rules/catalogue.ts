@@ -192,6 +192,7 @@ import { unknownPlatform } from './tiup/unknown-platform';
 import { unknownVersion } from './tiup/unknown-version';
 import { userGroupInvalid } from './tiup/user-group-invalid';
 import { versionGate } from './tiup/version-gate';
+import { notKnown } from './versions/not-known';
 import { skew } from './versions/skew';
 
 /** Every rule, in the order in which its findings are told: what the text says, then what follows from it. */
@@ -293,6 +294,7 @@ export const catalogue: readonly Rule[] = [
   latestTag,
   selfReference,
   skew,
+  notKnown,
   clusterNotHere,
   dataOnContainer,
   unusedVolume,

@@ -1,3 +1,4 @@
+import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
 import { distinctEdits } from '../base/text/edit/edit';
@@ -10,6 +11,7 @@ import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext, type Trial } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
+import { withVersionDoubts } from './version-fixes';
 
 /** Runs every rule over every cluster. The order is the catalogue's, within a rule the file's. */
 export function runRules(clusters: readonly Cluster[], rules: readonly Rule[] = catalogue): Finding[] {
@@ -31,7 +33,7 @@ export function runRulesOn(
   rules: readonly Rule[] = catalogue,
 ): Finding[] {
   const findings: Finding[] = [];
-  const context = ruleContext(cluster, clusters, plan, tryEdits);
+  const contextOf = remembered((one: Cluster) => ruleContext(one, clusters, plan, tryEdits));
   const isTooLarge = exceededLimits(cluster).length > 0;
   const standings = standingsOf(cluster);
   for (const rule of rules) {
@@ -39,7 +41,7 @@ export function runRulesOn(
     if (isTooLarge && rule !== beyondLimit) continue;
     if (cluster.fragment && rule.onFragments !== true && !hasAll(cluster, rule.needs)) continue;
     try {
-      findings.push(...runOne(rule, cluster, context));
+      findings.push(...withVersionDoubts(cluster, (one) => runOne(rule, one, contextOf(one))));
     } catch (thrown) {
       findings.push(ruleFailed(rule.code, thrown, cluster.place));
     }

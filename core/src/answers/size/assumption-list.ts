@@ -26,7 +26,7 @@ const shownDown: Template = {
 export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
   const { subject } = described.demand;
   const { plan, workload, cluster, stores, replicas, measured, domains, shapes, regionBytes } = subject;
-  const messages: Message[] = [...workload.assumptions, ...described.zoneAssumptions];
+  const messages: Message[] = [...workload.assumptions, ...described.commonAssumptions];
   const add = (condition: boolean, template: Template, args: Message['args'] = {}) => {
     if (condition) messages.push(message(template, args));
   };

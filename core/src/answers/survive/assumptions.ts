@@ -103,7 +103,7 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   else if (cluster.standings.replicas !== 'unknown')
     note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
   lines.push(
-    ...[...cluster.unknownFacts, ...cluster.zoneAssumptions, ...cluster.ruleAssumptions].map((assumption) =>
+    ...[...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions].map((assumption) =>
       render(assumption, language),
     ),
   );

@@ -1,10 +1,18 @@
 /** Versions of TiDB that the findings know of. */
 
-/** The newest long-term-support release at the time of writing (2026-06-17); taken where no file says one. */
-export const newestLts = 'v8.5.7';
+/** The newest long-term-support release at the time of writing (2026-08-27); taken where no file says one. */
+export const newestLts = 'v8.5.8';
 
 /** The newest patch of each long-term-support line at the same time, the newest line first. */
-export const ltsReleases: readonly string[] = [newestLts, 'v8.1.2', 'v7.5.7', 'v7.1.6', 'v6.5.12', 'v6.1.7'];
+export const ltsReleases: readonly string[] = [newestLts, 'v8.1.2', 'v7.5.8', 'v7.1.6', 'v6.5.12', 'v6.1.7'];
+
+/** The first release whose settings are in the catalogue. */
+export const oldestKnown = 'v5.0.0';
+
+/** Says whether a version is a release from `oldestKnown` to `newestLts`. A tag such as `latest` is none. */
+export function isKnownRelease(version: string): boolean {
+  return parseVersion(version) !== undefined && atLeast(version, oldestKnown) && atLeast(newestLts, version);
+}
 
 /** The release whose parser takes SURVIVAL_PREFERENCES first (docs: releases/release-6.6.0). */
 export const survivalPreferencesSince = 'v6.6.0';

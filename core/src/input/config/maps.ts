@@ -64,14 +64,18 @@ export function componentOfRole(role: Role): ConfigComponent | undefined {
   return configComponents.find((component) => component === role);
 }
 
-const byMap = new WeakMap<MapNode, ConfigMap>();
+const byMap = new WeakMap<MapNode, readonly ConfigMap[]>();
 
-/** The one of before where nothing about it changed, so that what is made of it can be kept, too. */
+/**
+ * Returns the one of before where nothing about it changed, so that what is made of it can be kept, too. Two are kept, because a rule
+ * may run for a second version.
+ */
 function kept(component: ConfigComponent, map: MapNode, judge: Judge): ConfigMap {
-  const before = byMap.get(map);
-  if (before?.component === component && isSame(before, judge)) return before;
+  const before = byMap.get(map) ?? [];
+  const same = before.find((one) => one.component === component && isSame(one, judge));
+  if (same !== undefined) return same;
   const config = { component, map, ...judge };
-  byMap.set(map, config);
+  byMap.set(map, [config, ...before.slice(0, 1)]);
   return config;
 }
 

@@ -1,7 +1,7 @@
 /** The settings of a configuration map, each with what the catalogue knows of its key. */
 
 import { remembered } from '../../base/collections/remembered';
-import { parseVersion } from '../../base/facts/versions';
+import { atLeast, oldestKnown, parseVersion } from '../../base/facts/versions';
 import { type ConfigKey, configKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import { type ConfigEntry, configEntries } from './walk';
@@ -37,6 +37,11 @@ export function isFree(config: ConfigMap, key: string): boolean {
     if (configKey(config.component, key.slice(0, dot))?.type === 'object') return true;
   }
   return false;
+}
+
+/** Says whether the version is older than the catalogue. It may then have other keys, and take other values. TiProxy counts its own. */
+export function isBeforeCatalogue({ component, version }: Pick<ConfigMap, 'component' | 'version'>): boolean {
+  return component !== 'tiproxy' && !atLeast(version, oldestKnown);
 }
 
 /** What depends on the version can be told: it is a release, and the key's history is counted by it. */

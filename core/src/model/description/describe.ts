@@ -47,6 +47,7 @@ import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
 import { type DescribedStore, labelledStores, storesOf } from './stores';
 import { tablesOf } from './tables';
 import { knownIsolation, unknownLabels, unknownLabelsMessage } from './unknown-labels';
+import { versionRangeMessages } from './version-range';
 
 export interface Description {
   readonly name: string;
@@ -113,8 +114,8 @@ export interface Description {
   readonly refusedRules: readonly Message[];
   /** Those of them that are about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
-  /** The one of them that says that the zones of Pods are assumed, or none. */
-  readonly zoneAssumptions: readonly Message[];
+  /** Those of them that every answer lists: a version that is not known, and the assumed zones of Pods. */
+  readonly commonAssumptions: readonly Message[];
 }
 
 /** Descriptions by cluster and plan: lens, hover and report ask about the same one. */
@@ -185,7 +186,10 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     rules: rules === undefined ? noRules : ruleView(rules.list),
   });
   const unknownFacts = unknownFactMessages(cluster, standings);
-  const zoneAssumptions = podsInTurn(cluster).length > 0 ? [message(messages.podsInTurn)] : [];
+  const commonAssumptions = [
+    ...versionRangeMessages(version),
+    ...(podsInTurn(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
+  ];
   const isolation = cluster.replication.isolationLevel.value;
   return {
     name: cluster.name,
@@ -226,10 +230,10 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     ruleAssumptions: cluster.placement === undefined ? [] : ruled.assumptions,
     refusedRules: ruled.assumptions.filter(({ template }) => template === messages.rulesRefused),
     unknownFacts,
-    zoneAssumptions,
+    commonAssumptions,
     assumptions: [
       ...unknownFacts,
-      ...zoneAssumptions,
+      ...commonAssumptions,
       ...stateAssumptions(cluster, nodes, schedulers, standings),
       ...(dump === undefined || isWhole ? [] : [partOfRegions(dump)]),
       ...(dump === undefined ? [] : surplusAssumption(version)),

@@ -2,7 +2,7 @@
 
 import type { Severity } from '../../base/findings/finding';
 import { type ConfigMap, configMapsOf } from '../../input/config/maps';
-import { hasRelease, type Setting, settingsOf } from '../../input/config/setting';
+import { hasRelease, isBeforeCatalogue, type Setting, settingsOf } from '../../input/config/setting';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import { refusesUnknown } from '../../input/schemas/config/reactions';
 import { exampleTopology } from '../example';
@@ -24,16 +24,19 @@ export function eachSetting(
   return eachMap((config) => settingsOf(config).flatMap((setting) => judge(setting, config) ?? []));
 }
 
-/** A rule on values. TiKV does not read the value of a key that its version lacks, and other rules report the key. */
+/**
+ * A rule on values. TiKV does not read the value of a key that its version lacks, and other rules report the key. What a version
+ * before the catalogue takes is not known.
+ */
 export function eachValue(judge: Parameters<typeof eachSetting>[0]): Rule['check'] {
-  return eachSetting((setting, config) =>
-    config.component === 'tikv' &&
-    !config.guessed &&
-    hasRelease(config) &&
-    setting.key.presence(config.version) !== 'present'
-      ? undefined
-      : judge(setting, config),
-  );
+  return eachSetting((setting, config) => {
+    const isUnread =
+      config.component === 'tikv' &&
+      !config.guessed &&
+      hasRelease(config) &&
+      setting.key.presence(config.version) !== 'present';
+    return isUnread || isBeforeCatalogue(config) ? undefined : judge(setting, config);
+  });
 }
 
 /** What becomes of a key that this version does not have: an error where the program refuses it. */

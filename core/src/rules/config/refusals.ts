@@ -6,6 +6,7 @@ import { asMap, asScalar, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Resources } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type ConfigMap, judgedBy } from '../../input/config/maps';
+import { isBeforeCatalogue } from '../../input/config/setting';
 import type { InForce, Machine } from '../../input/config/validation/in-force';
 import { pdChecks } from '../../input/config/validation/pd';
 import { tikvChecks } from '../../input/config/validation/tikv/checks';
@@ -117,6 +118,7 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
   };
   const shared = linesIn(sharedConfig(cluster, component));
   const judge = judgedBy(cluster, component);
+  if (isBeforeCatalogue({ component, ...judge })) return [];
   const hasTls = hasTlsOn(cluster);
   const ofShared = new Map<string, readonly Refused[]>();
   const judged = new Map<string, readonly Refused[]>();

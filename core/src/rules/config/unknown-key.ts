@@ -1,7 +1,8 @@
+import { oldestKnown } from '../../base/facts/versions';
 import { nearest, surely } from '../../base/findings/nearest';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue } from '../../input/config/pd-decoding';
-import { isFree } from '../../input/config/setting';
+import { isBeforeCatalogue, isFree } from '../../input/config/setting';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import {
   type ConfigComponent,
@@ -98,6 +99,10 @@ const messages = {
     en: '{program} has no key {key}: it has no effect.',
     'zh-cn': '{program} 没有配置项 {key}：不起作用。',
   },
+  notLater: {
+    en: '{program} has no key {key} from {oldest} on, and the keys of {version} are not known. Did you mean {meant}?',
+    'zh-cn': '{program} 自 {oldest} 起没有配置项 {key}，{version} 的配置项未知。是否应为 {meant}？',
+  },
   meant: { en: ' Did you mean {meant}?', 'zh-cn': '是否应为 {meant}？' },
   meantCapacity: {
     en: ' Did you mean {meant}? It takes a list of bytes, one for each entry of the `dir` beside it, which must be set too.',
@@ -113,12 +118,34 @@ function inSection(key: string, candidates: readonly string[]): string | undefin
   return others.length === 0 ? only : undefined;
 }
 
+/** Reports a key of a version before the catalogue only if it is one letter away from a known one. That version may have had it. */
+function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undefined): Violation | undefined {
+  const { key, pair } = entry;
+  if (meant === undefined || !surely(key, meant)) return undefined;
+  const isThere = configEntries(config.map).some((each) => each.key === meant);
+  const edits = isThere ? [] : renameEdits(entry, meant, config);
+  return {
+    at: pair.key,
+    template: messages.notLater,
+    args: {
+      program: programName(config.component),
+      key,
+      meant,
+      oldest: oldestKnown,
+      version: config.version,
+    },
+    severity: 'warning',
+    fixes: edits.length === 0 ? [] : [choiceFix(messages.rename, { key, meant }, edits)],
+  };
+}
+
 function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined {
   const { component } = config;
   const { key, pair } = entry;
   const candidates = entry.value?.kind === 'map' ? [...sectionsOf(component)] : namesOf(component);
   const sectioned = inSection(key, candidates);
   const meant = sectioned ?? nearest(key, candidates);
+  if (isBeforeCatalogue(config)) return likelyTypo(config, entry, meant);
   if (meant === undefined && !isComplete(component, key)) return undefined;
   const other =
     meant?.endsWith(`.${key}`) === true

@@ -4,6 +4,7 @@ import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, entries, find, resolve } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue, reachesPdAsWritten } from '../../input/config/pd-decoding';
+import { isBeforeCatalogue } from '../../input/config/setting';
 import { isPlaceholder, resolved } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import { configKey } from '../../input/schemas/config/catalogue';
@@ -33,7 +34,7 @@ all.',
     good: exampleWith('v8.5.7', 'pd:\n  schedule.schedulers: [{ type: balance-leader }]'),
   },
   check: eachMap(function* (config) {
-    if (!reachesPdAsWritten(config)) return;
+    if (!reachesPdAsWritten(config) || isBeforeCatalogue(config)) return;
     const all = configEntries(config.map);
     for (const entry of all) {
       const shape = shapeOf(entry, config);

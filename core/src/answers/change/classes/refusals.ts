@@ -5,7 +5,7 @@ import type { Dependence } from '../../../input/schemas/changes/change-class';
 import { dependenceWords, procedureWords } from '../../../input/schemas/changes/words';
 import type { Difference } from '../difference/difference';
 import { isPersisted, type SettingChange } from '../difference/settings';
-import { switchesApi } from '../procedures/api-version';
+import { isOfApiSwitch } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
 
 const newCluster: Template = {
@@ -52,9 +52,11 @@ function judgedSettings({ before, settings, inherited, switchesTiflash }: Differ
 
 /** A setting with another procedure than that of the API version is judged in `procedures`. */
 export const refuseByClass: Phase = (book) => {
-  for (const { way, key, at } of judgedSettings(book.difference)) {
+  for (const setting of judgedSettings(book.difference)) {
+    const { way, key, at } = setting;
+    if (isOfApiSwitch(setting, book.difference)) continue;
     if (way?.how === 'never') book.refuse(because(way.because), key, {}, at);
-    if (way?.how === 'procedure' && way.procedure === 'api-version' && !switchesApi(book.difference))
+    if (way?.how === 'procedure' && way.procedure === 'api-version')
       book.refuse({ reason: procedureWords[way.procedure], instead: newCluster }, key, {}, at);
   }
   // What TiUP itself refuses, and `pd_mode`, have refusals of their own.

@@ -16,14 +16,18 @@ const messages = {
     'zh-cn': 'TiKV 中只有 TiDB 的数据，没有 RawKV 或 TxnKV 客户端写入过。store 发现其他 key 时将无法启动。',
   },
   undo: {
-    en: 'Do the same with the old values, but only while TiKV holds only TiDB’s data. The first key of another client closes the way back.',
+    en: 'Do the same with the old values, but only while TiKV holds only TiDB’s data. After another client’s first write there is no rollback.',
     'zh-cn': '用原值再执行一次，前提是 TiKV 中仍只有 TiDB 的数据。其他客户端一旦写入，便无法回退。',
   },
   assumed: { en: 'TiKV holds only TiDB’s data', 'zh-cn': 'TiKV 中只有 TiDB 的数据' },
 } satisfies Record<string, Template>;
 
-/** Says whether all stores that stay get the other version. A cluster without TiDB cannot, because its data is of other clients. */
-export function switchesApi({ before, kept, settings }: Difference): boolean {
+/**
+ * Says whether a setting changes as a part of the switch. For that, all stores that stay must get the other version. A cluster without
+ * TiDB cannot switch, because its data is of other clients.
+ */
+export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, settings }: Difference): boolean {
+  if (role !== 'tikv' || (key !== 'storage.api-version' && key !== 'storage.enable-ttl')) return false;
   const switched = new Set(settings.filter(isApiVersion).flatMap(({ instances }) => instances));
   const stores = kept.filter(isTiKV);
   const hasTiDB = before.instances.some(({ role }) => role === 'tidb');

@@ -6,7 +6,8 @@ const critical = 'TiKV: TikvConfig::check_critical_cfg_with';
 
 export const tikvRows = (): Rows => [
   ['storage.engine', never('format', 'TiKV: storage::Config::validate_engine_type')],
-  ['storage.api-version storage.enable-ttl', procedure('api-version', `${critical}, check_api_version`)],
+  ['storage.enable-ttl', never('format', critical)],
+  ['storage.api-version', procedure('api-version', 'TiKV: check_api_version; docs: tikv-configuration-file')],
   // A stored key above the limit could no longer be changed or deleted.
   ['storage.max-key-size', never('format', 'TiKV: check_key_size', 'raised')],
   ['storage.data-dir', deployed('files')],
@@ -89,7 +90,7 @@ export const proxyRows = (): Rows => [
   ['engine-store.enable-unips', never('files', disaggregated)],
   ['server.addr server.advertise-addr server.engine-addr', never('identity', tiflashManual)],
   ['storage.data-dir', never('files', critical)],
-  ['storage.api-version storage.enable-ttl', never('format', critical)],
+  ['storage.api-version', never('format', tiflashManual)],
   ['engine-store.*', restart(tiflashManual)],
   ...tikvRows(),
 ];

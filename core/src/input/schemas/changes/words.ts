@@ -33,8 +33,8 @@ export const dependenceWords: Readonly<Record<Dependence, Template>> = {
 
 export const procedureWords: Readonly<Record<Procedure, Template>> = {
   'api-version': {
-    en: '{subject} decides how data is stored. It changes only when all stores switch their API version, and while they hold only TiDB’s data.',
-    'zh-cn': '{subject} 决定数据的存储格式，只能在所有 store 一起切换 API 版本、且其中只有 TiDB 数据时修改。',
+    en: '{subject} decides how data is stored. It changes only on all stores together, and while they hold only TiDB’s data.',
+    'zh-cn': '{subject} 决定数据的存储格式，只能在所有 store 一起修改，且其中只能有 TiDB 的数据。',
   },
   encryption: {
     en: 'A restart alone cannot change {subject} safely: encrypted data still needs the master key that it was written with.',

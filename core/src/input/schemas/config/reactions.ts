@@ -44,7 +44,7 @@ interface Judged {
 }
 
 /**
- * Whether the program refuses a key that it does not know. TiKV does when TiUP lets it check its file; so did TiDB, whose check forgets
+ * Whether the program refuses a key that it does not know. Since v5.0, TiKV does when TiUP lets it check its file; so did TiDB, whose check forgets
  * since v6.2 what it found (config.go, InitializeConfig). TiFlash refused an unknown setting of its default profile until v26.3, whoever
  * deploys it (Settings.cpp, set).
  */
@@ -54,7 +54,7 @@ export function refusesUnknown({ component, version, deployer }: Judged, key: st
   if (component === 'pd') return key === 'pd-server.trace-region-flow';
   if (deployer !== 'tiup') return false;
   // These two sections flatten other structs, and serde then does not report what it skips.
-  if (component === 'tikv') return !/^(?:raftstore|raft-engine)\./.test(key);
+  if (component === 'tikv') return atLeast(version, 'v5.0.0') && !/^(?:raftstore|raft-engine)\./.test(key);
   return component === 'tidb' && !atLeast(version, 'v6.2.0');
 }
 

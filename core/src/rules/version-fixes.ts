@@ -1,0 +1,36 @@
+/** Decides for all rules whether a fix stays safe while the cluster's version is not known. */
+
+import { remembered } from '../base/collections/remembered';
+import { isKnownRelease, oldestKnown } from '../base/facts/versions';
+import type { Finding, Fix } from '../base/findings/finding';
+import { absolute } from '../base/text/tree/place';
+import type { Cluster } from '../input/cluster/cluster';
+
+/**
+ * Returns one rule's findings. Where the version is assumed, or is one that we do not know, `run` runs the rule again for the oldest
+ * known release. A fix that it does not offer there depends on the version, and is left to the user's choice.
+ */
+export function withVersionDoubts(cluster: Cluster, run: (cluster: Cluster) => Finding[]): Finding[] {
+  const findings = run(cluster);
+  const { origin, value } = cluster.version;
+  if (origin !== 'default' && isKnownRelease(value)) return findings;
+  if (!findings.some(({ fixes }) => fixes.some(({ safe }) => safe))) return findings;
+  const everywhere = new Set(
+    run(asOldest(cluster)).flatMap(({ fixes }) => fixes.filter(({ safe }) => safe).map(textOf)),
+  );
+  const isDoubtful = (fix: Fix) => fix.safe && !everywhere.has(textOf(fix));
+  return findings.map((finding) =>
+    finding.fixes.some(isDoubtful)
+      ? { ...finding, fixes: finding.fixes.map((fix) => (isDoubtful(fix) ? { ...fix, safe: false } : fix)) }
+      : finding,
+  );
+}
+
+const asOldest = remembered(
+  (cluster: Cluster): Cluster => ({ ...cluster, version: { ...cluster.version, value: oldestKnown } }),
+);
+
+/** Returns a text that is equal for fixes with equal edits. */
+function textOf({ edits }: Fix): string {
+  return JSON.stringify(edits.map(({ at, newText }) => [at.block.path, absolute(at), newText]));
+}
