@@ -14,7 +14,6 @@ export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';
 export { fnv1a } from './findings/fingerprint';
 export { nearest } from './findings/nearest';
-export { safeFixes } from './findings/safe-fixes';
 export { escapeMarkdown } from './messages/markdown';
 export {
   type Arguments,
@@ -30,7 +29,7 @@ export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
 export { mapProgress, Preview, toEnd } from './steps';
 export { isBinary } from './text/binary';
-export { applyEdits } from './text/edit/edit';
+export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';
 export { limits } from './text/tree/limits';
 export { LineIndex, type Position, type Range } from './text/tree/lines';
 export type { LongText } from './text/tree/long-text';

@@ -9,6 +9,7 @@ import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../mode
 import { countBySeverity } from '../model/results/severity';
 import type { InputFile } from '../workspace/files';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
+import { fixesOf, offeredEdits } from './offered-fixes';
 
 /** `check` of the library: findings as plain data. `ms` is the caller's to fill in. */
 export function check(files: readonly InputFile[], options: AnalysisOptions): CheckResult {
@@ -17,13 +18,16 @@ export function check(files: readonly InputFile[], options: AnalysisOptions): Ch
 
 /** The findings of an analysis as plain data, in the order of its files. */
 export function toCheckResult(analysis: Analysis): CheckResult {
+  const offered = offeredEdits(fixesOf([...analysis.byFile.values()].flat()), analysis);
   const files: CheckedFile[] = analysis.files
     .filter((file) => !file.companion)
     .map((file) => ({
       path: file.path,
       kind: file.read.kind,
       findings: (analysis.byFile.get(file.path) ?? []).map((finding) =>
-        toFindingResult(finding, analysis, (at) => anchorOf(at, file.parsed, file.read.kind === 'sql')),
+        toFindingResult(finding, analysis, offered, (at) =>
+          anchorOf(at, file.parsed, file.read.kind === 'sql'),
+        ),
       ),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
@@ -39,10 +43,14 @@ export function toCheckResult(analysis: Analysis): CheckResult {
   };
 }
 
-/** One finding in the reader's language, with ranges as the Language Server Protocol has them. `anchorAt` adds anchors. */
+/**
+ * Returns a finding in the reader's language, with ranges as the Language Server Protocol has them. It lists the fixes that
+ * are in `offered`. `anchorAt` adds anchors.
+ */
 export function toFindingResult(
   finding: Finding,
   analysis: Analysis,
+  offered = offeredEdits(fixesOf([finding]), analysis),
   anchorAt?: (at: Place) => string,
 ): FindingResult {
   const { code, severity, upstreamPath, topic, tags } = finding;
@@ -62,7 +70,10 @@ export function toFindingResult(
       message: format(related.message),
       ...(related.isRepeat && { repeat: hashesOf(related) }),
     })),
-    fixes: finding.fixes.filter(({ edits }) => edits.length > 0).map((fix) => toFixResult(fix, analysis)),
+    fixes: finding.fixes.flatMap((fix) => {
+      const edits = offered.get(fix);
+      return edits === undefined ? [] : toFixResult({ title: fix.title, safe: fix.safe, edits }, analysis);
+    }),
     ...hashesOf(finding),
     ...(upstreamPath === undefined ? {} : { upstreamPath }),
     ...(topic === undefined ? {} : { topic }),
@@ -70,7 +81,7 @@ export function toFindingResult(
   };
 }
 
-/** A fix in the reader's language, with its edits as ranges. */
+/** Returns a fix in the reader's language, with its edits as ranges. The edits must have passed `checkEdits`. */
 export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): FixResult {
   return {
     title: render(title, analysis.language),

@@ -1,13 +1,11 @@
-import { groupBy } from '../base/collections/maps';
-import type { Edit } from '../base/findings/finding';
-import { safeFixes } from '../base/findings/safe-fixes';
 import { render } from '../base/messages/message';
-import { composeEdits } from '../base/text/edit/compose-edits';
-import { applyEdits } from '../base/text/edit/edit';
+import { composeChanges, type FileChange } from '../base/text/edit/checked-edits';
 import type { FixedResult } from '../model/results/results';
-import type { InputFile } from '../workspace/files';
+import { changedFiles, type InputFile } from '../workspace/files';
 import { type AnalysisOptions, analyse } from './analyse';
 import { rangeOf } from './check';
+import { checkFixes } from './offered-fixes';
+import { safeFixes } from './safe-fixes';
 
 /** What `check --fix` makes of a set of files. */
 export interface FixedFiles {
@@ -15,8 +13,7 @@ export interface FixedFiles {
   readonly files: readonly InputFile[];
   /** What was fixed, in the order in which it was, at its place just before. */
   readonly fixed: readonly FixedResult[];
-  /** Of every changed file, the edits to its old text. */
-  readonly edits: ReadonlyMap<string, readonly Edit[]>;
+  readonly changes: readonly FileChange[];
 }
 
 /** A fix may bring what another one can then mend; two that undo each other must not go on for ever. */
@@ -28,43 +25,38 @@ const roundsMax = 10;
  */
 export function fixAll(files: readonly InputFile[], options: AnalysisOptions): FixedFiles {
   const fixed: FixedResult[] = [];
-  const rounds = new Map<string, (readonly Edit[])[]>();
+  const changes: FileChange[] = [];
   let current = files;
   for (let round = 0; round < roundsMax; round++) {
     const next = fixOnce(current, options);
     if (next.fixed.length === 0) break;
     fixed.push(...next.fixed);
-    for (const [path, made] of next.edits) rounds.set(path, [...(rounds.get(path) ?? []), made]);
+    changes.push(...next.changes);
     current = next.files;
   }
-  const edits = files.flatMap(({ path, text }) => {
-    const own = rounds.get(path);
-    return own === undefined ? [] : [[path, composeEdits(path, text, own)] as const];
-  });
-  return { files: current, fixed, edits: new Map(edits) };
+  return { files: current, fixed, changes: composeChanges(changes) };
 }
 
 function fixOnce(files: readonly InputFile[], options: AnalysisOptions): FixedFiles {
   const analysis = analyse(files, options);
-  const safe = safeFixes([...analysis.byFile.values()].flat());
+  const safe = safeFixes([...analysis.byFile.values()].flat(), analysis);
   const mending = safe.filter(({ fix }) => fix.edits.every(({ at }) => at.from < at.to));
   // What stands there is mended before anything is added: a misspelt key may be the one that is missing.
-  const chosen = mending.length > 0 ? mending : safe;
-  const edits = groupBy(
-    chosen.flatMap(({ fix }) => fix.edits),
-    (edit) => edit.at.block.path,
-  );
+  let chosen = mending.length > 0 ? mending : safe;
+  let checked = checkFixes(chosen, analysis);
+  // Each fix is sound alone, but two may add the same key. The next round has those that are left out here.
+  while (!checked.ok) {
+    chosen = chosen.slice(0, chosen.length >> 1);
+    checked = checkFixes(chosen, analysis);
+  }
   return {
-    files: files.map((file) => {
-      const own = edits.get(file.path);
-      return own === undefined ? file : { ...file, text: applyEdits(file.text, own) };
-    }),
+    files: changedFiles(files, checked.result),
     fixed: chosen.map(({ finding, fix }) => ({
       path: finding.at.block.path,
       code: finding.code,
       title: render(fix.title, options.language),
       range: rangeOf(finding.at, analysis),
     })),
-    edits,
+    changes: checked.result,
   };
 }

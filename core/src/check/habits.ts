@@ -2,10 +2,9 @@
 
 import { groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
-import type { Edit, Finding, Fix } from '../base/findings/finding';
+import type { Finding, Fix } from '../base/findings/finding';
 import { message, type Template } from '../base/messages/message';
-import { distinctEdits, editsOverlap } from '../base/text/edit/edit';
-import { absolute } from '../base/text/tree/place';
+import { haveOverlap, identityOf, type Splice, splicesOf } from '../base/text/edit/splice';
 
 /** Two findings are still easy to read, and each keeps its own underline. */
 const placesLeast = 3;
@@ -69,24 +68,16 @@ function joined(first: Finding, others: readonly Finding[]): Finding {
 function fixForAll(first: Fix, others: readonly Fix[], alsoAt: NonNullable<Fix['alsoAt']>): Fix {
   const all = [first, ...others];
   if (others.length === 0 || all.some(({ isDeferred }) => isDeferred)) return first;
-  const edits = distinctEdits(all.flatMap((fix) => fix.edits));
-  if (hasOverlap(edits)) return first;
+  const edits = all.flatMap((fix) => fix.edits);
+  const splices = [...groupBy(edits, ({ at }) => at.block.path).values()].map(splicesOf);
+  if (splices.some(mayClash)) return first;
   // One edit may mend all places, such as a setting in `server_configs`.
-  const isOneEdit = edits.length === first.edits.length;
+  const isOneEdit = splices.flat().length === new Set(first.edits.map(identityOf)).size;
   const title = isOneEdit ? first.title : message(everywhere, { fix: first.title, count: others.length });
   return { title, safe: first.safe, edits, alsoAt: [...(first.alsoAt ?? []), ...alsoAt] };
 }
 
-function hasOverlap(edits: readonly Edit[]): boolean {
-  return [...groupBy(edits, ({ at }) => at.block.path).values()].some((ofFile) =>
-    [...ofFile]
-      .sort((a, b) => absolute(a.at).from - absolute(b.at).from)
-      .some((edit, index, sorted) => {
-        const next = sorted[index + 1];
-        return (
-          next !== undefined &&
-          (editsOverlap(edit, next) || absolute(edit.at).from === absolute(next.at).from)
-        );
-      }),
-  );
+/** Returns whether two replacements overlap or begin at one place, where they may add the same key. */
+function mayClash(splices: readonly Splice[]): boolean {
+  return haveOverlap(splices) || splices.some(({ from }, index) => from === splices[index - 1]?.from);
 }

@@ -4,5 +4,7 @@ export { type Analysis, type AnalysisOptions, analyse, withFindingsOf } from './
 export { toFindingResult } from './check';
 export { errorsFirst, withErrors } from './errors-first';
 export { type FixedFiles, fixAll } from './fix';
+export { type ChosenFix, checkFixes, fixesOf } from './offered-fixes';
 export { pageOf, severityName } from './rule-page';
+export { safeFixes } from './safe-fixes';
 export { runnableScenario, scenarioIn } from './scenarios';

@@ -1,12 +1,12 @@
 /** Tries the edits of a fix on the files of a cluster. */
 
-import { applyEdits } from '../base/text/edit/edit';
+import { checkEdits } from '../base/text/edit/checked-edits';
 import type { Cluster } from '../input/cluster/cluster';
 import { planPath } from '../input/formats/plan/edit';
 import { describeCluster } from '../model/description/describe';
 import type { Trial } from '../rules/context';
 import { runRulesOn } from '../rules/run';
-import type { InputFile } from '../workspace/files';
+import { changedFiles, type InputFile } from '../workspace/files';
 import { filesAbout } from '../workspace/files-about';
 import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
 
@@ -19,11 +19,15 @@ export function trialOf(
 ): Trial {
   return (edits) => {
     const own = ownPaths(cluster, workspace);
-    const changed = trialFiles(cluster, workspace, files).map((file) => {
-      const here = edits.filter(({ at }) => at.block.path === file.path);
-      return { ...file, text: applyEdits(file.text, here) };
-    });
-    const opened = openWorkspace(changed, versions);
+    const checked = checkEdits(
+      edits,
+      workspace.files.map(({ parsed }) => parsed),
+    );
+    if (!checked.ok) return undefined;
+    const opened = openWorkspace(
+      changedFiles(trialFiles(cluster, workspace, files), checked.result),
+      versions,
+    );
     const after = opened.clusters.find(({ path, name }) => path === cluster.path && name === cluster.name);
     if (after === undefined) return undefined;
     const known = new Set(errorsOf(cluster, workspace, own));

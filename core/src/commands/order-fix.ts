@@ -1,4 +1,5 @@
 import { ordersOf } from '../answers/size/needs';
+import { checkEdits, type FileChange } from '../base/text/edit/checked-edits';
 import type { Analysis } from '../check/analyse';
 import { toFixResult } from '../check/check';
 import type { Cluster } from '../input/cluster/cluster';
@@ -7,13 +8,30 @@ import type { FixResult } from '../model/results/results';
 import type { Need } from '../model/results/size-result';
 import { moreNodesFix } from '../rules/plan/more-nodes';
 
-/** The edits that add the nodes which `size` orders. `needs` spares their count. Undefined if there is nothing to add. */
+/** The checked changes of *Add to topology*, and the same as a fix in the reader's language. */
+export interface OrderFix {
+  readonly fix: FixResult;
+  readonly changes: readonly FileChange[];
+}
+
+/**
+ * Returns the edits that add the nodes which `size` orders. Passing `needs` spares counting them again. Returns undefined
+ * if there is nothing to add, or if the files cannot take the nodes.
+ */
 export function orderFix(
   cluster: Cluster,
   analysis: Analysis,
   needs?: readonly Need[],
-): FixResult | undefined {
+): OrderFix | undefined {
   const described = describeCluster(cluster, analysis.plans.get(cluster));
   const fix = moreNodesFix(described, needs ?? ordersOf(described), analysis.clusters);
-  return fix && toFixResult(fix, analysis);
+  const checked =
+    fix &&
+    checkEdits(
+      fix.edits,
+      analysis.files.map(({ parsed }) => parsed),
+    );
+  if (fix === undefined || !checked?.ok) return undefined;
+  const edits = checked.result.flatMap((change) => change.edits);
+  return { fix: toFixResult({ ...fix, edits }, analysis), changes: checked.result };
 }

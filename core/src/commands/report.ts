@@ -117,7 +117,7 @@ function* clusterReport(
   });
   // Errors that stop a deployment take the order out of the headline.
   const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
-  const order = isOrdered ? orderFix(cluster, analysis, size.result.needs) : undefined;
+  const order = isOrdered ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
   return {
     id: clusterId(cluster),
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],

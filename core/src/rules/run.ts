@@ -1,7 +1,6 @@
 import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { message } from '../base/messages/message';
-import { distinctEdits } from '../base/text/edit/edit';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
@@ -76,9 +75,7 @@ function toFinding(rule: Rule, found: Violation): Finding {
     message: message(found.template, found.args),
     at: found.at,
     related: found.related ?? [],
-    fixes: (found.fixes ?? []).map((fix) =>
-      fix.isDeferred ? fix : { ...fix, edits: distinctEdits(fix.edits) },
-    ),
+    fixes: found.fixes ?? [],
     ...(found.upstreamPath === undefined ? {} : { upstreamPath: found.upstreamPath }),
     ...(rule.perPlace === undefined ? {} : { perPlace: rule.perPlace }),
     ...(found.topic === undefined ? {} : { topic: found.topic }),

@@ -1,4 +1,5 @@
 import type { Message } from '../base/messages/message';
+import type { FileChange } from '../base/text/edit/checked-edits';
 import type { LongText } from '../base/text/tree/long-text';
 import type { ImportedNode } from '../input/import/inventory';
 
@@ -31,4 +32,14 @@ export interface Governed {
   readonly by: string;
   /** The other file, seen from the folder of the settings. */
   readonly within: string;
+}
+
+/** Returns the files with their new texts. A file that a change creates comes last. */
+export function changedFiles(files: readonly InputFile[], changes: readonly FileChange[]): InputFile[] {
+  const texts = new Map(changes.map(({ path, after }) => [path, after]));
+  const created = changes.filter(({ path }) => !files.some((file) => file.path === path));
+  return [
+    ...files.map((file) => (texts.has(file.path) ? { ...file, text: texts.get(file.path) ?? '' } : file)),
+    ...created.map(({ path, after }) => ({ path, text: after })),
+  ];
 }

@@ -1,16 +1,18 @@
 /** What becomes of a set of files when a quick fix is made, and whether the fix does harm. */
 
+import { strict as assert } from 'node:assert';
 import { surviveCluster } from '#core/answers/survive/survive';
 import type { Edit, Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
-import { applyEdits } from '#core/base/text/edit/edit';
+import { checkEdits } from '#core/base/text/edit/checked-edits';
+import { parseFile } from '#core/base/text/parse';
 import { type Analysis, analyse } from '#core/check/analyse';
 import { fixAll } from '#core/check/fix';
 import { describeCluster } from '#core/model/description/describe';
 import type { FailureResult, LevelResult } from '#core/model/results/results';
 import { failureState, recoveryOf } from '#core/model/results/state';
 import { wholeClusters } from '#core/workspace/choose-cluster';
-import type { InputFile } from '#core/workspace/files';
+import { changedFiles, type InputFile } from '#core/workspace/files';
 
 /** A fix that was made, alone or with all safe ones. */
 export interface MadeFix {
@@ -42,15 +44,14 @@ export function* eachFix(files: readonly InputFile[]): Iterable<MadeFix> {
   yield { name: 'all safe fixes', after, harms: worse(before, conditionOf(analyse(after, options))) };
 }
 
-/** An edit to a file that is not there creates it. */
+/** Returns the files after edits, which must pass their check. An edit to a file that is not there creates it. */
 export function edited(files: readonly InputFile[], edits: readonly Edit[]): readonly InputFile[] {
-  const created = [...new Set(edits.map(({ at }) => at.block.path))].filter((path) =>
-    files.every((file) => file.path !== path),
+  const checked = checkEdits(
+    edits,
+    files.map(({ path, text }) => parseFile(path, text)),
   );
-  return [...files, ...created.map((path) => ({ path, text: '' }))].map((file) => {
-    const own = edits.filter(({ at }) => at.block.path === file.path);
-    return own.length === 0 ? file : { ...file, text: applyEdits(file.text, own) };
-  });
+  assert.ok(checked.ok, checked.ok ? '' : render(checked.problem, 'en'));
+  return changedFiles(files, checked.result);
 }
 
 function count(findings: readonly Finding[], { code, message }: Finding): number {

@@ -1,14 +1,10 @@
-import type { Position, Range, TextEdit } from 'vscode-languageserver';
-import { absolute, type Edit, type LineIndex, type Place } from '#core/base';
+import type { Position, Range } from 'vscode-languageserver';
+import { absolute, type LineIndex, type Place } from '#core/base';
 
 /** The one way from a place in the core's tree to a range of the protocol: both count UTF-16 units. */
 export function toRange(place: Place, lines: LineIndex): Range {
   const { from, to } = absolute(place);
   return lines.range(from, to);
-}
-
-export function toTextEdit(edit: Edit, lines: LineIndex): TextEdit {
-  return { range: toRange(edit.at, lines), newText: edit.newText };
 }
 
 export function isBefore(one: Position, other: Position): boolean {

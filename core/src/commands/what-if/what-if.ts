@@ -4,12 +4,12 @@ import { once } from '../../base/collections/remembered';
 import { type Message, message, render, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
-import type { Edit } from '../../base/text/tree/node';
+import { composeChanges, type FileChange } from '../../base/text/edit/checked-edits';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
 import { hasOldPrice } from '../../generate/what-if/hardware';
 import type { Wanted } from '../../generate/what-if/knob';
-import { editsOf, type Setting, settingsOf, withSetting } from '../../generate/what-if/rewrite';
+import { type Setting, settingsOf, withSetting } from '../../generate/what-if/rewrite';
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { unanswerable } from '../../workspace/unanswerable';
@@ -63,13 +63,10 @@ export class WhatIf {
     this.problem === undefined ? controlsOf(this.undumped(), this.options.language) : [],
   );
 
-  /**
-   * The edits of *Apply*, of several files: `at.block.path` says of which. The edit of a plan that does not exist yet
-   * is to an empty text. The present values give none.
-   */
-  edits(wanted: Wanted): Result<readonly Edit[]> {
+  /** Returns the changes of *Apply*, one for each file. The present values give none. */
+  changes(wanted: Wanted): Result<readonly FileChange[]> {
     const made = toEnd(this.drafting(wanted));
-    return made.ok ? { ok: true, result: editsOf(this.given.files, made.result.draft) } : made;
+    return made.ok ? { ok: true, result: composeChanges(made.result.draft.changes) } : made;
   }
 
   /** Before and after those edits. Refuses a value that cannot be written. */

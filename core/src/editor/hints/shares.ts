@@ -1,7 +1,9 @@
 /** Beside each memory or disk setting, its share of the machine or Pod: `44 % of 64 GiB`. */
 
+import { append } from '../../base/collections/maps';
 import { formatIn, type Language, type Template } from '../../base/messages/message';
 import type { Place, YamlNode } from '../../base/text/tree/node';
+import { absolute } from '../../base/text/tree/place';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { parseSystemdSize } from '../../base/units/bytes';
 import { printBytes } from '../../base/units/print';
@@ -39,7 +41,7 @@ export function shareHints(given: Cluster, plan: Plan | undefined, language: Lan
   const cluster = given.running?.written ?? given;
   const format = formatIn(language);
   const families = familiesOf(cluster, plan);
-  return [...usesByValue(cluster)].flatMap(([at, uses]): ShareHint[] => {
+  return usesByValue(cluster).flatMap((uses): ShareHint[] => {
     const known = uses.flatMap(({ part, whole }) => (part && whole ? [{ part, whole }] : []));
     const setting = uses[0]?.setting;
     if (setting === undefined || known.length < uses.length) return [];
@@ -52,28 +54,29 @@ export function shareHints(given: Cluster, plan: Plan | undefined, language: Lan
     );
     const parts = known.map((use) => (setting.isShare ? use.part : use.part / use.whole));
     const part = range(parts, setting.isShare ? bytes : percent);
-    return [{ at, label: format(setting.isShare ? messages.bytes : messages.share, { part, whole }) }];
+    return [
+      { at: setting.at, label: format(setting.isShare ? messages.bytes : messages.share, { part, whole }) },
+    ];
   });
 }
 
-function usesByValue(cluster: Cluster): Map<Place, Use[]> {
+/** Returns the uses of each value, by its position. A YAML anchor gives one value to several settings. */
+function usesByValue(cluster: Cluster): Use[][] {
   const settingsOf = settingsInForce(cluster);
   const machines = new Map<string, number>();
   for (const { host, resources } of cluster.instances)
     if (host && resources.machineMemoryBytes) machines.set(host.value, resources.machineMemoryBytes.value);
-  const uses = new Map<Place, Use[]>();
+  const uses = new Map<string, Use[]>();
   for (const instance of cluster.instances) {
     const memory = instance.host ? machines.get(instance.host.value) : instance.resources.memoryBytes?.value;
     for (const setting of settingsOf(instance)) {
       const seen = instance.resources.memoryBytes?.value ?? memory;
       const part = setting.isShare ? seen && seen * setting.amount : setting.amount;
       const whole = setting.resource === 'memory' ? memory : diskOf(instance);
-      const list = uses.get(setting.at) ?? [];
-      uses.set(setting.at, list);
-      list.push({ setting, part, whole });
+      append(uses, `${setting.at.block.path} ${absolute(setting.at).from}`, { setting, part, whole });
     }
   }
-  return uses;
+  return [...uses.values()];
 }
 
 /** An instance's own settings, the shared ones that they do not replace, and the limit of its service. */

@@ -10,8 +10,9 @@ import { podShareOf } from '../../base/facts/pod-share';
 import { type Message, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
+import { checkEdits } from '../../base/text/edit/checked-edits';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
-import { applyEdits } from '../../base/text/edit/edit';
+import { parseFile } from '../../base/text/parse';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import { analyse } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -26,7 +27,7 @@ import type { Need } from '../../model/results/size-result';
 import { askedCompanions } from '../../model/sizing/companions';
 import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
-import type { InputFile } from '../../workspace/files';
+import { changedFiles, type InputFile } from '../../workspace/files';
 import { openWorkspace } from '../../workspace/workspace';
 import { gracefulSeconds } from '../new/layout';
 import { accept } from './accept';
@@ -159,13 +160,12 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const short = orders.filter((order) => order.short !== null);
   const edits = short.length === 0 ? [] : addNodes(describeFiles(start) ?? before, short);
   if (edits === undefined) return reject('other', message(messages.cannotAdd));
-  const files = start.map(({ path, text }) => ({
-    path,
-    text: applyEdits(
-      text,
-      edits.filter(({ at }) => at.block.path === path),
-    ),
-  }));
+  const checked = checkEdits(
+    edits,
+    start.map(({ path, text }) => parseFile(path, text)),
+  );
+  if (!checked.ok) return reject('other', checked.problem);
+  const files = changedFiles(start, checked.result);
   const verdict = yield* accept(files, wish, today.knownCodes);
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);

@@ -2,6 +2,7 @@
 
 import { type Language, message, type Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { planPath } from '../../input/formats/plan/edit';
 import { withPlanEntries } from '../../input/formats/plan/entries';
 import { firstPlanError } from '../../input/formats/plan/first-error';
 import { describeCluster } from '../../model/description/describe';
@@ -17,10 +18,6 @@ import { zoneQuestions } from './zones';
 const messages = {
   empty: { en: 'Choose an answer, or type one.', 'zh-cn': '请选择或输入答案。' },
   noChoice: { en: 'Choose one of the answers.', 'zh-cn': '请从选项中选择。' },
-  blocked: {
-    en: '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
-    'zh-cn': '无法写入 {key}：规划文件中其上级是别名、列表或单个值。请手动修改该处。',
-  },
 } satisfies Readonly<Record<string, Template>>;
 
 export interface AskOptions {
@@ -67,17 +64,18 @@ export function askPlan(
       : keys.some((key) => id === key || (isOpen && id.startsWith(`${key}.`))),
   );
   const ids = asked.map(({ id }) => id);
+  const path = planned.plan?.path ?? planPath(planned.cluster.path);
   let written = text;
   for (const row of asked) {
     const answer = answers[row.id]?.trim();
-    const next = answer === undefined ? undefined : withAnswer(written, row, answer);
+    const next = answer === undefined ? undefined : withAnswer(path, written, row, answer);
     if (!next?.ok) return { question: toQuestion(row, ids, next?.problem, language) };
     if (!row.isDraft) written = next.result;
   }
   return { text: written };
 }
 
-function withAnswer(text: string, row: PlanQuestion, answer: string): Result<string> {
+function withAnswer(path: string, text: string, row: PlanQuestion, answer: string): Result<string> {
   if (answer === unknown) return { ok: true, result: text };
   if (answer === '') return { ok: false, problem: message(messages.empty) };
   if (row.hint === undefined && !row.choices.some(({ value }) => value === answer))
@@ -85,13 +83,13 @@ function withAnswer(text: string, row: PlanQuestion, answer: string): Result<str
   const entries = row.entries(answer);
   if (!entries.ok) return entries;
   // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
-  const alone = entries.result.map(({ path, yaml }) => ({ path: path.map(firstItem), yaml }));
-  const problem = firstPlanError(withPlanEntries('', alone) ?? '');
-  if (problem !== undefined) return { ok: false, problem };
-  const result = withPlanEntries(text, entries.result);
-  return result === undefined
-    ? { ok: false, problem: message(messages.blocked, { key: row.id }) }
-    : { ok: true, result };
+  const alone = withPlanEntries(
+    path,
+    '',
+    entries.result.map((entry) => ({ path: entry.path.map(firstItem), yaml: entry.yaml })),
+  );
+  const problem = alone.ok ? firstPlanError(alone.result) : alone.problem;
+  return problem === undefined ? withPlanEntries(path, text, entries.result) : { ok: false, problem };
 }
 
 function firstItem(key: string | number): string | number {

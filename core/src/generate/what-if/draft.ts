@@ -1,8 +1,7 @@
 /** Copies of the files of one cluster, with the edits so far. */
 
 import type { Message } from '../../base/messages/message';
-import { applyEdits } from '../../base/text/edit/edit';
-import type { Edit } from '../../base/text/tree/node';
+import type { FileChange } from '../../base/text/edit/checked-edits';
 import { trialFiles } from '../../check/trial';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -22,8 +21,8 @@ export interface Draft {
   readonly plan: Plan | undefined;
   /** Of all machines in the workspace. No new node gets one of them. */
   readonly usedAddresses: readonly string[];
-  /** The edits of each round are to the texts that the round before left. */
-  readonly rounds: readonly (readonly Edit[])[];
+  /** The changes so far, in the order in which they were made. */
+  readonly changes: readonly FileChange[];
   readonly notes: readonly Message[];
 }
 
@@ -42,7 +41,7 @@ export function draftOf(workspace: Workspace, cluster: Cluster): Draft {
     usedAddresses: workspace.clusters.flatMap(({ instances }) =>
       instances.flatMap(({ host }) => host?.value ?? []),
     ),
-    rounds: [],
+    changes: [],
     notes: [],
   };
 }
@@ -61,16 +60,6 @@ function inputOf({ path, parsed: { text, whole }, dump, companion, governed }: A
 /** The text of a file. Empty for one that does not exist. */
 export function textIn(files: readonly InputFile[], path: string): string {
   return files.find((file) => file.path === path)?.text ?? '';
-}
-
-/** The files after a round of edits. An edit to a file that does not exist creates it. */
-export function editedFiles(files: readonly InputFile[], edits: readonly Edit[]): InputFile[] {
-  const paths = new Set(edits.map(({ at }) => at.block.path));
-  const created = [...paths].filter((path) => !files.some((file) => file.path === path));
-  return [...files, ...created.map((path) => ({ path, text: '' }))].map((file) => {
-    const own = edits.filter(({ at }) => at.block.path === file.path);
-    return own.length === 0 ? file : { ...file, text: applyEdits(file.text, own) };
-  });
 }
 
 /**

@@ -1,24 +1,17 @@
-/** Checks that an edit did what was wanted and nothing else. YAML anchors make that less than certain. */
+/** Checks that the edited files have the wanted value, and no new error. */
 
 import { groupBy } from '../../base/collections/maps';
-import { roleName } from '../../base/facts/roles';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
 import { type Message, message, type Template } from '../../base/messages/message';
-import { isTiKV, type Role } from '../../input/cluster/cluster';
-import { componentOf } from '../../model/sizing/components';
 import type { Draft } from './draft';
-import type { Knob, WhatIfKey } from './knob';
+import type { Knob } from './knob';
 import { knobOf } from './knobs';
 
 const messages = {
   error: {
     en: 'With this value {path} would get an error: {error}',
     'zh-cn': '使用该值后 {path} 会出现错误：{error}',
-  },
-  anchor: {
-    en: '“{label}” cannot be changed alone, because {role} takes the same value from a YAML anchor. Give each its own value first.',
-    'zh-cn': '无法单独修改“{label}”：{role} 通过 YAML 锚点使用同一个值。请先为二者分别填写。',
   },
   missed: {
     en: '“{label}” cannot be set to {value}, because the files give it through an alias, a template or in an unusual style. Edit them by hand.',
@@ -44,9 +37,6 @@ export function unwanted(
       path: error.at.block.path.split('/').at(-1) ?? '',
       error: error.message,
     });
-  const [old, now] = [bystanders(before, key), bystanders(after, key)];
-  const role = [...new Set([...old.keys(), ...now.keys()])].find((one) => old.get(one) !== now.get(one));
-  if (role !== undefined) return message(messages.anchor, { label: message(label), role: roleName(role) });
   const read = knobOf(after, key)?.present;
   const isSize = key === 'data' || key === 'disk' || key === 'memory';
   const isExact = isSize ? isAbout(read, value) : isAbout(read, value, 1e-6);
@@ -65,24 +55,4 @@ function readingErrors({ workspace }: Draft): Finding[] {
   return workspace.files
     .flatMap(({ parsed, read }) => [...parsed.problems.map(syntaxFinding), ...read.findings])
     .filter(({ severity }) => severity === 'error');
-}
-
-/** By role, what must stay as it is: the number of its nodes, and their sizes on machines without TiKV. */
-function bystanders({ cluster: { instances, replication } }: Draft, key: WhatIfKey): Map<Role, string> {
-  const isSize = key === 'disk' || key === 'memory';
-  const hosts = new Set(instances.filter(isTiKV).flatMap(({ host }) => host?.value ?? []));
-  const others = instances.filter((one) =>
-    isSize ? !isTiKV(one) && !hosts.has(one.host?.value ?? '') : componentOf(one) !== key,
-  );
-  return new Map(
-    [...groupBy(others, ({ role }) => role)].map(([role, own]) => {
-      const sizes = own.map(({ resources }) =>
-        isSize ? [resources.memoryBytes?.value, resources.diskBytes?.value] : 0,
-      );
-      return [
-        role,
-        JSON.stringify([sizes, role === 'pd' && key !== 'replicas' && replication.maxReplicas.value]),
-      ];
-    }),
-  );
 }

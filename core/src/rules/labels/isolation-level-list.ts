@@ -39,7 +39,7 @@ was.)',
         'zh-cn': 'isolation-level 应为单个 location label 的名称，不能是列表或映射，否则 PD 无法启动。',
       },
       fixes:
-        only === undefined || !isTiUP(cluster) || !node.flow
+        only === undefined || !isTiUP(cluster)
           ? []
           : [
               safeFix(

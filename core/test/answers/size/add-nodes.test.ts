@@ -4,11 +4,11 @@ import { addNodes } from '#core/answers/size/add-nodes';
 import { ordersOf } from '#core/answers/size/needs';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
-import { editedFiles } from '#core/generate/what-if/draft';
 import { describeCluster } from '#core/model/description/describe';
 import { storesIn } from '#core/rules/resources/example';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
+import { edited } from '../../check/harm';
 
 const each = (text: (n: number) => string, between = ', ') => [1, 2, 3].map(text).join(between);
 const store = (n: number, port: number) =>
@@ -91,7 +91,7 @@ describe('addNodes on a running cluster', () => {
     const before = described(files);
     const edits = addNodes(before, ordersOf(before));
     assert.ok(edits !== undefined && edits.length > 0);
-    const after = described(editedFiles(files, edits));
+    const after = described(edited(files, edits));
     const orders = ordersOf(after).filter(({ short }) => short !== null);
     assert.deepEqual(
       [orders.map(({ component }) => component), addNodes(after, orders)],

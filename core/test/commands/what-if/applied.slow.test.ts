@@ -6,9 +6,9 @@ import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { costLens } from '#core/editor/lenses/cost';
-import { editedFiles } from '#core/generate/what-if/draft';
 import type { Wanted } from '#core/generate/what-if/knob';
 import type { InputFile } from '#core/workspace/files';
+import { changedFiles } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { runFixtures } from '../../fixtures';
@@ -65,9 +65,9 @@ function asked({ files, moves }: { files: readonly InputFile[]; moves: readonly 
       return step === undefined ? [] : [[key, step.value]];
     }),
   );
-  const edits = whatIf.edits(wanted);
+  const edits = whatIf.changes(wanted);
   assert.ok(edits.ok, edits.ok ? '' : render(edits.problem, 'en'));
-  return { whatIf, wanted, applied: editedFiles(files, edits.result) };
+  return { whatIf, wanted, applied: changedFiles(files, edits.result) };
 }
 
 describe('What if, before and after', () =>
@@ -85,7 +85,7 @@ describe('What if, once it is applied', function () {
           again.controls().flatMap((one) => (one.present === null ? [] : [[one.key, one.present]])),
         );
         assert.deepEqual({ ...present, ...wanted }, present);
-        assert.deepEqual(again.edits(present), { ok: true, result: [] });
+        assert.deepEqual(again.changes(present), { ok: true, result: [] });
         // Only the line of a value, of a setting that follows it, or of a node that leaves may go.
         const mayChange =
           /data|qps|growth|storeUsed|Cpu|disk|memory|storage|capacity|replicas|^ {2}- host|^ {4}\w|^ {6}\w|^ {8}\w/;

@@ -5,8 +5,9 @@ import { structuredPatch } from 'diff';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { priceTag } from '#core/commands/what-if/price-tag';
-import { editedFiles, textIn } from '#core/generate/what-if/draft';
+import { textIn } from '#core/generate/what-if/draft';
 import { type Wanted, whatIfKeys } from '#core/generate/what-if/knob';
+import { changedFiles } from '#core/workspace/files';
 import { withDumps } from '../../dumps';
 import type { FixtureInput } from '../../fixtures';
 import { describedIn, whatIfOn } from './tried';
@@ -54,9 +55,9 @@ function controls(input: FixtureInput): string {
 /** The lines that go and come. */
 function edits(input: FixtureInput): string {
   const { files, wanted, language, whatIf } = opened(input);
-  const made = whatIf.edits(wanted);
+  const made = whatIf.changes(wanted);
   if (!made.ok) return `refused: ${render(made.problem, language)}`;
-  const changes = editedFiles(files, made.result).flatMap(({ path, text }) => {
+  const changes = changedFiles(files, made.result).flatMap(({ path, text }) => {
     const { hunks } = structuredPatch('', '', textIn(files, path), text, '', '', { context: 0 });
     return hunks.length === 0 ? [] : [`${path}:`, ...hunks.flatMap(({ lines }) => lines)];
   });
@@ -78,9 +79,9 @@ function compare(input: FixtureInput): string {
 /** What the lens of the change says after *Apply*. */
 function tag(input: FixtureInput): string {
   const { files, wanted, language, whatIf } = opened(input);
-  const made = whatIf.edits(wanted);
+  const made = whatIf.changes(wanted);
   assert.ok(made.ok);
-  const after = describedIn(editedFiles(files, made.result));
+  const after = describedIn(changedFiles(files, made.result));
   return toEnd(priceTag(describedIn(files), after, language)).join(', ') || '(nothing)';
 }
 

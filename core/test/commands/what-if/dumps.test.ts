@@ -2,9 +2,10 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
-import { editedFiles, textIn } from '#core/generate/what-if/draft';
+import { textIn } from '#core/generate/what-if/draft';
 import { exampleTopology, twoPerMachine, withLabels } from '#core/rules/example';
 import type { InputFile } from '#core/workspace/files';
+import { changedFiles } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
 import { opened, today, whatIfOn } from './tried';
 
@@ -67,13 +68,13 @@ describe('What if on a running cluster', () => {
   for (const [name, files, disks] of rows)
     it(`${name}: ${disks}`, () => {
       const whatIf = whatIfOn(files);
-      const edits = whatIf.edits({ tikv: 9 });
+      const edits = whatIf.changes({ tikv: 9 });
       if (!edits.ok) {
         assert.match(render(edits.problem, 'en'), /^The dump state\/store.json gives this value/);
         assert.equal(disks, 'refused');
         return;
       }
-      const applied = editedFiles(files, edits.result).filter(({ state }) => state !== true);
+      const applied = changedFiles(files, edits.result).filter(({ state }) => state !== true);
       const written = textIn(applied, 'topology.plan.yaml').match(/(?<=disk: )[\d.]+ \w+/g);
       assert.equal([...new Set(written)].join(), disks);
       // Without the old dumps, the files give what was shown.
@@ -88,28 +89,28 @@ describe('What if on a running cluster', () => {
   for (const tikv of [3, 9])
     it(`has ${tikv} TiKV after Apply, while the dump still has 6`, () => {
       const files = running(growth);
-      const edits = whatIfOn(files).edits({ tikv });
+      const edits = whatIfOn(files).changes({ tikv });
       assert.ok(edits.ok);
-      const applied = whatIfOn(editedFiles(files, edits.result));
+      const applied = whatIfOn(changedFiles(files, edits.result));
       assert.equal(applied.controls().find(({ key }) => key === 'tikv')?.present, tikv);
-      assert.deepEqual(applied.edits({ tikv }), { ok: true, result: [] });
+      assert.deepEqual(applied.changes({ tikv }), { ok: true, result: [] });
     });
 
   it('writes no measurement that the plan has already', () => {
     const files = running(`${measured}hardware:\n  tikv: { disk: 2 TiB }\n`);
-    const edits = whatIfOn(files).edits({ replicas: 5 });
+    const edits = whatIfOn(files).changes({ replicas: 5 });
     assert.ok(edits.ok);
     assert.equal(
-      textIn(editedFiles(files, edits.result), 'topology.plan.yaml'),
+      textIn(changedFiles(files, edits.result), 'topology.plan.yaml'),
       textIn(files, 'topology.plan.yaml').replace('400 GiB', '666.6 GiB'),
     );
   });
 
   it('leaves the measurements in the dumps for a value that they do not decide', () => {
     const files = running(growth);
-    const edits = whatIfOn(files).edits({ qps: 5000 });
+    const edits = whatIfOn(files).changes({ qps: 5000 });
     assert.ok(edits.ok);
-    assert.equal(textIn(editedFiles(files, edits.result), 'topology.plan.yaml'), `${growth}  qps: 5000\n`);
+    assert.equal(textIn(changedFiles(files, edits.result), 'topology.plan.yaml'), `${growth}  qps: 5000\n`);
   });
 });
 
@@ -145,8 +146,8 @@ describe('What if on running machines with two stores', () => {
         { path: 'topology.plan.yaml', text: plan },
         { path: 'state/store.json', text: JSON.stringify({ count: 6, stores }), state: true },
       ];
-      const edits = whatIfOn(files).edits({ tikv: 8 });
+      const edits = whatIfOn(files).changes({ tikv: 8 });
       assert.ok(edits.ok);
-      assert.ok(textIn(editedFiles(files, edits.result), 'topology.plan.yaml').includes(written));
+      assert.ok(textIn(changedFiles(files, edits.result), 'topology.plan.yaml').includes(written));
     });
 });

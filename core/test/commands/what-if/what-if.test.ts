@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { editedFiles } from '#core/generate/what-if/draft';
+import { changedFiles } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
 import { runFixtures } from '../../fixtures';
 import { commands } from './commands';
@@ -17,8 +17,8 @@ describe('every step of the slider for data is the present value once it is appl
       const whatIf = whatIfOn(files);
       const values = whatIf.controls()[0]?.steps.map(({ value }) => value) ?? [];
       const applied = values.map((value) => {
-        const edits = whatIf.edits({ data: value });
-        return edits.ok && whatIfOn(editedFiles(files, edits.result)).controls()[0]?.present;
+        const edits = whatIf.changes({ data: value });
+        return edits.ok && whatIfOn(changedFiles(files, edits.result)).controls()[0]?.present;
       });
       assert.ok(values.length >= 20);
       assert.deepEqual(applied, values);

@@ -1,7 +1,8 @@
 import { render } from '#core/base';
 import { planPath } from '#core/workspace';
+import { createFile } from '../documents/workspace-edit';
 import { messages } from '../messages';
-import { createFile, newPlan } from '../requests/new-plan';
+import { newPlan } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
 import { showMessage } from './show-message';
 import { openFile } from './show-page';
@@ -15,16 +16,13 @@ export async function createPlan(session: Session, [uri]: readonly unknown[]): P
   if (plan === null)
     return showMessage(session, 'warning', messages.saveWhole[languageOf(session, document.uri)]);
   const path = planPath(document.path);
-  if (plan.text !== undefined) {
-    const edit = createFile(plan.uri, plan.text);
-    const { applied } = session.client.createsFiles
-      ? await session.connection.workspace.applyEdit(edit)
-      : { applied: false };
-    if (!applied) {
-      const template = messages.notCreated;
-      showMessage(session, 'error', render({ template, args: { path } }, languageOf(session, document.uri)));
-      return;
-    }
+  if (plan.text !== undefined && !(await createFile(session, plan.uri, plan.text))) {
+    const template = messages.notCreated;
+    return showMessage(
+      session,
+      'error',
+      render({ template, args: { path } }, languageOf(session, document.uri)),
+    );
   }
   await openFile(session, { uri: plan.uri, path, external: false });
 }

@@ -1,15 +1,14 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { formatIn } from '#core/base';
+import { changeBetween, formatIn } from '#core/base';
 import { invitesTopology } from '#core/editor';
 import { type DesignParams, withFreePaths } from '../../protocol/design';
 import type { NewFile, NewTopologyParams } from '../../protocol/requests';
 import { withNonce } from '../../report/page';
 import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
+import { applyChanges, createFile } from '../documents/workspace-edit';
 import { messages } from '../messages';
-import { toWorkspaceEdit } from '../methods/fixes';
 import { design as search } from '../requests/design';
-import { createFile } from '../requests/new-plan';
 import { newTopology as next } from '../requests/new-topology';
 import { languageOfAll, type Session } from '../session';
 import { ask, pick } from './choose';
@@ -114,22 +113,14 @@ async function write(
   { files, next: step }: Chosen,
   empty?: string,
 ) {
-  const { connection, client } = session;
   const language = languageOfAll(session);
   for (const { name, text } of files) {
     if (name === empty) {
-      const all = { start: { line: 0, character: 0 }, end: document.positionAt(document.getText().length) };
-      const edits = new Map([[document.uri, [{ range: all, newText: text }]]]);
-      if ((await connection.workspace.applyEdit(toWorkspaceEdit(session, edits))).applied) continue;
+      if (await applyChanges(session, [changeBetween(document.path, document.getText(), text)])) continue;
       return showMessage(session, 'error', formatIn(language)(messages.notWritten, { path: name }));
     }
     const uri = document.uri.startsWith('untitled:') ? undefined : resolveUri(document.uri, name);
-    // A file that is there stays: the client refuses the edit.
-    const isCreated =
-      client.createsFiles &&
-      uri !== undefined &&
-      (await connection.workspace.applyEdit(createFile(uri, text))).applied;
-    if (!isCreated)
+    if (uri === undefined || !(await createFile(session, uri, text)))
       return showMessage(session, 'error', formatIn(language)(messages.notCreated, { path: name }));
   }
   const [topology] = files;

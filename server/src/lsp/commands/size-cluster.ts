@@ -1,9 +1,7 @@
 import { formatIn } from '#core/base';
-import type { PlanEdit } from '../../protocol/plan-questions';
+import { applyChanges } from '../documents/workspace-edit';
 import { messages } from '../messages';
-import { toWorkspaceEdit } from '../methods/fixes';
-import { createFile } from '../requests/new-plan';
-import { planQuestions } from '../requests/plan-questions';
+import { type PlanChange, planStep } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 import { ask } from './choose';
 import { showMessage } from './show-message';
@@ -23,9 +21,9 @@ export async function sizeCluster(session: Session, [uri, key]: readonly unknown
     // The plan may have changed on the disk while a question was open.
     session.documents.readAgain(document);
     await session.documents.settled(document);
-    const next = planQuestions(session, params);
+    const next = planStep(session, params);
     if ('message' in next) return showMessage(session, 'information', next.message);
-    if ('edit' in next) return write(session, next);
+    if ('change' in next) return write(session, next);
     const { question } = next;
     if (question.problem !== undefined) return showMessage(session, 'warning', question.problem);
     const answer = await ask(session, question);
@@ -34,11 +32,8 @@ export async function sizeCluster(session: Session, [uri, key]: readonly unknown
   }
 }
 
-async function write(session: Session, { uri, isNew, edit }: PlanEdit): Promise<void> {
+async function write(session: Session, { uri, change }: PlanChange): Promise<void> {
   const path = decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1));
-  const change = isNew ? createFile(uri, edit.newText) : toWorkspaceEdit(session, new Map([[uri, [edit]]]));
-  const isPossible = !isNew || session.client.createsFiles;
-  if (isPossible && (await session.connection.workspace.applyEdit(change)).applied)
-    return openFile(session, { uri, path, external: false });
+  if (await applyChanges(session, [change])) return openFile(session, { uri, path, external: false });
   showMessage(session, 'error', formatIn(languageOf(session, uri))(messages.notWritten, { path }));
 }

@@ -19,16 +19,10 @@ export class ShownFindings {
     }
     const shown = toDiagnostic(finding, context);
     // Within a block nothing moves unless all of it does; what else a finding points to has a life of its own.
-    if (isInOneBlock(finding)) this.known.set(finding, { language, shown });
+    if (finding.related.every(({ at }) => at.block === finding.at.block))
+      this.known.set(finding, { language, shown });
     return shown;
   }
-}
-
-function isInOneBlock({ at, related, fixes }: Finding): boolean {
-  return (
-    related.every((each) => each.at.block === at.block) &&
-    fixes.every((fix) => fix.isDeferred || fix.edits.every((edit) => edit.at.block === at.block))
-  );
 }
 
 function isSame(one: Range, other: Range): boolean {

@@ -1,6 +1,6 @@
 import type { CodeLens, Diagnostic, Position, TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { type Edit, type Finding, LineIndex } from '#core/base';
+import { type FileChange, type Finding, LineIndex } from '#core/base';
 import { type Analysis, analyse, fixAll } from '#core/check';
 import { type Cluster, type DocumentKind, isDescribedIn, mayBeOurs } from '#core/input';
 import { type AnalysedFile, type Governed, type InputFile, isDumpName } from '#core/workspace';
@@ -47,7 +47,7 @@ interface Made {
   readonly reading: Reading;
   readonly files: readonly InputFile[];
   readonly today: string;
-  fixed?: readonly Edit[];
+  fixed?: readonly FileChange[];
 }
 
 /** Each text that a document ever had has a number of its own. */
@@ -188,13 +188,13 @@ export class OpenDocument {
   }
 
   /**
-   * Edits to the texts of the latest reading that leave nothing to fix safely: those of `check --fix`, with what
+   * Returns the changes to the texts of the latest reading that leave nothing to fix safely: those of `check --fix`, with what
    * only another fix makes possible.
    */
-  fixedAll(): readonly Edit[] {
+  fixedAll(): readonly FileChange[] {
     const { made } = this;
     if (made === undefined) return [];
-    made.fixed ??= [...fixAll(made.files, { language: 'en', today: made.today }).edits.values()].flat();
+    made.fixed ??= fixAll(made.files, { language: 'en', today: made.today }).changes;
     return made.fixed;
   }
 

@@ -1,14 +1,13 @@
 import type { CodeAction, CodeActionParams, Diagnostic, Range } from 'vscode-languageserver';
-import { type Edit, type Finding, type Fix, type Place, render, safeFixes } from '#core/base';
-import { withFindingsOf } from '#core/check';
+import { type FileChange, type Finding, type Place, render } from '#core/base';
+import { type ChosenFix, checkFixes, fixesOf, safeFixes, withFindingsOf } from '#core/check';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
+import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
-import { newPlanEdit } from '../requests/new-plan';
 import { languageOf, type Session } from '../session';
-import { fixEdit } from './fixes';
 import { planActions } from './plan-actions';
 import { ruleAction } from './rule-action';
 import { suppressActions } from './suppress';
@@ -47,31 +46,64 @@ export function resolveCodeAction(session: Session, action: CodeAction): CodeAct
   const reference = readReference(action.data);
   const document = reference && session.documents.get(reference.uri);
   if (document === undefined || document.revision !== reference?.revision) return action;
-  const reading = session.documents.read(document);
-  const edits = editsOf(session, document, reference, action.title);
-  return edits === undefined || !mayEdit(session, document, edits)
-    ? action
-    : { ...action, edit: fixEdit(session, reading, edits) };
+  const changes = changesOf(session, document, reference, action.title);
+  const edit = changes && editOf(session, document, changes);
+  return edit === undefined ? action : { ...action, edit };
 }
 
-/** Finds the edits of an action again. A closed file may have changed since, so the fix must still have its title. */
-function editsOf(session: Session, document: OpenDocument, { chosen, offeredAt }: Reference, title: string) {
-  const isMeant = (fix: Fix) => render(fix.title, languageOf(session, document.uri)) === title;
-  if (offeredAt !== undefined) return offeredFixes(session, document, offeredAt).find(isMeant)?.edits;
-  if (chosen === undefined) return document.fixedAll();
-  const fix = session.documents.read(document).findings[chosen.finding]?.fixes[chosen.fix];
-  return fix !== undefined && isMeant(fix) ? fix.edits : undefined;
+/** Finds the changes of an action again. A closed file may have changed since, so the fix must still have its title. */
+function changesOf(
+  session: Session,
+  document: OpenDocument,
+  { chosen, offeredAt }: Reference,
+  title: string,
+) {
+  if (chosen === undefined && offeredAt === undefined) return document.fixedAll();
+  const { findings } = session.documents.read(document);
+  const candidates =
+    offeredAt === undefined
+      ? fixesOf(findings.filter((_, index) => index === chosen?.finding)).filter(
+          (_, index) => index === chosen?.fix,
+        )
+      : offeredFixes(session, document, offeredAt);
+  const meant = candidates.find(({ fix }) => render(fix.title, languageOf(session, document.uri)) === title);
+  return meant && checked(session, document, meant);
 }
 
-/** The user sees the document before it is saved, but perhaps not the other files. */
-function mayEdit({ documents }: Session, document: OpenDocument, edits: readonly Edit[]): boolean {
-  const others = edits.map(({ at }) => at.block.path).filter((path) => path !== document.path);
-  return others.length === 0 || whyNotEditable(documents.read(document).analysis, others) === undefined;
+/** Returns the changes of a fix, or undefined if it has none or its check refuses them. */
+function checked({ documents }: Session, document: OpenDocument, chosen: ChosenFix) {
+  const changes = checkFixes([chosen], documents.read(document).analysis);
+  return changes.ok && changes.result.length > 0 ? changes.result : undefined;
 }
 
-/** An edit of a closed file has no version to guard it, so it is made only when the user has chosen it. */
-function editsClosedFile({ documents }: Session, edits: readonly Edit[]): boolean {
-  return edits.some(({ at }) => documents.at(at.block.path) === undefined);
+/** Returns the edit for the client, if it can make it. The user sees the document before it is saved, but perhaps not the other files. */
+function editOf(session: Session, document: OpenDocument, changes: readonly FileChange[]) {
+  const others = changes.map(({ path }) => path).filter((path) => path !== document.path);
+  const refusal = whyNotEditable(session.documents.read(document).analysis, others);
+  return refusal === undefined ? toWorkspaceEdit(session, changes) : undefined;
+}
+
+/**
+ * Returns the quick fix for a fix that passes its check. A long edit is sent only when the user has chosen it. So is an edit
+ * of a closed file, which has no version to guard it.
+ */
+function quickFix(
+  session: Session,
+  document: OpenDocument,
+  chosen: ChosenFix,
+  data: Reference,
+): CodeAction[] {
+  const changes = checked(session, document, chosen) ?? [];
+  const edit = changes.length === 0 ? undefined : editOf(session, document, changes);
+  if (edit === undefined) return [];
+  const isLazy =
+    session.client.resolvesCodeActionEdits &&
+    changes.some(
+      ({ path, before, edits }) =>
+        edits.length > editsSentMost || (before !== '' && session.documents.at(path) === undefined),
+    );
+  const title = render(chosen.fix.title, languageOf(session, document.uri));
+  return [{ title, kind: CodeActionKind.QuickFix, ...(isLazy ? { data } : { edit }) }];
 }
 
 function atCursor(session: Session, document: OpenDocument, params: CodeActionParams): CodeAction[] {
@@ -99,23 +131,16 @@ function fixesFromElsewhere(
   document: OpenDocument,
   { range }: CodeActionParams,
 ): CodeAction[] {
-  const reading = session.documents.read(document);
   const data: Reference = { uri: document.uri, revision: document.revision, offeredAt: range };
-  return offeredFixes(session, document, range)
-    .filter(({ edits }) => mayEdit(session, document, edits))
-    .map(({ title, edits }) => ({
-      title: render(title, languageOf(session, document.uri)),
-      kind: CodeActionKind.QuickFix,
-      ...(session.client.resolvesCodeActionEdits && editsClosedFile(session, edits)
-        ? { data }
-        : { edit: fixEdit(session, reading, edits) }),
-    }));
+  return offeredFixes(session, document, range).flatMap((chosen) =>
+    quickFix(session, document, chosen, data),
+  );
 }
 
-function offeredFixes(session: Session, document: OpenDocument, range: Range): Fix[] {
+function offeredFixes(session: Session, document: OpenDocument, range: Range): ChosenFix[] {
   const reading = session.documents.read(document);
   const isHere = (at: Place) => at.block.path === document.path && touches(toRange(at, reading.lines), range);
-  const offered = ({ fixes }: Finding) => fixes.filter(({ alsoAt }) => alsoAt?.some(isHere));
+  const offered = (finding: Finding) => fixesOf([finding]).filter(({ fix }) => fix.alsoAt?.some(isHere));
   const paths = new Set(
     reading.analysis.unsorted.flatMap((one) => offered(one).map(() => one.at.block.path)),
   );
@@ -152,49 +177,31 @@ function quickFixes(
   diagnostics: Diagnostic[],
 ): CodeAction[] {
   const preferred = finding.fixes.findIndex((fix) => fix.safe);
-  const reading = session.documents.read(document);
   return finding.fixes.flatMap((fix, position) => {
-    if (fix.edits.length === 0 || !mayEdit(session, document, fix.edits)) return [];
-    const needsFile = fix.edits.some(({ at }) => !reading.analysis.lines.has(at.block.path));
-    const created = needsFile ? newPlanEdit(session, document, fix.edits) : undefined;
-    if (needsFile && created === undefined) return [];
-    const isLazy =
-      session.client.resolvesCodeActionEdits &&
-      !needsFile &&
-      (fix.edits.length > editsSentMost || editsClosedFile(session, fix.edits));
-    const data: Reference = {
+    const data = {
       uri: document.uri,
       revision: document.revision,
       chosen: { finding: index, fix: position },
     };
-    return {
-      title: render(fix.title, languageOf(session, document.uri)),
-      kind: CodeActionKind.QuickFix,
+    return quickFix(session, document, { finding, fix }, data).map((action) => ({
+      ...action,
       diagnostics,
       ...(position === preferred ? { isPreferred: true } : {}),
-      ...(isLazy ? { data } : { edit: created ?? fixEdit(session, reading, fix.edits) }),
-    };
+    }));
   });
 }
 
 /** The title counts what stands there now; what only comes to light by these fixes is fixed with them. */
 function fixAll(session: Session, document: OpenDocument): CodeAction[] {
   const reading = session.documents.read(document);
-  const count = safeFixes(reading.findings).length;
+  const count = safeFixes(reading.findings, reading.analysis).length;
   if (count === 0) return [];
-  if (!session.client.resolvesCodeActionEdits && !mayEdit(session, document, document.fixedAll())) return [];
   const language = languageOf(session, document.uri);
   const title = render({ template: messages.fixAll, args: { count } }, language);
   const data: Reference = { uri: document.uri, revision: document.revision };
-  return [
-    {
-      title,
-      kind: fixAllKind,
-      ...(session.client.resolvesCodeActionEdits
-        ? { data }
-        : { edit: fixEdit(session, reading, document.fixedAll()) }),
-    },
-  ];
+  if (session.client.resolvesCodeActionEdits) return [{ title, kind: fixAllKind, data }];
+  const edit = editOf(session, document, document.fixedAll());
+  return edit === undefined ? [] : [{ title, kind: fixAllKind, edit }];
 }
 
 /** `source.fixAll.regionwise` is within `source.fixAll` and `source`. */

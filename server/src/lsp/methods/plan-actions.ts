@@ -1,13 +1,14 @@
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
-import type { Template } from '#core/base';
+import { changeBetween, type Template } from '#core/base';
 import { planDraft, type SizingKey } from '#core/generate';
 import { isIn } from '#core/input';
 import { commands } from '../../protocol/requests';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
+import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
-import { createFile, planFileOf } from '../requests/new-plan';
+import { planFileOf } from '../requests/new-plan';
 import { missingKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 
@@ -50,6 +51,6 @@ export function planActions(
   ];
   if (file.text !== undefined || !canWrite) return actions;
   if (runsCommands) return [...actions, running(messages.createPlan, commands.createPlan)];
-  const edit = createFile(file.uri, planDraft(file.cluster, language));
-  return [...actions, { title: messages.createPlan[language], kind, edit }];
+  const edit = toWorkspaceEdit(session, [changeBetween(file.path, '', planDraft(file.cluster, language))]);
+  return edit === undefined ? actions : [...actions, { title: messages.createPlan[language], kind, edit }];
 }

@@ -3,19 +3,18 @@ import type {
   PrepareRenameParams,
   Range,
   RenameParams,
-  TextEdit,
   WorkspaceEdit,
 } from 'vscode-languageserver';
-import { type Message, message, render } from '#core/base';
+import { checkEdits, type Edit, type Message, message, render } from '#core/base';
 import { renameRefusal } from '#core/editor';
 import { isNameFor, nameWithin, renamedText } from '#core/workspace';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
+import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
 import { LSPErrorCodes, ResponseError } from '../protocol-values';
 import { languageOf, type Session } from '../session';
-import { toWorkspaceEdit } from './fixes';
 import { folderScope, type NameScope, scopeMost } from './name-scope';
 import { type NameUses, nameUses } from './name-uses';
 
@@ -50,16 +49,18 @@ export async function rename(
   if (!isNameFor(uses.here.kind, newName)) {
     return refuse(session, document, message(messages.badName, { name: newName }));
   }
-  const byUri = new Map<string, TextEdit[]>();
+  const edits: Edit[] = [];
   for (const use of uses.all) {
-    const { path } = use.at.block;
-    const uri = scope.uriOf(path);
-    const lines = scope.analysis.lines.get(path);
     const newText = renamedText(use, newName);
-    if (uri === undefined || lines === undefined || newText === undefined) return null;
-    byUri.set(uri, [...(byUri.get(uri) ?? []), { range: toRange(use.at, lines), newText }]);
+    if (newText === undefined) return null;
+    edits.push({ at: use.at, newText });
   }
-  return toWorkspaceEdit(session, byUri);
+  const checked = checkEdits(
+    edits,
+    scope.analysis.files.map(({ parsed }) => parsed),
+  );
+  if (!checked.ok) return refuse(session, document, checked.problem);
+  return toWorkspaceEdit(session, checked.result, scope.uriOf) ?? null;
 }
 
 interface Renamable {

@@ -1,12 +1,9 @@
-import type { WorkspaceEdit } from 'vscode-languageserver';
-import type { Edit } from '#core/base';
 import { planDraft } from '#core/generate';
 import { type Cluster, isDescribedIn, withPlanKey } from '#core/input';
 import { planPath, unanswerable } from '#core/workspace';
 import type { NewPlanAnswer, NewPlanParams } from '../../protocol/requests';
 import type { OpenDocument, Reading } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
-import { toWorkspaceEdit } from '../methods/fixes';
 import { languageOf, type Session } from '../session';
 
 /** `regionwise/newPlan`: the plan that belongs to a document's cluster, its text only where there is none yet. */
@@ -43,33 +40,6 @@ export type PlanFile = NonNullable<ReturnType<typeof planFileOf>>;
 export function planUriAt({ documents, companions }: Session, path: string): string | undefined {
   const topology = [...documents.all(), ...companions.all()].find((file) => planPath(file.path) === path);
   return topology && planUri(topology);
-}
-
-/** The edit of a fix that starts the document's plan. Undefined if the client cannot make it. */
-export function newPlanEdit(
-  session: Session,
-  document: OpenDocument,
-  edits: readonly Edit[],
-): WorkspaceEdit | undefined {
-  const uri = planUri(document);
-  if (uri === undefined || edits.some(({ at }) => at.block.path !== planPath(document.path)))
-    return undefined;
-  const newText = edits.map((edit) => edit.newText).join('');
-  if (textAt(session, planPath(document.path)) === undefined)
-    return session.client.createsFiles ? createFile(uri, newText) : undefined;
-  const start = { line: 0, character: 0 };
-  return toWorkspaceEdit(session, new Map([[uri, [{ range: { start, end: start }, newText }]]]));
-}
-
-/** Never over a file that is there: the client refuses the whole edit then. */
-export function createFile(uri: string, newText: string) {
-  const start = { line: 0, character: 0 };
-  return {
-    documentChanges: [
-      { kind: 'create' as const, uri, options: { overwrite: false, ignoreIfExists: false } },
-      { textDocument: { uri, version: null }, edits: [{ range: { start, end: start }, newText }] },
-    ],
-  };
 }
 
 /** A whole cluster, filled in. */

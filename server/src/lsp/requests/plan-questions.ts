@@ -1,8 +1,9 @@
-import { formatIn, LineIndex, render, type Template } from '#core/base';
+import { changeBetween, formatIn, LineIndex, render, type Template } from '#core/base';
 import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
 import { refusingFile } from '#core/workspace';
 import type { PlanEdit, PlanQuestionsAnswer, PlanQuestionsParams } from '../../protocol/plan-questions';
+import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
 import { messages as common } from '../messages';
@@ -22,11 +23,24 @@ const messages = {
   title: { en: 'Plan for the cluster in {name}.', 'zh-cn': '{name} 中集群的规划。' },
 } satisfies Readonly<Record<string, Template>>;
 
+/** The change of a plan that holds the answers. */
+export interface PlanChange extends Omit<PlanEdit, 'edit'> {
+  readonly change: ReturnType<typeof changeBetween>;
+}
+
+type PlanStep = Exclude<PlanQuestionsAnswer, PlanEdit> | PlanChange;
+
 /** `regionwise/planQuestions`: the next question about a document's cluster, or the edit of its plan. */
-export function planQuestions(
-  session: Session,
-  { uri, answers = {}, keys }: PlanQuestionsParams,
-): PlanQuestionsAnswer {
+export function planQuestions(session: Session, params: PlanQuestionsParams): PlanQuestionsAnswer {
+  const next = planStep(session, params);
+  if (!('change' in next)) return next;
+  const { uri, isNew, change } = next;
+  const [{ at, newText }] = change.edits;
+  return { uri, isNew, edit: { range: toRange(at, new LineIndex(change.before)), newText } };
+}
+
+/** Returns the same with the change as the core made it. */
+export function planStep(session: Session, { uri, answers = {}, keys }: PlanQuestionsParams): PlanStep {
   const document = session.documents.get(uri);
   const language = languageOf(session, uri);
   if (document === undefined) return { message: common.saveWhole[language] };
@@ -39,7 +53,7 @@ export function nextPlanStep(
   file: PlanFile | undefined,
   { clusters: [cluster], analysis }: Reading,
   { answers, keys, language }: Omit<AskOptions, 'text'>,
-): PlanQuestionsAnswer {
+): PlanStep {
   const format = formatIn(language);
   const refusal =
     file === undefined
@@ -55,7 +69,11 @@ export function nextPlanStep(
   const next = askPlan(file, { text, answers, keys, language });
   if ('question' in next) return next;
   if (next.text !== text)
-    return { uri: file.uri, isNew: before === undefined, edit: difference(before ?? '', next.text) };
+    return {
+      uri: file.uri,
+      isNew: before === undefined,
+      change: changeBetween(file.path, before ?? '', next.text),
+    };
   const isUnanswered = Object.values(answers).includes('unknown');
   return { message: format(isUnanswered ? messages.unanswered : messages.complete, { path: file.path }) };
 }
@@ -65,20 +83,4 @@ export function missingKeys(session: Session, document: OpenDocument, reading: R
   const file = planFileOf(session, document, reading);
   if (file === undefined || (file.plan === undefined && isBrokenPlan(file.text ?? ''))) return [];
   return missingSizingKeys(file);
-}
-
-/** The whole lines in which two texts differ, so that the cursor and the marks on other lines stay. */
-function difference(before: string, after: string): PlanEdit['edit'] {
-  const old = before.split(/(?<=\n)/);
-  const fresh = after.split(/(?<=\n)/);
-  let from = 0;
-  while (old.length > 0 && old[0] === fresh[0]) {
-    from += old.shift()?.length ?? 0;
-    fresh.shift();
-  }
-  while (old.length > 0 && old.at(-1) === fresh.at(-1)) {
-    old.pop();
-    fresh.pop();
-  }
-  return { range: new LineIndex(before).range(from, from + old.join('').length), newText: fresh.join('') };
 }

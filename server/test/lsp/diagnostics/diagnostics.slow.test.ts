@@ -22,7 +22,6 @@ describe('language server: diagnostics', () => {
     assert.ok(found !== undefined);
     assert.match(String(found.message), /prot.*port/);
     assert.equal(found.source, 'regionwise');
-    assert.match(JSON.stringify(found.data), /"safe":true.*"newText":"port"/);
   });
 
   it('leads to the page of a rule, and to the other places that are part of it', async () => {

@@ -63,7 +63,11 @@ describe('language server: the buttons of a report', () => {
     const action = await button(uri, 'Add to the plan…');
     assert.match(JSON.stringify(await act(uri, action)), /In which zone are the machines/);
     const [created, filled] = (await act(uri, action, { hosts: 'subnet' })).edit?.documentChanges ?? [];
-    assert.deepEqual(created, { kind: 'create', uri: 'file:///ask/a.plan.yaml' });
+    assert.deepEqual(created, {
+      kind: 'create',
+      uri: 'file:///ask/a.plan.yaml',
+      options: { overwrite: false, ignoreIfExists: false },
+    });
     assert.match(JSON.stringify(filled), /10\.0\.1\.7:.*zone: z1/);
   });
 

@@ -1,6 +1,6 @@
 /** Edits made one after the other, as edits to the text that stood there first. */
 import type { Edit } from '../tree/node';
-import { absolute } from '../tree/place';
+import { splicesOf } from './splice';
 
 /** A stretch of the first text that is still there, or what was put between two of them. */
 type Piece = { readonly from: number; readonly to: number } | string;
@@ -25,12 +25,9 @@ export function composeEdits(path: string, text: string, rounds: readonly (reado
 }
 
 function edited(pieces: readonly Piece[], edits: readonly Edit[]): Piece[] {
-  const placed = edits
-    .map(({ at, newText }) => ({ ...absolute(at), newText }))
-    .sort((a, b) => a.from - b.from || a.to - b.to);
   const result: Piece[] = [];
   let at = 0;
-  for (const { from, to, newText } of placed) {
+  for (const { from, to, newText } of splicesOf(edits)) {
     result.push(...between(pieces, at, from), newText);
     at = to;
   }

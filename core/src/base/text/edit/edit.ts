@@ -1,6 +1,6 @@
 /**
  * Changes to a file that touch nothing else: comments, quotes, indentation and line ends stay. Each function
- * gives the edits for `applyEdits`, for a quick fix, or for a client.
+ * returns edits for `checkEdits`.
  */
 
 import type { Block, Edit, MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
@@ -17,32 +17,11 @@ import {
   pairLines,
   stringText,
 } from './render';
+import { spliced, splicesOf } from './splice';
 
-/** Applies edits that do not overlap; those at one place are applied in their order. */
+/** Returns the text after edits that do not overlap. Nothing is checked: edits of a user's file go through `checkEdits`. */
 export function applyEdits(text: string, edits: readonly Edit[]): string {
-  const placed = edits
-    .map(({ at, newText }) => ({ ...absolute(at), newText }))
-    .sort((a, b) => a.from - b.from || a.to - b.to);
-  let result = '';
-  let at = 0;
-  for (const { from, to, newText } of placed) {
-    result += text.slice(at, from) + newText;
-    at = to;
-  }
-  return result + text.slice(at);
-}
-
-/**
- * Returns the edits without repeats. Instances that share a value through a YAML anchor each ask for the same edit,
- * and the value must change only once.
- */
-export function distinctEdits(edits: readonly Edit[]): Edit[] {
-  const byIdentity = new Map<string, Edit>();
-  for (const edit of edits) {
-    const { from, to } = absolute(edit.at);
-    byIdentity.set(`${edit.at.block.path} ${from} ${to} ${edit.newText}`, edit);
-  }
-  return [...byIdentity.values()];
+  return spliced(text, splicesOf(edits));
 }
 
 /** Whether two edits touch a common stretch, so that they cannot be applied together. */

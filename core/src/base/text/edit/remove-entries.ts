@@ -2,12 +2,13 @@
 
 import type { Edit, MapNode, Place, SequenceNode } from '../tree/node';
 import { absolute } from '../tree/place';
-import { lineEnd, lineStart } from '../yaml/lexical';
+import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
 import { behindLine } from './edit';
 
 /**
  * `text` is that of the whole file, and `removed` are items or pairs of `node`. An entry with lines of its own goes with
- * them and the comments on them. Comments between the entries stay.
+ * them, with the comments on them, and with the comment lines directly above it. Such lines stay if they name a
+ * value of the next entry, as `# zone b` does above the first of several stores.
  */
 export function removeEntries(
   text: string,
@@ -21,9 +22,24 @@ export function removeEntries(
   const gone = spans.filter(({ isRemoved }) => isRemoved);
   if (!node.flow || gone.every(({ from, to }) => standsAlone(text, from, to))) {
     const hasDash = node.kind === 'sequence' && !node.flow;
-    return gone.map(({ from, to }) =>
-      cut(hasDash ? dashLine(text, from) : lineStart(text, from), behindLine(text, to)),
-    );
+    const lines = spans.flatMap(({ from, to, isRemoved }, at) => {
+      if (!isRemoved) return [];
+      const line = hasDash ? dashLine(text, from) : lineStart(text, from);
+      const comments = commentsAbove(text, line);
+      const next = spans.slice(at + 1).find((span) => !span.isRemoved);
+      const isHeading =
+        next !== undefined && namesValueOf(text.slice(comments, line), text.slice(next.from, next.to));
+      return cut(isHeading ? line : comments, behindLine(text, to));
+    });
+    // The last entry in brackets may have no comma behind it, and in JSON it must not have one.
+    const commaAt = (at: number) =>
+      /^[ \t]*,/.test(text.slice(at, lineEnd(text, at))) ? text.indexOf(',', at) : undefined;
+    const [last, lastKept] = [spans.at(-1), spans.findLast(({ isRemoved }) => !isRemoved)];
+    const comma =
+      node.flow && last?.isRemoved && lastKept && commaAt(last.to) === undefined
+        ? commaAt(lastKept.to)
+        : undefined;
+    return comma === undefined ? lines : [cut(comma, comma + 1), ...lines];
   }
   // Each takes one comma along: that behind it, or at the end of the collection that before it.
   const lastKept = spans.findLastIndex(({ isRemoved }) => !isRemoved);
@@ -45,4 +61,19 @@ function dashLine(text: string, from: number): number {
   let start = lineStart(text, from);
   while (start > 0 && !/^ *-\s/.test(text.slice(start, from))) start = lineStart(text, start - 1);
   return start;
+}
+
+/** Returns the start of the comment lines directly above a line that are indented like it, or else the start of the line. */
+function commentsAbove(text: string, line: number): number {
+  const comment = `${' '.repeat(indentOf(text, line, lineEnd(text, line)))}#`;
+  let start = line;
+  while (start > 0 && text.startsWith(comment, lineStart(text, start - 1)))
+    start = lineStart(text, start - 1);
+  return start;
+}
+
+/** Returns whether a comment has a word that is a value in the text of an entry. */
+function namesValueOf(comment: string, entry: string): boolean {
+  const words = new Set(comment.match(/[\w.-]+/g));
+  return [...entry.matchAll(/: +["']?([\w.-]+)/g)].some(([, value = '']) => words.has(value));
 }

@@ -10,6 +10,8 @@ export interface Block {
   readonly path: string;
   readonly text: string;
   start: number;
+  /** The alias through which the nodes of this block were reached. `alias-copy.ts` makes such blocks. */
+  readonly via?: AliasNode;
 }
 
 /** A half-open range of a block: UTF-16 offsets from the block's start. */

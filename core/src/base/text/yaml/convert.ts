@@ -11,6 +11,7 @@ import {
   type YAMLSeq,
   type Pair as YamlPair,
 } from 'yaml';
+import { aliasTo } from '../tree/alias-copy';
 import { limits } from '../tree/limits';
 import type {
   AliasNode,
@@ -116,7 +117,7 @@ function convertAlias(into: Conversion, value: Alias): AliasNode {
   }
   into.nodes += found.size;
   into.expanded += found.size;
-  return { ...alias, target: found.node };
+  return aliasTo(alias, found.node);
 }
 
 function convertScalar(into: Conversion, value: Scalar, at: number): ScalarNode {

@@ -1,6 +1,7 @@
 /** Writes into the plan of a topology. */
 import { syntaxFindings } from '../../../base/findings/syntax';
-import { applyEdits, setPath } from '../../../base/text/edit/edit';
+import { checkEdits } from '../../../base/text/edit/checked-edits';
+import { setPath } from '../../../base/text/edit/edit';
 import { doubleQuoted, type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
 import type { Edit } from '../../../base/text/tree/node';
@@ -31,11 +32,13 @@ export function setPlanKey(
 /** A plan's text with a key such as `workload.data`, and the offset at which to type its value. Undefined if it cannot be added. */
 export function withPlanKey(text: string, key: string): { text: string; offset: number } | undefined {
   const path = key.split('.');
-  const root = asMap(parseFile('plan.yaml', text).documents[0]?.root);
+  const file = parseFile('plan.yaml', text);
+  const root = asMap(file.documents[0]?.root);
   const parent = path.slice(0, -1).reduce((map, name) => asMap(find(map, name)?.value), root);
   const value = find(parent, path.at(-1) ?? '')?.value;
   if (value !== undefined) return { text, offset: absolute(value).to };
-  const marked = root === undefined ? text : applyEdits(text, setPath(root, path, mark));
+  const checked = root && checkEdits(setPath(root, path, mark), [file]);
+  const marked = (checked?.ok && checked.result[0]?.after) || text;
   const offset = marked.indexOf(mark);
   return offset < 0 ? undefined : { text: marked.replace(mark, ''), offset };
 }

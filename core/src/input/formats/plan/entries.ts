@@ -1,10 +1,13 @@
 /** Writes values into the text of a plan. Comments and all other keys stay as they are written. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { applyEdits, lineBreakOf, setPath } from '../../../base/text/edit/edit';
+import { message, type Template } from '../../../base/messages/message';
+import type { Result } from '../../../base/result';
+import { checkEdits } from '../../../base/text/edit/checked-edits';
+import { lineBreakOf, setPath } from '../../../base/text/edit/edit';
 import { type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
-import type { Edit, MapNode, YamlNode } from '../../../base/text/tree/node';
+import type { Edit, MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
 import { asMap, find } from '../../../base/text/tree/walk';
 
 /** A value for the plan, as YAML on one line. */
@@ -19,30 +22,67 @@ export interface PlanEntry {
 /** The edits would quote a quantity, so they write numbered marks, which the values replace. */
 const marks = /(["']?)REGIONWISE_VALUE_(\d+)\1/g;
 
-/** The text with all entries. Undefined if an alias, a list or a scalar is in the way of one. */
-export function withPlanEntries(text: string, entries: readonly PlanEntry[]): string | undefined {
-  const marked = entries.map(({ path }, at) => ({ path, yaml: `REGIONWISE_VALUE_${at}` }));
-  let result = entries.reduce(withKeyRenamed, text);
-  for (const [key, below] of byFirstKey(marked)) {
-    const root = rootOf(result);
-    result =
-      root === undefined
-        ? appended(result, `${key}`, below)
-        : applyEdits(result, editsOf(root, `${key}`, below));
+const blocked: Template = {
+  en: '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
+  'zh-cn': '无法写入 {key}：规划文件中其上级是别名、列表或单个值。请手动修改该处。',
+};
+
+/** Returns the text of the plan at `path` with all entries. Refuses if an alias, a list or a scalar is in the way of one. */
+export function withPlanEntries(path: string, text: string, entries: readonly PlanEntry[]): Result<string> {
+  const marked = entries.map((entry, at) => ({ path: entry.path, yaml: `REGIONWISE_VALUE_${at}` }));
+  const steps = [
+    ...entries.flatMap((entry) =>
+      entry.insteadOf === undefined ? [] : (file: ParsedFile) => renameKey(file, entry),
+    ),
+    ...byFirstKey(marked).map(
+      ([key, below]) =>
+        (file: ParsedFile) =>
+          writeKey(file, `${key}`, below),
+    ),
+  ];
+  let result = text;
+  for (const step of steps) {
+    const next = edited(path, result, step);
+    if (!next.ok) return next;
+    result = next.result;
   }
-  if ((result.match(marks) ?? []).length !== entries.length) return undefined;
-  return result.replace(marks, (_mark, _quote, at: string) => entries[Number(at)]?.yaml ?? '');
+  const found = [...result.matchAll(marks)];
+  const missing = entries.find((_, at) => !found.some((mark) => mark[2] === `${at}`));
+  if (missing !== undefined) return { ok: false, problem: message(blocked, { key: missing.path.join('.') }) };
+  const block = { path, text: result, start: 0 };
+  return edited(path, result, () =>
+    found.map(({ 0: mark, 2: at, index }) => ({
+      at: { block, from: index, to: index + mark.length },
+      newText: entries[Number(at)]?.yaml ?? '',
+    })),
+  );
 }
 
-function rootOf(text: string): MapNode | undefined {
-  return asMap(parseFile('plan.yaml', text).documents[0]?.root);
+function edited(path: string, text: string, editsFor: (file: ParsedFile) => readonly Edit[]): Result<string> {
+  const file = parseFile(path, text);
+  const checked = checkEdits(editsFor(file), [file]);
+  return checked.ok ? { ok: true, result: checked.result[0]?.after ?? text } : checked;
 }
 
-function withKeyRenamed(text: string, { path, insteadOf }: PlanEntry): string {
-  if (insteadOf === undefined) return text;
-  const map = path.slice(0, -1).reduce((above, key) => asMap(find(above, `${key}`)?.value), rootOf(text));
+function renameKey({ documents }: ParsedFile, { path, insteadOf = '' }: PlanEntry): Edit[] {
+  const map = path
+    .slice(0, -1)
+    .reduce((above, key) => asMap(find(above, `${key}`)?.value), asMap(documents[0]?.root));
   const [old, name] = [find(map, insteadOf), `${path.at(-1)}`];
-  return old === undefined || find(map, name) ? text : applyEdits(text, [{ at: old.key, newText: name }]);
+  return old === undefined || find(map, name) ? [] : [{ at: old.key, newText: name }];
+}
+
+function writeKey(
+  { path, text, documents }: ParsedFile,
+  key: string,
+  below: readonly PlanEntry[],
+): readonly Edit[] {
+  const root = asMap(documents[0]?.root);
+  if (root !== undefined) return editsOf(root, key, below);
+  const lineBreak = lineBreakOf(text);
+  const lead = text === '' || text.endsWith('\n') ? '' : lineBreak;
+  const end = { block: { path, text, start: 0 }, from: text.length, to: text.length };
+  return [{ at: end, newText: lead + pairLines(key, nested(below), 0, lineBreak) + lineBreak }];
 }
 
 /** The entries by their first key, each with the rest of its path. */
@@ -58,12 +98,6 @@ function nested(entries: readonly PlanEntry[]): EditValue {
   if (leaf !== undefined) return leaf.yaml;
   const inner = byFirstKey(entries).map(([key, below]) => [key, nested(below)] as const);
   return typeof inner[0]?.[0] === 'number' ? inner.map(([, item]) => item) : Object.fromEntries(inner);
-}
-
-function appended(text: string, key: string, below: readonly PlanEntry[]): string {
-  const lineBreak = lineBreakOf(text);
-  const lead = text === '' || text.endsWith('\n') ? '' : lineBreak;
-  return text + lead + pairLines(key, nested(below), 0, lineBreak) + lineBreak;
 }
 
 function editsOf(map: MapNode, key: string, below: readonly PlanEntry[]): readonly Edit[] {

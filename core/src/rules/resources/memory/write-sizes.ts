@@ -59,7 +59,7 @@ function ownValue(instance: Instance, key: string) {
   return asScalar(findPath(mapOf(instance, key), key)?.value);
 }
 
-/** Pods of one set have one place, and so have instances with one YAML anchor. */
+/** Returns the node that holds a setting, or would hold it. The Pods of one set share it. */
 function homeOf({ instance, key }: NewSize) {
   return ownValue(instance, key) ?? mapOf(instance, key) ?? instance.node;
 }

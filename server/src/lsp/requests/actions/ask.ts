@@ -19,5 +19,5 @@ export function askAction(
   const about = { ...reading, clusters: [cluster, ...reading.clusters] };
   const file = planFileOf(session, document, about);
   const next = nextPlanStep(file, about, { answers, keys, language });
-  return 'edit' in next ? editAnswer(target, [{ path: file?.path ?? '', ...next.edit }], words) : next;
+  return 'change' in next ? editAnswer(target, [next.change], words) : next;
 }

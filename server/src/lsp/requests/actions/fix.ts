@@ -1,4 +1,5 @@
-import { toFindingResult, withFindingsOf } from '#core/check';
+import { render } from '#core/base';
+import { checkFixes, toFindingResult, withFindingsOf } from '#core/check';
 import type { FixAction, ReportActionAnswer } from '../../../protocol/report-action';
 import { fixDigest } from '../../../report/acts/fix-digest';
 import { editAnswer, outdated, type Target } from './target';
@@ -9,8 +10,10 @@ export function fixAction(target: Target, { path, code, digest }: FixAction): Re
   const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
   for (const finding of findings) {
     const result = toFindingResult(finding, analysis);
-    const fix = result.fixes.find((one) => fixDigest(result, one) === digest);
-    if (fix !== undefined) return editAnswer(target, fix.edits);
+    const shown = result.fixes.find((one) => fixDigest(result, one) === digest);
+    const fix = finding.fixes.find(({ title }) => render(title, analysis.language) === shown?.title);
+    const checked = fix && checkFixes([{ finding, fix }], analysis);
+    if (checked?.ok) return editAnswer(target, checked.result);
   }
   return { message: outdated[target.language] };
 }

@@ -12,7 +12,7 @@ const added: Template = {
 /** *Add to topology*, if the current texts still lead to the order that the page shows. */
 export function orderAction(target: Target, { digest }: OrderAction): ReportActionAnswer {
   const { cluster, reading, language } = target;
-  const fix = cluster && orderFix(cluster, reading.analysis);
-  if (fix === undefined || editsDigest(fix) !== digest) return { message: outdated[language] };
-  return editAnswer(target, fix.edits, cluster?.kubernetes === undefined ? { done: added } : {});
+  const order = cluster && orderFix(cluster, reading.analysis);
+  if (order === undefined || editsDigest(order.fix) !== digest) return { message: outdated[language] };
+  return editAnswer(target, order.changes, cluster?.kubernetes === undefined ? { done: added } : {});
 }

@@ -1,13 +1,13 @@
 /** What an action of the report works on, and how its edits reach the client. */
-import { formatIn, groupBy, joinList, type Language, render, type Template } from '#core/base';
+import { type FileChange, formatIn, joinList, type Language, render, type Template } from '#core/base';
 import type { Cluster } from '#core/input';
-import type { FixResult } from '#core/model';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { OpenDocument, Reading } from '../../documents/document';
 import { whyNotEditable } from '../../documents/editable';
+import { documentChangesOf } from '../../documents/workspace-edit';
 import { messages as common } from '../../messages';
 import type { Session } from '../../session';
-import { planUriAt, textAt } from '../new-plan';
+import { textAt } from '../new-plan';
 
 export interface Target {
   readonly session: Session;
@@ -42,34 +42,28 @@ const messages = {
 /** The answer for edits of the current texts. An edit of a plan that does not exist yet creates it. The last argument replaces the usual words. */
 export function editAnswer(
   { session, reading, language }: Target,
-  edits: FixResult['edits'],
+  changes: readonly FileChange[],
   { done, open = messages.open }: { readonly done?: Template; readonly open?: Template } = {},
 ): ReportActionAnswer {
   const format = formatIn(language);
-  const changes = [];
-  const byPath = groupBy(edits, ({ path }) => path);
-  const paths = [...byPath.keys()];
+  const paths = changes.map(({ path }) => path);
   const refusal = whyNotEditable(reading.analysis, paths);
   if (refusal !== undefined) return { message: render(refusal, language) };
-  const closedTexts: Record<string, string> = {};
-  for (const [path, own] of byPath) {
-    const uri = session.documents.uriAt(path) ?? planUriAt(session, path);
-    if (uri === undefined) return { message: format(common.saveWhole) };
-    const text = textAt(session, path);
-    if (text === undefined) changes.push({ kind: 'create' as const, uri });
-    else if (session.documents.get(uri) === undefined) closedTexts[uri] = text;
-    changes.push({
-      textDocument: { uri, version: session.documents.get(uri)?.version ?? null },
-      edits: own.map(({ range, newText }) => ({ range, newText })),
-    });
-  }
+  const documentChanges = documentChangesOf(session, changes);
+  if (documentChanges === undefined) return { message: format(common.saveWhole) };
+  const closedTexts = Object.fromEntries(
+    paths.flatMap((path) => {
+      const [uri, text] = [session.documents.uriAt(path), textAt(session, path)];
+      return uri === undefined || text === undefined || session.documents.get(uri) ? [] : [[uri, text]];
+    }),
+  );
   const files = joinList(
     paths.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     language,
   );
   const isNew = paths.every((path) => textAt(session, path) === undefined);
   return {
-    edit: { documentChanges: changes },
+    edit: { documentChanges },
     closedTexts,
     words: {
       done: format(done ?? (isNew ? messages.created : messages.changed), { files }),

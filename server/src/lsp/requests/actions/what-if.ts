@@ -1,10 +1,9 @@
-import { applyEdits, groupBy, LineIndex, render, type Template } from '#core/base';
+import { render, type Template } from '#core/base';
 import { WhatIf } from '#core/commands';
 import { nodeKeys, workloadKeys } from '#core/generate';
 import { filesOf } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, WhatIfAction } from '../../../protocol/what-if';
-import { toRange } from '../../convert';
 import { readTrial } from '../what-if';
 import { editAnswer, type Target } from './target';
 
@@ -32,20 +31,14 @@ export function whatIfAction(target: Target, action: WhatIfAction): ReportAction
   if ('problem' in trial) return { message: trial.problem };
   const { cluster, wanted } = trial;
   const whatIf = new WhatIf(analysis, cluster, { language, today: analysis.today });
-  const made = whatIf.edits(wanted);
+  const made = whatIf.changes(wanted);
   if (!made.ok) return { message: render(made.problem, language) };
   if (made.result.length === 0) return { message: messages.same[language] };
-  const answer = editAnswer(
-    target,
-    made.result.map(({ at, newText }) => {
-      const { path } = at.block;
-      return { path, range: toRange(at, analysis.lines.get(path) ?? new LineIndex('')), newText };
-    }),
-  );
+  const answer = editAnswer(target, made.result);
   if (!('edit' in answer)) return answer;
-  const edited = [...groupBy(made.result, ({ at }) => at.block.path)].map(([path, edits]): EditedFile => {
-    const before = analysis.files.find((file) => file.path === path)?.parsed.text ?? null;
-    return { path, before, after: applyEdits(before ?? '', edits) };
+  const edited = made.result.map(({ path, before, after }): EditedFile => {
+    const exists = analysis.files.some((file) => file.path === path);
+    return { path, before: exists ? before : null, after };
   });
   const addsNodes = whatIf
     .controls()

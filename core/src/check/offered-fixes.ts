@@ -1,0 +1,85 @@
+/** Decides which fixes of an analysis may be offered, by trying their edits on its files. */
+
+import { append, groupBy } from '../base/collections/maps';
+import { remembered } from '../base/collections/remembered';
+import type { Edit, Finding, Fix } from '../base/findings/finding';
+import type { Result } from '../base/result';
+import { checkEdits, type FileChange } from '../base/text/edit/checked-edits';
+import { identityOf } from '../base/text/edit/splice';
+import type { Analysis } from './analyse';
+
+/** A fix with the finding that it removes. */
+export interface ChosenFix {
+  readonly finding: Finding;
+  readonly fix: Fix;
+}
+
+/** Returns what the fixes together make of the files, or why they cannot be made. */
+export function checkFixes(chosen: readonly ChosenFix[], analysis: Analysis): Result<FileChange[]> {
+  return checkEdits(
+    chosen.flatMap((one) => editsFor(one, analysis)),
+    analysis.files.map(({ parsed }) => parsed),
+  );
+}
+
+/** Returns the checked edits of each fix that can be made by itself. A fix that is refused has no entry. */
+export function offeredEdits(chosen: readonly ChosenFix[], analysis: Analysis): Map<Fix, readonly Edit[]> {
+  const offered = new Map<Fix, readonly Edit[]>();
+  // A trial parses the whole file, and a file can have a thousand fixes. So they are tried together, and a group that
+  // is refused is halved.
+  const tryTogether = (group: readonly ChosenFix[]): void => {
+    const checked = checkFixes(group, analysis);
+    const [only] = group;
+    if (only !== undefined && group.length === 1) {
+      if (checked.ok)
+        offered.set(
+          only.fix,
+          checked.result.flatMap(({ edits }) => edits),
+        );
+    } else if (checked.ok && isUnaltered(checked.result, group)) {
+      for (const { fix } of group) offered.set(fix, distinct(fix.edits));
+    } else {
+      tryTogether(group.slice(0, group.length >> 1));
+      tryTogether(group.slice(group.length >> 1));
+    }
+  };
+  const withEdits = chosen.filter(({ fix }) => fix.edits.length > 0);
+  // The fixes of one finding are alternatives, which overlap.
+  const groups = groupBy(withEdits, ({ finding, fix }) => `${finding.code} ${finding.fixes.indexOf(fix)}`);
+  for (const group of groups.values()) tryTogether(group);
+  return offered;
+}
+
+/** Returns every fix of the findings. */
+export function fixesOf(findings: readonly Finding[]): ChosenFix[] {
+  return findings.flatMap((finding) => finding.fixes.map((fix) => ({ finding, fix })));
+}
+
+/** Returns whether the check left the edits as they were. */
+function isUnaltered(changes: readonly FileChange[], group: readonly ChosenFix[]): boolean {
+  const made = new Set(changes.flatMap(({ edits }) => edits.map(identityOf)));
+  return group.every(({ fix }) => fix.edits.every((edit) => made.has(identityOf(edit))));
+}
+
+function distinct(edits: readonly Edit[]): Edit[] {
+  return [...new Map(edits.map((edit) => [identityOf(edit), edit])).values()];
+}
+
+/**
+ * Returns the edits of a fix, with the equal edits of the rule's other findings. Instances that share a value through an
+ * anchor each have a finding on it. The value may change only if all of them ask for that.
+ */
+function editsFor({ finding, fix }: ChosenFix, analysis: Analysis): readonly Edit[] {
+  const asked = editsByRule(analysis);
+  return fix.edits.flatMap((edit) => asked.get(`${finding.code} ${identityOf(edit)}`) ?? [edit]);
+}
+
+const editsByRule = remembered(({ unsorted }: Analysis) => {
+  const asked = new Map<string, Edit[]>();
+  for (const { code, fixes } of unsorted) {
+    for (const fix of fixes) {
+      for (const edit of fix.isDeferred ? [] : fix.edits) append(asked, `${code} ${identityOf(edit)}`, edit);
+    }
+  }
+  return asked;
+});

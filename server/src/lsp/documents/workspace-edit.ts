@@ -1,0 +1,80 @@
+/** Turns checked changes of files into edits of the Language Server Protocol. */
+
+import type { CreateFile, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
+
+import { type FileChange, LineIndex } from '#core/base';
+import { toRange } from '../convert';
+import { planUriAt, textAt } from '../requests/new-plan';
+import type { Session } from '../session';
+
+type Operation = CreateFile | { textDocument: { uri: string; version: number | null }; edits: TextEdit[] };
+
+/** Returns the edits of one file with positions in its text before the change. */
+function textEditsOf({ before, edits }: FileChange): TextEdit[] {
+  const lines = new LineIndex(before);
+  return edits.map(({ at, newText }) => ({ range: toRange(at, lines), newText }));
+}
+
+/**
+ * Returns the changes for the versions of the documents that they were made from. A plan that does not exist yet is created.
+ * Returns undefined if a file has no URI, as the plan of a document that was never saved has none. `uriOf` finds further files.
+ */
+export function documentChangesOf(
+  session: Session,
+  changes: readonly FileChange[],
+  uriOf?: (path: string) => string | undefined,
+): Operation[] | undefined {
+  const operations: Operation[] = [];
+  for (const change of changes) {
+    const { path, before } = change;
+    const uri = uriOf?.(path) ?? session.documents.uriAt(path) ?? planUriAt(session, path);
+    if (uri === undefined) return undefined;
+    if (before === '' && textAt(session, path) === undefined) operations.push(creation(uri));
+    const version = session.documents.get(uri)?.version ?? null;
+    operations.push({ textDocument: { uri, version }, edits: textEditsOf(change) });
+  }
+  return operations;
+}
+
+/** Returns the same in the form that the client supports, or undefined if the client cannot make the changes. */
+export function toWorkspaceEdit(
+  session: Session,
+  changes: readonly FileChange[],
+  uriOf?: (path: string) => string | undefined,
+): WorkspaceEdit | undefined {
+  const { createsFiles, hasVersionedEdits } = session.client;
+  const documentChanges = documentChangesOf(session, changes, uriOf);
+  if (documentChanges === undefined) return undefined;
+  const edited = documentChanges.filter((one) => 'edits' in one);
+  if (edited.length < documentChanges.length) return createsFiles ? { documentChanges } : undefined;
+  if (hasVersionedEdits) return { documentChanges };
+  return { changes: Object.fromEntries(edited.map(({ textDocument, edits }) => [textDocument.uri, edits])) };
+}
+
+/** Asks the client to make the changes, and returns whether it did. */
+export async function applyChanges(session: Session, changes: readonly FileChange[]): Promise<boolean> {
+  const edit = toWorkspaceEdit(session, changes);
+  return edit !== undefined && (await session.connection.workspace.applyEdit(edit)).applied;
+}
+
+/** Asks the client to create a file, and returns whether it did. An existing file is never overwritten. */
+export async function createFile(
+  { client, connection }: Session,
+  uri: string,
+  newText: string,
+): Promise<boolean> {
+  const start = { line: 0, character: 0 };
+  const content = {
+    textDocument: { uri, version: null },
+    edits: [{ range: { start, end: start }, newText }],
+  };
+  return (
+    client.createsFiles &&
+    (await connection.workspace.applyEdit({ documentChanges: [creation(uri), content] })).applied
+  );
+}
+
+/** The client refuses the whole edit if the file exists. */
+function creation(uri: string): CreateFile {
+  return { kind: 'create', uri, options: { overwrite: false, ignoreIfExists: false } };
+}
