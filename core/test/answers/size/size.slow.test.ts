@@ -158,15 +158,15 @@ describe('what the disks take', () => {
     assert.match(result.assumptions[0] ?? '', /There is no plan/);
   });
 
-  it('is taken from requests and storage of a TidbCluster', () => {
+  it('is taken from the limits and the storage of a TidbCluster', () => {
     const manifest = `apiVersion: pingcap.com/v1alpha1
 kind: TidbCluster
 metadata: { name: basic }
 spec:
   version: v8.5.0
   pd: { replicas: 3, requests: { storage: 10Gi } }
-  tikv: { replicas: 3, requests: { cpu: "8", memory: 32Gi, storage: 500Gi } }
-  tidb: { replicas: 2, requests: { cpu: 8000m, memory: 16Gi } }
+  tikv: { replicas: 3, limits: { cpu: "8", memory: 32Gi }, requests: { storage: 500Gi } }
+  tidb: { replicas: 2, limits: { cpu: 8000m, memory: 16Gi } }
 `;
     const result = sized(manifest);
     assert.equal(value(result, 'storage.capacity', 'cluster'), 3 * 500 * 1024 ** 3);
