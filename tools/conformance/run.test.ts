@@ -137,7 +137,7 @@ describe('the conformance runner', () => {
     assert.deepEqual(run('addition', folder), { code: 1, lines: ['addition: 0 passed, 0 failed'] });
     assert.match(
       run('addition', join(folder, 'none')).lines[0] ?? '',
-      /^conformance: DIR\/none cannot be read/,
+      /^conformance: DIR[/\\]none cannot be read/,
     );
     assert.deepEqual(run('multiplication', folder), {
       code: 1,

@@ -44,6 +44,15 @@ export function processTerminal(failed: (error: unknown) => void): Terminal {
   };
 }
 
+/** Returns whether a descriptor leads to a plain file. On Windows, `fstat` fails for some pipes and devices. */
+function isOpenFile(descriptor: number): boolean {
+  try {
+    return fstatSync(descriptor).isFile();
+  } catch {
+    return false;
+  }
+}
+
 /** Writes to a stream until it takes no more. A reader that went away (`| head`) had enough: that is no failure. */
 function printer(
   stream: NodeJS.WriteStream & { readonly fd: number },
@@ -55,7 +64,7 @@ function printer(
     isClosed = true;
   };
   stream.on('error', close);
-  const isFile = fstatSync(stream.fd).isFile();
+  const isFile = isOpenFile(stream.fd);
   return (text) => {
     if (isClosed) return;
     try {

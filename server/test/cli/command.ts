@@ -139,7 +139,8 @@ export class Desk {
   }
 
   clear(): void {
-    rmSync(this.folder, { recursive: true, force: true });
+    // Windows keeps a folder busy for a moment after the process that ran in it has ended.
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
