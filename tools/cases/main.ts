@@ -1,60 +1,54 @@
 /**
- * `npm run cases -- RUNNER FOLDER…` runs folders of acceptance cases from one queue. Each core keeps the command in a
- * thread, because a first simulation costs three times as much as a later one. Exit code 1 where a case fails.
+ * `npm run cases -- [--cold] [FOLDER | PART OF A NAME]…` runs acceptance cases, one on each core at a time.
+ * Without an argument it runs all those of the repository. The exit code is 1 if one fails.
  */
-import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { availableParallelism, tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
-import { isMainThread, parentPort, threadId } from 'node:worker_threads';
-import { runInProcess } from '../../server/test/cli/in-process';
-import { runPool } from '../threads/pool';
+import { statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { relative } from 'node:path';
+import { parseArgs } from 'node:util';
+import { isMainThread } from 'node:worker_threads';
+import { caseFolders } from './case';
+import { type Command, coldCommand, serveCommands, warmCommand } from './commands';
+import { runCase } from './run-case';
 
-interface Work {
-  readonly runner: string;
-  readonly folder: string;
-  /** The folder of the threads' sockets. */
-  readonly sockets: string;
-}
+const ownCases = 'server/test/acceptance';
 
-interface Done {
-  readonly ok: boolean;
-  readonly text: string;
-}
-
-async function main([runner = '', ...folders]: readonly string[]): Promise<void> {
-  const sockets = mkdtempSync(join(tmpdir(), 'regionwise-cases-'));
-  const works = folders.map((folder) => ({ runner, folder, sockets }));
-  await runPool<Work, Done>(process.argv[1] ?? '', availableParallelism(), works, ({ ok, text }) => {
-    process.stdout.write(text);
-    if (!ok) process.exitCode = 1;
+async function main(): Promise<void> {
+  const { values, positionals } = parseArgs({
+    options: { cold: { type: 'boolean' } },
+    allowPositionals: true,
   });
-  rmSync(sockets, { recursive: true });
+  const queue = [...new Set((positionals.length > 0 ? positionals : [ownCases]).flatMap(casesOf))];
+  const all = queue.length;
+  let failed = 0;
+  const work = async (command: Command) => {
+    for (let folder = queue.shift(); folder !== undefined; folder = queue.shift()) {
+      const lines = await runCase(folder, command);
+      if (lines.length === 0) continue;
+      failed++;
+      console.log([`FAIL ${folder}`, ...lines].join('\n  '));
+    }
+  };
+  const newCommand = () => (values.cold ? coldCommand : warmCommand(__filename));
+  await Promise.all(Array.from({ length: availableParallelism() }, () => work(newCommand())));
+  console.log(`cases: ${all - failed} passed, ${failed} failed`);
+  if (failed > 0) process.exitCode = 1;
 }
 
-function runFolder({ runner, folder, sockets }: Work): void {
-  const socket = join(sockets, `${threadId}-${basename(folder)}`);
-  const server = createServer({ allowHalfOpen: true }, (connection) => {
-    const chunks: Buffer[] = [];
-    connection.on('data', (chunk) => chunks.push(chunk));
-    connection.on('end', async () => {
-      connection.end(JSON.stringify(await runInProcess(JSON.parse(Buffer.concat(chunks).toString()))));
-    });
-  });
-  server.listen(socket, () => {
-    const args = [runner, folder, '--cli', `node ${resolve('tools/cases/client.cjs')} ${socket}`];
-    // Node reads these certificates at each start, which then takes twice as long. No case needs them.
-    const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
-    execFile(process.execPath, args, { env }, (error, out, err) => {
-      server.close();
-      parentPort?.postMessage({
-        ok: error === null,
-        text: `${basename(folder)}: ${out}${err}`,
-      } satisfies Done);
-    });
-  });
+/** Returns the cases in a folder, or those of the repository that have the word in their name, such as `size/peaks-pd-1`. */
+function casesOf(word: string): string[] {
+  const nameOf = (folder: string) => relative(ownCases, folder).replaceAll('\\', '/');
+  const found = statSync(word, { throwIfNoEntry: false })?.isDirectory()
+    ? caseFolders(word)
+    : caseFolders(ownCases).filter((folder) => nameOf(folder).includes(word));
+  if (found.length === 0)
+    throw new Error(`${word} is neither a folder with cases nor a part of a case's name.`);
+  return found;
 }
 
-if (isMainThread) void main(process.argv.slice(2));
-else parentPort?.on('message', runFolder);
+if (isMainThread) {
+  main().catch((error: Error) => {
+    console.error(`${error.message}\nusage: npm run cases -- [--cold] [FOLDER | PART OF A NAME]…`);
+    process.exitCode = 1;
+  });
+} else serveCommands();
