@@ -1,4 +1,4 @@
-/** `npm run test:shell`: the commands that Regionwise prints pass shellcheck. It needs that program, so `npm test` leaves it out. */
+/** `npm run test:shell`: the commands that Regionwise prints pass shellcheck, and write any secret correctly. It needs that program and shells, so `npm test` leaves it out. */
 
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
@@ -6,10 +6,13 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { sharedSetup } from '#core/answers/actions/setup';
+import { parse } from 'yaml';
+import { SecretVariables } from '#core/answers/actions/secret-variables';
+import { setupLines, sharedSetup } from '#core/answers/actions/setup';
 import type { Runbook } from '#core/answers/change/runbook';
 import { printedCommands } from '#core/answers/change/step-result';
 import type { Result } from '#core/base/result';
+import { parseFile } from '#core/base/text/parse';
 import { collect } from '#core/commands/collect';
 import { simulate } from '#core/commands/simulate';
 import { why } from '#core/commands/why';
@@ -112,4 +115,64 @@ describe('shellcheck', function () {
       ]),
     );
   });
+});
+
+describe('a secret in a command', () => {
+  const access = { platform: 'tiup', cluster: 'shop', version: 'v8.5.2' } as const;
+  const signs = [
+    '"',
+    "'",
+    '\\',
+    '$',
+    '$(id)',
+    '`',
+    '#',
+    ': ',
+    '%s',
+    '&',
+    '\n',
+    '\r',
+    '\t',
+    '\u0001',
+    '密',
+    'EOF',
+    'a',
+  ];
+  const secrets = fc
+    .sample(fc.array(fc.constantFrom(...signs), { minLength: 1 }), 12)
+    .map((parts) => parts.join(''));
+  const valueWith = (secret: string) => ({
+    password: secret,
+    args: [`--token=${secret}`, '$HOME `id` \\'],
+    config: JSON.stringify({ s3: { secret_key: secret } }),
+  });
+
+  const writers: Readonly<Record<string, (variables: SecretVariables) => string>> = {
+    'YAML on standard input': (variables) => {
+      const root = parseFile('', JSON.stringify(valueWith('word'))).documents[0]?.root;
+      return variables.asInput('cat', [variables.yaml('db', root)]);
+    },
+    'JSON as an argument': (variables) =>
+      variables.asArgument('printf %s', variables.json('db', valueWith('word'))),
+  };
+  for (const [name, write] of Object.entries(writers))
+    for (const shell of ['bash', 'dash'])
+      it(`keeps ${name} valid for any value, in ${shell}`, () => {
+        const variables = new SecretVariables();
+        const commands = [write(variables)];
+        const script = [...setupLines({ commands, access }, language), ...commands, ''].join('\n');
+        // In an argument, shellcheck would ask whether the `$HOME` of the value is meant literally.
+        if (name.startsWith('YAML')) assertClean([script]);
+        for (const secret of [signs.join(''), ...secrets]) {
+          const env = Object.fromEntries([...variables.secrets.keys()].map((variable) => [variable, secret]));
+          const { stdout } = spawnSync(shell, ['-c', script], {
+            env: { ...process.env, ...env },
+            encoding: 'utf8',
+          });
+          const written = name.startsWith('JSON') ? JSON.parse(stdout) : parse(stdout);
+          const wanted = valueWith(secret);
+          assert.deepEqual(JSON.parse(written.config), JSON.parse(wanted.config));
+          assert.deepEqual({ ...written, config: wanted.config }, wanted);
+        }
+      });
 });

@@ -14,7 +14,7 @@ export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';
 export { fnv1a } from './findings/fingerprint';
 export { nearest } from './findings/nearest';
-export { escapeMarkdown } from './messages/markdown';
+export { codeSpan, escapeMarkdown } from './messages/markdown';
 export {
   type Arguments,
   formatIn,
@@ -27,6 +27,8 @@ export {
 export { joinList, punctuation } from './messages/punctuation';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
+export { withoutUrlSecrets } from './secrets/addresses';
+export { coveredText } from './secrets/in-file';
 export { mapProgress, Preview, toEnd } from './steps';
 export { isBinary } from './text/binary';
 export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';

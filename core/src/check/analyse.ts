@@ -3,6 +3,7 @@ import { remembered, rememberedPair } from '../base/collections/remembered';
 import type { Finding, Severity } from '../base/findings/finding';
 import { encodingFinding, syntaxFindings } from '../base/findings/syntax';
 import type { Language } from '../base/messages/message';
+import { withoutSecrets } from '../base/secrets/in-findings';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
@@ -131,7 +132,7 @@ function linesOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex 
   return kept ?? new LineIndex(file.parsed.text, file.parsed.whole);
 }
 
-/** Findings by file, without those that a comment silences or that were told before. Each habit is one finding. */
+/** Findings by file, without those that a comment silences or that were told before. Each habit is one finding, and secrets are covered. */
 function sortOut(
   workspace: Workspace,
   all: readonly Finding[],
@@ -153,7 +154,7 @@ function sortOut(
     const bySettings = silencedBySettings(file.governed, workspace.settings, today);
     const findings = found.filter((finding) => !byComment(finding) && !bySettings(finding));
     silenced += found.length - findings.length;
-    byFile.set(file.path, withHabitsJoined(findings));
+    byFile.set(file.path, withHabitsJoined(findings.map((finding) => withoutSecrets(finding, file.parsed))));
   }
   return { byFile, silenced };
 }

@@ -2,6 +2,7 @@ import { anchorOf } from '../base/findings/anchor';
 import type { Edit, Finding, Fix, Related } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
 import { render } from '../base/messages/message';
+import { writesSecret } from '../base/secrets/in-findings';
 import type { Range } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
@@ -11,14 +12,25 @@ import type { InputFile } from '../workspace/files';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
 
-/** `check` of the library: findings as plain data. `ms` is the caller's to fill in. */
+/**
+ * `check` of the library: findings as plain data. `ms` is the caller's to fill in. The result goes into logs, so a fix whose new
+ * text has a secret comes without its edits.
+ */
 export function check(files: readonly InputFile[], options: AnalysisOptions): CheckResult {
-  return toCheckResult(analyse(files, options));
+  const analysis = analyse(files, options);
+  const parsed = new Map(analysis.files.map((file) => [file.path, file.parsed]));
+  const shown = [...offeredIn(analysis)].map(
+    ([fix, edits]) => [fix, writesSecret(edits, parsed) ? [] : edits] as const,
+  );
+  return toCheckResult(analysis, new Map(shown));
 }
 
-/** The findings of an analysis as plain data, in the order of its files. */
-export function toCheckResult(analysis: Analysis): CheckResult {
-  const offered = offeredEdits(fixesOf([...analysis.byFile.values()].flat()), analysis);
+function offeredIn(analysis: Analysis) {
+  return offeredEdits(fixesOf([...analysis.byFile.values()].flat()), analysis);
+}
+
+/** The findings of an analysis as plain data, in the order of its files. They list the fixes that are in `offered`. */
+export function toCheckResult(analysis: Analysis, offered = offeredIn(analysis)): CheckResult {
   const files: CheckedFile[] = analysis.files
     .filter((file) => !file.companion)
     .map((file) => ({

@@ -10,6 +10,7 @@ import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { firstSyntaxError } from '../base/findings/broken-text';
 import { type Language, type Message, message, render, type Template } from '../base/messages/message';
 import type { Result } from '../base/result';
+import { withoutSecrets } from '../base/secrets/in-findings';
 import { toEnd } from '../base/steps';
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';
@@ -272,9 +273,11 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
         .filter(({ path, read }) => filesOf(cluster).includes(path) || (read.sql ?? read.rules) !== undefined)
         .flatMap(({ read }) => read.findings),
       ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
-    ].filter(
-      ({ severity, code }) => severity === 'error' || (severity === 'warning' && aboutSettings.test(code)),
-    );
+    ]
+      .filter(
+        ({ severity, code }) => severity === 'error' || (severity === 'warning' && aboutSettings.test(code)),
+      )
+      .map((finding) => workspace.files.reduce((one, { parsed }) => withoutSecrets(one, parsed), finding));
   return (book) => {
     const drifts = runRulesOn(
       today.cluster,

@@ -46,7 +46,6 @@ export type {
   SurviveResult,
   Warned,
 } from './results/results';
-export { withoutSecrets, withoutUrlSecrets } from './results/secrets';
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';

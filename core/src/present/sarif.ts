@@ -64,6 +64,8 @@ function ruleOf({ code, severity, title, why, helpUri }: SarifRule): object {
 
 function resultOf(path: string, finding: FindingResult, indexes: ReadonlyMap<string, number>): object {
   const ruleIndex = indexes.get(finding.code);
+  // SARIF has no fix without edits.
+  const fixes = finding.fixes.filter(({ edits }) => edits.length > 0);
   return {
     ruleId: finding.code,
     ...(ruleIndex === undefined ? {} : { ruleIndex }),
@@ -79,7 +81,7 @@ function resultOf(path: string, finding: FindingResult, indexes: ReadonlyMap<str
             message: { text: related.message },
           })),
         }),
-    ...(finding.fixes.length === 0 ? {} : { fixes: finding.fixes.map(fixOf) }),
+    ...(fixes.length === 0 ? {} : { fixes: fixes.map(fixOf) }),
     partialFingerprints: { 'regionwise/v1': finding.fingerprint },
   };
 }

@@ -1,5 +1,4 @@
-import { type Message, message, nearest, render } from '#core/base';
-import { withoutUrlSecrets } from '#core/model';
+import { type Message, message, nearest, render, withoutUrlSecrets } from '#core/base';
 import { version } from '../version';
 import { readArguments } from './arguments';
 import { type Command, isRefusal, type Refusal, refuse } from './command';

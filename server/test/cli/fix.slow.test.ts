@@ -83,6 +83,19 @@ describe('check --fix', () => {
     assert.deepEqual(read('a.yaml'), bytes);
   });
 
+  it('--dry-run: leaves a secret out of the context if it can, and covers it otherwise', () => {
+    const diffWith = (between: string) => {
+      const grafana = `grafana_servers:\n  - password: hunter2\n${between}    prot: 3000\n    host: 10.0.9.9\n`;
+      desk.write({ 'secret.yaml': `${faulty}${grafana}` });
+      return desk.run(['check', 'secret.yaml', '--fix', '--dry-run']).out;
+    };
+    assert.match(diffWith(''), /^ {3}- password: •{7}\n- {4}prot: 3000$/m);
+    const input = diffWith('    username: ann\n');
+    assert.doesNotMatch(input, /password/);
+    execFileSync('git', ['apply', '-'], { cwd: desk.folder, input });
+    assert.match(read('secret.yaml').toString(), /hunter2\n.*\n {4}port: 3000/);
+  });
+
   it('--dry-run: a diff that git applies, to what --fix makes', () => {
     for (const [name, text] of [
       ['\u001b[31m"\n\u202e机', faulty],

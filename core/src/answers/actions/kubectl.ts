@@ -6,9 +6,9 @@ import type { Json } from '../../input/schemas/operator/schema';
 import { components } from '../../input/schemas/operator/tidb-cluster';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
 import { noWayBack, started, withKeysKept } from './encryption/starts';
-import { commandJson, type Secrets, withJsonArgument, withJsonInput } from './kubectl-json';
 import { inversePatch, mergePatch, type ObjectName, objectKey, valueAt, withValue } from './kubectl-objects';
 import { byNamespace, podName } from './pods';
+import { type Secrets, SecretVariables } from './secret-variables';
 import { shellWord, wordOr } from './shell';
 
 const messages = {
@@ -92,10 +92,11 @@ function patching(
   restarted: readonly Workload[],
   newer: Secrets | undefined,
 ): Action {
-  const json = commandJson(ownerOf(object), patch, newer);
+  const variables = new SecretVariables(newer);
+  const json = variables.json(ownerOf(object), patch);
   const action: Action = {
     commands: (access) => [
-      withJsonArgument(about(access, 'patch', object, ' --type merge -p'), json),
+      variables.asArgument(about(access, 'patch', object, ' --type merge -p'), json),
       ...restarted.flatMap((pods) => restartPods(pods).commands(access)),
     ],
     apply: (state) => {
@@ -121,7 +122,7 @@ function patching(
         { metadata: { labels: {}, annotations: {} } },
         objects.get(objectKey(object)) ?? {},
       );
-      return [patching(object, inversePatch(old, patch), restarted, json.secrets)];
+      return [patching(object, inversePatch(old, patch), restarted, variables.secrets)];
     },
   };
   return action;
@@ -160,9 +161,10 @@ export function createObject(object: ObjectName, manifest: JsonObject): Action {
 }
 
 function creating(object: ObjectName, manifest: JsonObject, newer: Secrets | undefined): Action {
-  const json = commandJson(ownerOf(object), manifest, newer);
+  const variables = new SecretVariables(newer);
+  const json = variables.json(ownerOf(object), manifest);
   return {
-    commands: (access) => [withJsonInput(kubectl({ ...access, ...object }, 'apply', '-f -'), json)],
+    commands: (access) => [variables.asInput(kubectl({ ...access, ...object }, 'apply', '-f -'), [json])],
     apply: (state) =>
       state.objects.has(objectKey(object))
         ? refusal(messages.exists, object)

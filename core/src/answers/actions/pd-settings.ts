@@ -1,11 +1,11 @@
 /** Actions on PD's settings and members. */
 
 import { type Message, message, type Template } from '../../base/messages/message';
+import { holdsSecret } from '../../base/secrets/in-tree';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseGoDuration } from '../../base/units/duration';
 import { refusedLabelKeys } from '../../model/description/stores';
 import { withSetting } from '../../model/description/with-setting';
-import { withoutSecrets } from '../../model/results/secrets';
 import { type Action, type ClusterState, toBeNoted, withEntry } from './action';
 import { pdChange } from './pd-ctl';
 import { secretVariable, shellWord } from './shell';
@@ -41,8 +41,7 @@ const messages = {
 export function setPdSetting(key: string, text: string, secretName = key): Action {
   return {
     commands: (access) => {
-      const isSecret = withoutSecrets(`${key}: ${text}`) !== `${key}: ${text}`;
-      const value = isSecret ? `"${secretVariable(secretName)}"` : shellWord(text);
+      const value = holdsSecret(key, text) ? `"${secretVariable(secretName)}"` : shellWord(text);
       const [section, ...rest] = key.split('.');
       if (section === 'controller')
         return [

@@ -18,7 +18,10 @@ const messages = {
     en: 'prints its input, and fails unless a line matches',
     'zh-cn': '原样输出，没有匹配的行时返回失败',
   },
-  jsonText: { en: 'escapes a text for a JSON string', 'zh-cn': '将文本转义为 JSON 字符串的内容' },
+  jsonText: {
+    en: 'escapes a text for a string of JSON or YAML',
+    'zh-cn': '将文本转义为 JSON 或 YAML 字符串的内容',
+  },
   clusterName: {
     en: 'set it as in tiup cluster list, or give regionwise --cluster-name',
     'zh-cn': '请设为 tiup cluster list 中的名称，或使用 --cluster-name',
@@ -60,7 +63,12 @@ const helpers: Readonly<
   },
   json_text: {
     about: messages.jsonText,
-    body: () => [String.raw`printf '%s\n' "$1" | sed 's/[\\"]/\\&/g; $!s/$/\\n/' | tr -d '\n'`],
+    body: () => [
+      String.raw`printf '%s\n' "$1" | awk 'BEGIN { as["\""] = "\\\""; as["\\"] = "\\\\"; as["\177"] = "\\u007f"`,
+      String.raw`    for (i = 1; i < 32; i++) as[sprintf("%c", i)] = sprintf("\\u%04x", i) }`,
+      String.raw`  NR > 1 { printf "\\n" }`,
+      '  { for (i = 1; i <= length($0); i++) { c = substr($0, i, 1); printf "%s", (c in as ? as[c] : c) } }\'',
+    ],
   },
 };
 

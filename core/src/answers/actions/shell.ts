@@ -1,6 +1,3 @@
-import { cached } from '../../base/collections/maps';
-import { replaceSecrets, userInfoKey, withoutSecrets } from '../../model/results/secrets';
-
 const plain = /^[\w@%+=:,./-]+$/;
 
 /** One word of a command: names come from files, and a command is copied into a shell. */
@@ -41,21 +38,4 @@ export function checked(command: string, success: string): string {
 /** A command that reads these lines from its standard input. None of them may hold a line end. */
 export function withInput(command: string, lines: readonly string[]): string {
   return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');
-}
-
-/** The same for lines of YAML in flow style, with a variable in place of each secret. */
-export function withSecretInput(command: string, lines: readonly string[]): string {
-  if (lines.every((line) => withoutSecrets(line) === line)) return withInput(command, lines);
-  const values = new Map<string, string[]>();
-  const variable = (key: string, value: string) => {
-    const known = cached(values, key, () => []);
-    if (!known.includes(value)) known.push(value);
-    const name = secretVariable(known[0] === value ? key : `${key}_${known.indexOf(value) + 1}`);
-    return key === userInfoKey ? name : `'${name}' `;
-  };
-  return [
-    `${command} <<EOF`,
-    ...lines.map((line) => replaceSecrets(line.replace(/[\\$`]/g, '\\$&'), variable)),
-    'EOF',
-  ].join('\n');
 }

@@ -4,19 +4,21 @@ import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import { message, type Template } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import { flowText } from '../../base/text/edit/flow';
+import { secretsIn, spansAsWritten } from '../../base/secrets/in-tree';
+import { replaced } from '../../base/secrets/span';
+import { parseFile } from '../../base/text/parse';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Instance } from '../../input/cluster/cluster';
 import { storeAddressOf } from '../../input/formats/pd/match';
 import { type DescribedStore, storeLabels } from '../../model/description/stores';
 import { withFigures } from '../../model/description/with-stores';
-import { replaceSecrets } from '../../model/results/secrets';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
 import { noWayBack, started, withKeysKept } from './encryption/starts';
 import { cancelRemoval } from './pd-ctl';
 import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
-import { hostPort, shellWord, withSecretInput, wordOr } from './shell';
+import { type Secrets, SecretVariables } from './secret-variables';
+import { hostPort, shellWord, wordOr } from './shell';
 import { type StoredTopology, withoutServers, withServers } from './stored-topology';
 
 const messages = {
@@ -116,12 +118,20 @@ export interface Reload {
   readonly labels: ReadonlyMap<string, readonly StoreLabel[]>;
 }
 
+/** Returns a value in YAML with a note in place of each secret. */
+function shownValue(key: string, yaml: string): string {
+  const secrets = secretsIn(parseFile('', yaml).documents[0]?.root, key);
+  return replaced(
+    yaml,
+    secrets.flatMap((secret) => spansAsWritten(secret)),
+    () => '<from your file>',
+  );
+}
+
 /** `edit-config`, with the lines to change in its editor as comments, and the restart that puts them in force. */
 export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): Action {
   const lines = edits.map(({ owner, key, value }) =>
-    value === undefined
-      ? `- ${owner} > ${key}`
-      : replaceSecrets(`+ ${owner} > ${key}: ${value}`, () => '<from your file>'),
+    value === undefined ? `- ${owner} > ${key}` : `+ ${owner} > ${key}: ${shownValue(key, value)}`,
   );
   const apply: Action['apply'] = (state) =>
     reload === undefined
@@ -180,25 +190,27 @@ export function scaleOutCommands(access: Access, file: string): string[] {
 
 /**
  * Writes `file` and scales out by it. TiUP ignores `server_configs` there, and takes `component_versions`. A rollback takes
- * the nodes out in `waves`.
+ * the nodes out in `waves`. A scale-out that is itself a rollback passes `newer`, as for `SecretVariables`.
  */
 export function scaleOut(
   instances: readonly Instance[],
   file: string,
   versions: readonly TopologyEdit[] = [],
   waves: readonly (readonly Instance[])[] = [instances],
+  newer?: Secrets,
 ): Action {
+  const variables = new SecretVariables(newer);
   const lines = [
     ...(versions.length === 0
       ? []
       : ['component_versions:', ...versions.map(({ key, value }) => `  ${key}: ${value}`)]),
     ...[...groupBy(instances, ({ section }) => section)].flatMap(([section, own]) => [
       `${section}:`,
-      ...own.map(({ node }) => `  - ${flowText(node)}`),
+      ...own.map(({ role, id, node }) => `  - ${variables.yaml(`${role}_${id}`, node)}`),
     ]),
   ];
   return {
-    commands: (access) => [withSecretInput(`cat > ${file}`, lines), ...scaleOutCommands(access, file)],
+    commands: (access) => [variables.asInput(`cat > ${file}`, lines), ...scaleOutCommands(access, file)],
     apply: (state) => {
       const taken = instances.find(({ id }) => state.topology.servers.has(id));
       if (taken !== undefined) return { refusal: message(messages.taken, { node: taken.id }) };
@@ -266,7 +278,11 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
       const [loss] = instances.flatMap(({ role }) => losses[role] ?? []);
       if (loss !== undefined) return { destroys: message(loss), isData: true };
       if (isForced) return { destroys: message(messages.unreachable, { node: instances[0]?.id ?? '' }) };
-      return [isDrained ? keepStores(instances, before) : scaleOut(instances, 'rollback.yaml')];
+      return [
+        isDrained
+          ? keepStores(instances, before)
+          : scaleOut(instances, 'rollback.yaml', [], [instances], new Map()),
+      ];
     },
   };
 }

@@ -1,6 +1,7 @@
 /** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
 
 import { type Message, message, type Template } from '../messages/message';
+import { withoutSecrets } from '../secrets/in-findings';
 import { LineIndex } from '../text/tree/lines';
 import type { ParsedFile } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
@@ -34,7 +35,7 @@ export function firstSyntaxError(files: readonly ReadFile[]) {
       .find(({ severity }) => severity === 'error');
     if (error === undefined) continue;
     const { line } = new LineIndex(parsed.text).position(absolute(error.at).from);
-    return { path, line: line + 1, problem: error.message };
+    return { path, line: line + 1, problem: withoutSecrets(error, parsed).message };
   }
   return undefined;
 }

@@ -1,3 +1,4 @@
+import { coverAddresses } from '../secrets/addresses';
 import { sanitizeLine } from './sanitize';
 
 /** The languages that every sentence is written in. */
@@ -24,14 +25,14 @@ export function message(template: Template, args: Arguments = {}): Message {
 
 /**
  * Fills the holes; an unknown hole stays as written, so that a slip is seen and not hidden. What comes from a user's
- * file stays text in the sentence: it ends no line and commands no terminal.
+ * file stays text in the sentence: it ends no line and commands no terminal. The password of an address is covered.
  */
 export function render(message: Message, language: Language): string {
   return message.template[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
     const value = message.args[name];
     if (value === undefined) return hole;
     if (typeof value === 'object') return render(value, language);
-    return typeof value === 'string' ? sanitizeLine(value) : String(value);
+    return typeof value === 'string' ? sanitizeLine(coverAddresses(value)) : String(value);
   });
 }
 

@@ -1,5 +1,6 @@
 /** Values of configuration keys: what the program takes, what the cluster uses elsewhere, the default. */
 
+import { holdsSecret } from '../../base/secrets/in-tree';
 import { flowText } from '../../base/text/edit/render';
 import { type ConfigHelp, configHelp } from '../../input/config/help';
 import { configMapsOf } from '../../input/config/maps';
@@ -105,19 +106,20 @@ function inUnits(help: ConfigHelp, typed: string): Offer[] {
   return (units[help.type] ?? []).map((unit) => value(`${number}${unit}`, help));
 }
 
-/** What the key is set to at other places of the cluster. */
+/** What the key is set to at other places of the cluster. No secret is offered. */
 function elsewhere(
   context: CursorContext,
   component: ConfigComponent,
   key: string,
   help: ConfigHelp,
 ): Offer[] {
-  if (context.cluster === undefined || isSecret(key)) return [];
+  if (context.cluster === undefined) return [];
   const found = new Map<string, number>();
   for (const config of configMapsOf(context.cluster)) {
     if (config.component !== component) continue;
     for (const entry of configEntries(config.map)) {
       if (entry.key !== key || entry.value?.kind !== 'scalar' || entry.value.text === '') continue;
+      if (holdsSecret(key, entry.value.text)) continue;
       found.set(entry.value.text, (found.get(entry.value.text) ?? 0) + 1);
     }
   }
@@ -125,9 +127,4 @@ function elsewhere(
   return [...found.keys()]
     .slice(0, 5)
     .map((text) => ({ ...value(text, help), detail: formatMessage('tuned', context.language) }));
-}
-
-/** Nothing that opens a door is offered for copying. */
-export function isSecret(key: string): boolean {
-  return /password|secret|access_key|token$/.test(key);
 }

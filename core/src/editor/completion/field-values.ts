@@ -43,7 +43,7 @@ export function fieldValueOffers(
   const known = words[field.name] ?? [];
   const names =
     server !== undefined && field.derived === 'member-name' ? nextNames(context, server, field.name) : [];
-  const isOwn = field.derived === 'member-name' || field.name === 'password' || field.name === 'manage_host';
+  const isOwn = field.derived === 'member-name' || field.name === 'manage_host';
   const used =
     server === undefined || isOwn || dirs.length > 0 ? [] : peerValues(context, server, field.name);
   return distinct([

@@ -1,6 +1,7 @@
 /** What the instances of a section write in their fields: counted once, for all that depends on it. */
 
 import { rememberedOver } from '../../base/collections/remembered';
+import { holdsSecret } from '../../base/secrets/in-tree';
 import { asScalar, entries } from '../../base/text/tree/walk';
 import { type EffectiveInstance, numberOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
@@ -73,7 +74,7 @@ function countValues(
   const byPort = new Map<number, Map<string, Counted>>();
   for (const { node, values } of all) {
     const scalar = asScalar(entries(node).find(({ key }) => key.text === field)?.value);
-    if (scalar === undefined || scalar.text === '') continue;
+    if (scalar === undefined || scalar.text === '' || holdsSecret(field, scalar.text)) continue;
     const port = numberOf(values, mainPort);
     const texts = byPort.get(port) ?? new Map<string, Counted>();
     byPort.set(port, texts);

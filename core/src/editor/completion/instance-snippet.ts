@@ -125,7 +125,7 @@ function fieldLines(
 }
 
 /** What is each instance's own. */
-const notCopied = new Set(['host', 'manage_host', 'password', 'patched', 'offline']);
+const notCopied = new Set(['host', 'manage_host', 'patched', 'offline']);
 
 function defaultOf(server: ServerSection, name: string): number {
   return portFields(server).find((field) => field.name === name)?.fallback ?? 0;

@@ -1,5 +1,6 @@
 /** A configuration key in words, for completion and hover. */
 
+import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
 import { type Arguments, type Language, render, type Template } from '../../base/messages/message';
 import type { ConfigHelp } from '../../input/config/help';
 import {
@@ -55,9 +56,9 @@ export function configParagraphs(help: ConfigHelp, version: string, language: La
   const component = names[help.component];
   const presence =
     help.presence === 'not-yet'
-      ? [format('notYet', { version })]
+      ? [format('notYet', { version: escapeMarkdown(version) })]
       : help.presence === 'removed'
-        ? [format('gone', { version })]
+        ? [format('gone', { version: escapeMarkdown(version) })]
         : [];
   return [
     ...presence,
@@ -76,7 +77,7 @@ function changeOf(
   if (change === undefined) return [];
   const sentences = (...templates: (Template | undefined)[]) =>
     templates.flatMap((template) =>
-      template ? render({ template, args: { subject: code(key) } }, language) : [],
+      template ? render({ template, args: { subject: codeSpan(key) } }, language) : [],
     );
   const exception = change.except && directionWords[change.except];
   if (change.how === 'never') return sentences(dependenceWords[change.because], exception);
@@ -95,10 +96,10 @@ function factsOf(
   const isDerived = fallback === undefined && derived !== undefined;
   return [
     [help.type, unit?.[language]].filter((part) => part !== undefined).join(', '),
-    ...(fallback === undefined ? [] : [format('fallback', { value: code(fallback) })]),
+    ...(fallback === undefined ? [] : [format('fallback', { value: codeSpan(fallback) })]),
     ...(isDerived ? [format('derived', { value: derived[language] })] : []),
-    ...(allowed === undefined ? [] : [format('allowed', { value: allowed.map(code).join(', ') })]),
-    ...(bounds === undefined ? [] : [format('bounds', { value: code(bounds[language]) })]),
+    ...(allowed === undefined ? [] : [format('allowed', { value: allowed.map(codeSpan).join(', ') })]),
+    ...(bounds === undefined ? [] : [format('bounds', { value: codeSpan(bounds[language]) })]),
     ...(since === undefined ? [] : [format('since', { version: since })]),
     ...(deprecated === undefined ? [] : [format('deprecated', { version: deprecated })]),
     ...(removed === undefined ? [] : [format('removed', { version: removed })]),
@@ -111,10 +112,6 @@ function literalOf(fallback: ConfigDefault): string | undefined {
   if (fallback === null) return undefined;
   if (typeof fallback === 'object') return Array.isArray(fallback) ? JSON.stringify(fallback) : undefined;
   return fallback === '' ? '""' : String(fallback);
-}
-
-export function code(text: string): string {
-  return `\`${text.replaceAll('`', '')}\``;
 }
 
 function meaningIn(meaning: Template, language: Language): string {

@@ -1,5 +1,7 @@
 /** What a configuration key means, and what is in force. */
 
+import { codeSpan } from '../../base/messages/markdown';
+import { secretsIn } from '../../base/secrets/in-tree';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { find } from '../../base/text/tree/walk';
 import { configHelp } from '../../input/config/help';
@@ -7,8 +9,7 @@ import { configMapsOf } from '../../input/config/maps';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import { type ConfigComponent, configKeys } from '../../input/schemas/config/catalogue';
 import { versionFor } from '../completion/config-keys';
-import { isSecret } from '../completion/config-values';
-import { code, configParagraphs } from '../context/config-text';
+import { configParagraphs } from '../context/config-text';
 import type { HoverContext } from './context';
 import { formatIn } from './messages';
 
@@ -50,7 +51,6 @@ function inForceHere(
   map: MapNode,
   pair: Pair,
 ): string[] {
-  if (isSecret(key)) return [];
   const { cluster, language, lineOf } = context;
   const format = formatIn(language);
   const same = configEntries(map).filter((entry) => entry.key === key);
@@ -86,8 +86,10 @@ function isShared({ topology }: HoverContext, map: MapNode): boolean {
   return shared?.kind === 'map' && shared.pairs.some(({ value }) => value === map);
 }
 
+/** Returns the value as a code span, unless it is a map or has a secret in it. */
 function valueText(entry: ConfigEntry | undefined): string | undefined {
   const value = entry?.value;
-  if (value === undefined || value.kind === 'map') return undefined;
-  return code(value.kind === 'scalar' ? value.text : value.block.text.slice(value.from, value.to));
+  if (value === undefined || value.kind === 'map' || secretsIn(value, entry?.key).length > 0)
+    return undefined;
+  return codeSpan(value.kind === 'scalar' ? value.text : value.block.text.slice(value.from, value.to));
 }

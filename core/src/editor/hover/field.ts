@@ -1,5 +1,7 @@
 /** Hover on what TiUP types: sections and fields. */
 
+import { codeSpan } from '../../base/messages/markdown';
+import { holdsSecret } from '../../base/secrets/in-tree';
 import type { MapNode } from '../../base/text/tree/node';
 import { topologyOf } from '../../input/formats/tiup/of-cluster';
 import type { Field } from '../../input/schemas/tiup/field';
@@ -60,12 +62,12 @@ function factsOf(field: Field, { language }: HoverContext): string[] {
   ];
 }
 
-/** What an instance gets, with TiUP's derived names and directories. Never a password. */
+/** What an instance gets, with TiUP's derived names and directories. Never a secret. */
 function valueInForce(context: HoverContext, { name }: Field, item: MapNode | undefined): string[] {
   const { cluster, language } = context;
-  if (item === undefined || cluster === undefined || name === 'password') return [];
+  if (item === undefined || cluster === undefined) return [];
   const instance = topologyOf(cluster).instances.find(({ node }) => node === item);
   const value = instance?.values[name];
-  if (value === undefined) return [];
-  return [formatIn(language)('inForce', { value: String(value).replaceAll('`', '') })];
+  if (value === undefined || holdsSecret(name, String(value))) return [];
+  return [formatIn(language)('inForce', { value: codeSpan(String(value)) })];
 }

@@ -2,9 +2,9 @@
 
 import { compareNatural } from '../../base/collections/natural';
 import { newestLts, parseVersion, releaseOfLine } from '../../base/facts/versions';
+import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
 import { printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
-import { code } from '../context/config-text';
 import type { HoverContext } from './context';
 import { formatIn } from './messages';
 
@@ -20,15 +20,15 @@ export function hostHover({ cluster, plan, language }: HoverContext, host: strin
   const labels = [
     ...new Set(here.flatMap((instance) => instance.labels.map(({ key, value }) => `${key}=${value}`))),
   ];
-  const list = here.map(({ role, port }) => `${role} ${code(String(port?.value ?? ''))}`);
+  const list = here.map(({ role, port }) => `${role} ${codeSpan(String(port?.value ?? ''))}`);
   const hardware = [
     planned?.cpu === undefined ? undefined : `${planned.cpu.value.mid} CPU`,
     planned?.memory === undefined ? undefined : printBytes(planned.memory.value.mid, 'binary'),
   ].filter((part) => part !== undefined);
   return [
-    `**${host}**`,
+    `**${escapeMarkdown(host)}**`,
     format('onHost', { list: limited(list) }),
-    ...(labels.length === 0 ? [] : [limited(labels.map(code))]),
+    ...(labels.length === 0 ? [] : [limited(labels.map(codeSpan))]),
     ...(hardware.length === 0 ? [] : [format('planned', { list: hardware.join(', ') })]),
   ];
 }
@@ -44,11 +44,11 @@ export function labelKeyHover(context: HoverContext, key: string, ofStores: bool
   const place =
     level < 0
       ? format('noLevel')
-      : format('level', { level: level + 1, levels: levels.length, list: levels.join(', ') });
+      : format('level', { level: level + 1, levels: levels.length, list: escapeMarkdown(levels.join(', ')) });
   return [
-    `**${key}** — ${format(ofStores ? 'labelKey' : 'labelOfTiDB')}`,
+    `**${escapeMarkdown(key)}** — ${format(ofStores ? 'labelKey' : 'labelOfTiDB')}`,
     ...(ofStores ? [place] : []),
-    ...(values.length === 0 ? [] : [format('labelValues', { values: limited(values.map(code)) })]),
+    ...(values.length === 0 ? [] : [format('labelValues', { values: limited(values.map(codeSpan)) })]),
   ];
 }
 
@@ -57,8 +57,8 @@ export function labelValueHover(context: HoverContext, key: string, value: strin
   const stores = carriers(context, key).filter((label) => label.value === value);
   if (stores.length === 0) return [];
   const hosts = new Set(stores.map(({ instance }) => instance.host?.value ?? instance.id));
-  const list = limited(stores.map(({ instance }) => code(instance.id)));
-  const args = { count: stores.length, hosts: hosts.size, key, value, list };
+  const list = limited(stores.map(({ instance }) => codeSpan(instance.id)));
+  const args = { count: stores.length, hosts: hosts.size, label: codeSpan(`${key}=${value}`), list };
   return [formatIn(context.language)('carriers', args)];
 }
 
@@ -75,7 +75,7 @@ export function versionHover({ language }: HoverContext, version: string): strin
   const newest = releaseOfLine(version);
   const line =
     newest === undefined ? format('noLts', { version: newestLts }) : format('ltsLine', { version: newest });
-  return [`**${version}** — ${format('version')}`, line];
+  return [`**${escapeMarkdown(version)}** — ${format('version')}`, line];
 }
 
 function limited(list: readonly string[]): string {

@@ -1,7 +1,8 @@
 /** An import writes no password, because its files go into repositories. */
 
+import { withoutUrlSecrets } from '../../base/secrets/addresses';
+import { isPublicValue, isSecretName } from '../../base/secrets/names';
 import type { ImportedDump } from '../../input/import/inventory';
-import { isSecretKey, withoutUrlSecrets } from '../../model/results/secrets';
 
 /** A string of JSON, and the string that it is the key of. */
 const stringOrPair = /"([^"\\]*(?:\\.[^"\\]*)*)"(?:(\s*:\s*)"([^"\\]*(?:\\.[^"\\]*)*)")?/g;
@@ -13,19 +14,18 @@ export function withoutPasswords(dump: ImportedDump): ImportedDump {
   if (kind === 'regions' || typeof text !== 'string') return dump;
   // The addresses of members name their nodes, so these keep only the host.
   const user = kind === 'members' || kind === 'health' ? '' : '***@';
-  const masked = (value: string) => withoutUrlSecrets(value, user).replace(/^[^\s:/@]+:(?!\\?\/)\S*@/, user);
+  const masked = (value: string) => withoutUrlSecrets(value, user);
   return {
     ...dump,
     text: text.replace(stringOrPair, (_, first: string, colon?: string, value: string = '') => {
       if (colon === undefined) return `"${masked(first)}"`;
-      const isSecret = kind === 'config' && value !== '' && isSecretSetting(first, value);
+      const isSecret = kind === 'config' && isSecretSetting(first, value);
       return `"${masked(first)}"${colon}"${isSecret ? '***' : masked(value)}"`;
     }),
   };
 }
 
-/** PD's `initial-cluster-token` and the `key-id` of a master key are names. `SSLKEYBytes` is a private key. */
+/** PD's `initial-cluster-token` and the `key-id` of a master key are names. */
 function isSecretSetting(key: string, value: string): boolean {
-  if (key === 'initial-cluster-token' || key === 'key-id' || /^(?:true|false)$/.test(value)) return false;
-  return key === 'SSLKEYBytes' || isSecretKey(key);
+  return key !== 'initial-cluster-token' && key !== 'key-id' && isSecretName(key) && !isPublicValue(value);
 }

@@ -89,6 +89,7 @@ export interface FindingResult {
 export interface FixResult {
   readonly title: string;
   readonly safe: boolean;
+  /** Empty in the result of `check` if the new text has a secret. */
   readonly edits: readonly { readonly path: string; readonly range: Range; readonly newText: string }[];
 }
 

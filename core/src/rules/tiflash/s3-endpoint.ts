@@ -1,6 +1,5 @@
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
-import { withoutSecrets } from '../../model/results/secrets';
 import { choiceFix } from '../messages';
 import type { Fix, Rule } from '../rule';
 import { disaggregatedNodes, placesOf } from './disaggregation';
@@ -31,11 +30,11 @@ only the scheme is missing it is a warning.',
           at: scalar,
           severity: 'warning',
           template: messages.noScheme,
-          args: { endpoint: withoutSecrets(scalar.text) },
+          args: { endpoint: scalar.text },
           fixes: ['https', 'http'].map((scheme) => withScheme(scalar, scheme)),
         };
       } else {
-        yield { at: scalar, template: messages.noUrl, args: { endpoint: withoutSecrets(scalar.text) } };
+        yield { at: scalar, template: messages.noUrl, args: { endpoint: scalar.text } };
       }
     }
   },

@@ -17,12 +17,12 @@ export interface Generation {
 
 /** With all that a shell or JSON could take for its own. */
 export const secrets = {
-  ORDERS_TIKV_CONFIG_KEY_ID: 'hush-kms',
+  ORDERS_TIKV_CONFIG_SECURITY_ENCRYPTION_MASTER_KEY_KEY_ID: 'hush-kms',
   ORDERS_TIKV_ENV_AWS_SECRET_ACCESS_KEY: 'hush "a" \'b\' \\c $HOME `id` &\nsecond line\n',
   ORDERS_TIDB_ENV_DB_PASSWORD: 'hush-new',
   OLD_ORDERS_TIDB_ENV_DB_PASSWORD: 'hush-old',
   TIDBMONITOR_WATCH_GRAFANA_PASSWORD: 'hush"$grafana\\',
-  TIKVGROUP_KV_CONFIG_KEY_ID: 'hush-kms',
+  TIKVGROUP_KV_CONFIG_SECURITY_ENCRYPTION_MASTER_KEY_KEY_ID: 'hush-kms',
 };
 
 const zone = 'topology.kubernetes.io/zone';

@@ -49,7 +49,12 @@ const pods = (key: string, spec: Json): Manifests => ({ [key]: { spec: { templat
 describe('the commands for manifests', () => {
   type Edit = string | Manifests;
   const rows: readonly (readonly [Generation, from: Edit, to: Edit, RegExp])[] = [
-    [v1, {}, 'block cache beside a key', /key-id = \\"'"\$\{orders_tikv_config_key_id:\?\}"'\\"/],
+    [
+      v1,
+      {},
+      'block cache beside a key',
+      /key-id = \\"'"\$\{orders_tikv_config_security_encryption_master_key_key_id__quoted:\?\}"'\\"/,
+    ],
     [v1, {}, 'new password', /^\w+=.*\$\{ORDERS_TIDB_ENV_DB_PASSWORD:\?.*UNDO .*\$\{OLD_ORDERS_TIDB_ENV_DB/],
     [v1, {}, 'setting in place', /password = false.*restartedAt.*UNDO [^;]*1500[^;]*; UNDO [^;]*restartedAt/],
     // TiDB Operator makes no volume of these figures, so they can also shrink and be taken back.

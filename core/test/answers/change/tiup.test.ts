@@ -105,7 +105,7 @@ table('a change of servers', [
     'a password of a new node',
     base,
     adding('grafana_servers', '{ host: 10.0.9.2, password: hunter2 }', monitored('10.0.9.1')),
-    ['{PASSWORD:?}'],
+    ['{GRAFANA_10_0_9_2_3000_PASSWORD:?}'],
     ['hunter', '•'],
   ],
   [
@@ -115,7 +115,7 @@ table('a change of servers', [
       'monitoring_servers',
       '{ host: 10.0.9.1, remote_config: { remote_write: [{ url: "http://a", headers: { Authorization: Bearer hunter2 } }] } }',
     ),
-    ['{AUTHORIZATION:?}'],
+    ['{MONITORING_10_0_9_1_9090_REMOTE_CONFIG_REMOTE_WRITE_0_HEADERS_AUTHORIZATION:?}'],
     ['hunter', '•'],
   ],
   [

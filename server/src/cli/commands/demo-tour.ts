@@ -11,6 +11,7 @@ import { commandLine } from '../command-line';
 import { findingLines } from '../output/check-text';
 import { changedLines } from '../output/diff';
 import { summaryHead } from '../output/summary-text';
+import { sourceLines } from '../text/excerpt';
 import { outcomeLine } from '../text/outcome';
 
 const messages = {
@@ -65,10 +66,10 @@ export function tour(original: readonly InputFile[], call: Call): Tour | Refusal
   const mistake = checked.result.files.flatMap(({ path, findings }) =>
     findings
       .filter(({ code }) => path === fixed[0]?.path && code === fixed[0].code)
-      .map((finding) => findingLines(path, finding, textOf(path).split(/\r\n|\n|\r/), call)),
+      .map((finding) => findingLines(path, finding, sourceLines(path, textOf(path)), call)),
   )[0];
   const diff = files
-    .flatMap(({ path, text }) => changedLines(textOf(path), text))
+    .flatMap(({ path, text }) => changedLines(path, textOf(path), text))
     .map((line) => `  ${style.status(line.startsWith('+') ? 'ok' : 'failed')(line)}`);
   const verdictBefore = outcomeLine(before.result.outcome, style);
   const verdictAfter = outcomeLine(after.result.outcome, style);

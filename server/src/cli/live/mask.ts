@@ -1,4 +1,4 @@
-import { withoutUrlSecrets } from '#core/model';
+import { withoutUrlSecrets } from '#core/base';
 
 const namedEntities: Readonly<Record<string, string>> = {
   '&': 'amp',

@@ -17,7 +17,7 @@ import {
   severities,
 } from '#core/model';
 import type { Style } from '../style';
-import { excerpt } from '../text/excerpt';
+import { excerpt, sourceLines } from '../text/excerpt';
 import { countFiles, countSeverity, words } from './messages';
 import { repeatsLine } from './repeats';
 
@@ -37,7 +37,7 @@ export function checkText(result: CheckResult, texts: ReadonlyMap<string, string
   const blocks = result.fixed === undefined ? [] : fixedLines(result.fixed, print);
   const outages: string[] = [];
   for (const file of result.files) {
-    const lines = file.findings.length === 0 ? [] : (texts.get(file.path) ?? '').split(/\r\n|\n|\r/);
+    const lines = file.findings.length === 0 ? [] : sourceLines(file.path, texts.get(file.path) ?? '');
     for (const finding of file.findings) {
       const block = findingLines(file.path, finding, lines, print);
       (finding.code === outageCode ? outages : blocks).push(block.join('\n'));
@@ -113,7 +113,7 @@ export function findingTitle(path: string, finding: FindingResult, { style, lang
   return `${style.strong(where(path, range))}  ${name}  ${style.faint(code)}  ${sanitizeLine(said)}`;
 }
 
-/** The title, the source line, other places and fixes. `lines`: the file's. */
+/** The title, the source line, other places and fixes. `lines` come from `sourceLines`. */
 export function findingLines(
   path: string,
   finding: FindingResult,

@@ -1,23 +1,52 @@
 import { formatPatch, OMIT_HEADERS, type StructuredPatch, structuredPatch } from 'diff';
-import { sanitizeLine } from '#core/base';
+import { coveredText, sanitizeLine } from '#core/base';
 
 /** The search for the shortest diff takes quadratic time in the changed lines, so it stops at this many. */
 const maxEditLength = 4000;
 
-/** The change to a file as a unified diff that `git apply` and `patch -p1` take. */
+/**
+ * Returns the change to a file as a unified diff that `git apply` and `patch -p1` take. It has fewer lines of context where that
+ * leaves a secret out. If a secret is still in it, that is covered, and the diff then no longer applies.
+ */
 export function unifiedDiff(path: string, before: string, after: string): string {
   if (before === after) return '';
-  const patch =
-    structuredPatch('', '', before, after, '', '', { context: 3, maxEditLength }) ?? wholeFile(before, after);
-  return `--- ${named(`a/${path}`)}\n+++ ${named(`b/${path}`)}\n${formatPatch(patch, OMIT_HEADERS)}`;
+  const shown = (context: number) => {
+    const patch = patchOf(before, after, context);
+    return [patch, covered(patch, path, before, after)].map((one) => formatPatch(one, OMIT_HEADERS));
+  };
+  let [exact, text] = shown(3);
+  for (let context = 2; context > 0 && text !== exact; context--) [exact, text] = shown(context);
+  return `--- ${named(`a/${path}`)}\n+++ ${named(`b/${path}`)}\n${text}`;
+}
+
+function patchOf(before: string, after: string, context: number): StructuredPatch {
+  return (
+    structuredPatch('', '', before, after, '', '', { context, maxEditLength }) ?? wholeFile(before, after)
+  );
+}
+
+/** Returns the patch with the lines of the covered texts in place of its own. */
+function covered(patch: StructuredPatch, path: string, before: string, after: string): StructuredPatch {
+  const [old = [], fresh = []] = [before, after].map((text) => coveredText(path, text).split('\n'));
+  const hunks = patch.hunks.map((hunk) => {
+    let [oldAt, newAt] = [hunk.oldStart - 1, hunk.newStart - 1];
+    const lines = hunk.lines.map((line) => {
+      if (line.startsWith('-')) return `-${old[oldAt++]}`;
+      if (line.startsWith('+')) return `+${fresh[newAt++]}`;
+      if (!line.startsWith(' ')) return line;
+      // A fix of the syntax may show that an unchanged line has a secret.
+      const [was, is] = [` ${old[oldAt++]}`, ` ${fresh[newAt++]}`];
+      return is === line ? was : is;
+    });
+    return { ...hunk, lines };
+  });
+  return { ...patch, hunks };
 }
 
 /** Only the lines that go (`-`) and come (`+`), safe to print. */
-export function changedLines(before: string, after: string): string[] {
-  const patch =
-    structuredPatch('', '', before, after, '', '', { context: 0, maxEditLength }) ?? wholeFile(before, after);
-  return patch.hunks
-    .flatMap(({ lines }) => lines)
+export function changedLines(path: string, before: string, after: string): string[] {
+  return covered(patchOf(before, after, 0), path, before, after)
+    .hunks.flatMap(({ lines }) => lines)
     .filter((line) => /^[+-]/.test(line))
     .map((line) => sanitizeLine(line.trimEnd()));
 }

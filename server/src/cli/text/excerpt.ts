@@ -1,5 +1,5 @@
-import { isBinary, type Range, remembered, sanitizeLine } from '#core/base';
-import { padStart, width, withoutSecrets } from '#core/model';
+import { coveredText, isBinary, type Range, remembered, sanitizeLine } from '#core/base';
+import { padStart, width } from '#core/model';
 
 export interface Excerpt {
   /** `  39 | ` and the line. */
@@ -11,6 +11,11 @@ export interface Excerpt {
 
 /** Columns of the source line that are shown; of a longer one, the part around the range. */
 const widest = 160;
+
+/** Returns the lines of a file for `excerpt`, with its secrets covered. */
+export function sourceLines(path: string, text: string): string[] {
+  return coveredText(path, text).split(/\r\n|\n|\r/);
+}
 
 /** A source line and the carets below a range of it; of a range over several lines, its first line. */
 export function excerpt(lines: readonly string[], range: Range): Excerpt | undefined {
@@ -35,7 +40,7 @@ function shownLine(lines: readonly string[], at: number): string | undefined {
   const made = shownLines(lines);
   const line = lines[at];
   if (line === undefined) return undefined;
-  const shown = made.get(at) ?? sanitizeLine(withoutSecrets(line));
+  const shown = made.get(at) ?? sanitizeLine(line);
   made.set(at, shown);
   return shown;
 }

@@ -1,5 +1,5 @@
 import type { Position } from 'vscode-languageserver';
-import { type Language, type LineIndex, render, type Template } from '#core/base';
+import { codeSpan, type Language, type LineIndex, render, type Template } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type Cluster, isIn, type Replication, type Sourced } from '#core/input';
 import { toRange } from '../convert';
@@ -67,7 +67,7 @@ function inForce(
   const template = isElsewhere ? messages.lineElsewhere : originTexts[sourced.origin];
   const origin = render({ template, args: { line, file: path.split('/').at(-1) ?? path } }, language);
   const list = Array.isArray(sourced.value) ? sourced.value.join(', ') : String(sourced.value);
-  const value = list === '' ? messages.none[language] : `\`${list.replaceAll('`', '')}\``;
+  const value = list === '' ? messages.none[language] : codeSpan(list);
   return render({ template: messages.inForce, args: { value, origin } }, language);
 }
 

@@ -1,10 +1,10 @@
 /** A difference as the lines of a diff: `+ tikv 10.0.1.9:20160`, `~ tikv storage.block-cache.capacity  30GB → 24GB`. */
 
 import { groupBy } from '../../../base/collections/maps';
+import { holdsSecret } from '../../../base/secrets/in-tree';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Json } from '../../../input/schemas/operator/schema';
 import type { DiffLine } from '../../../model/results/change-result';
-import { isSecretKey, withoutSecrets } from '../../../model/results/secrets';
 import { ruleKey } from '../../actions/pd-rules';
 import { storedTopologyOf } from '../../actions/stored-topology';
 import type { Difference } from './difference';
@@ -37,8 +37,8 @@ export function differenceLines(difference: Difference): DiffLine[] {
 
 function changed(owner: string, key: string, from: string | undefined, to: string | undefined): DiffLine {
   const subject = `${owner} ${key}`.trim();
-  const isHidden = (value = '') => value.length > valueMost || withoutSecrets(value) !== value;
-  if (isSecretKey(key) || isHidden(from) || isHidden(to)) return { sign: '~', subject };
+  const isHidden = (value = '') => value.length > valueMost || holdsSecret(key, value);
+  if (isHidden(from) || isHidden(to)) return { sign: '~', subject };
   return { sign: '~', subject, from: from ?? null, to: to ?? null };
 }
 

@@ -1,11 +1,11 @@
 /** Where TiFlash's Write Nodes keep their data. */
 
+import { withoutUrlSecrets } from '../../../base/secrets/addresses';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { valueText } from '../../../input/config/same';
 import { findPath } from '../../../input/formats/keys';
-import { withoutUrlSecrets } from '../../../model/results/secrets';
 
 export const placeKeys: readonly string[] = ['endpoint', 'bucket', 'root'].map(
   (name) => `storage.s3.${name}`,

@@ -1,7 +1,7 @@
 /** PD reads its scheduling and replication settings from the file only at its first start; later they take pd-ctl. */
 
+import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/with-setting';
-import { withoutSecrets } from '../../../model/results/secrets';
 import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
 import type { SettingChange } from '../difference/settings';
@@ -80,7 +80,7 @@ export function setInPd(
   });
   if (commands.length === 0) return;
   const old = restored
-    .map(({ key }) => withoutSecrets(`${key} = ${(book.state.pdSettings.get(key) ?? '?') || "''"}`))
+    .map(({ key }) => `${key} = ${coveredValue(key, book.state.pdSettings.get(key) ?? '?') || "''"}`)
     .join(', ');
   book.add({
     kind,

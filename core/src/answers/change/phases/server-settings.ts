@@ -2,12 +2,12 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { message, type Template } from '../../../base/messages/message';
+import { holdsSecret } from '../../../base/secrets/in-tree';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
 import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
-import { withoutSecrets } from '../../../model/results/secrets';
 import type { Action, Command } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
@@ -157,7 +157,7 @@ function onlineStatements(book: Runbook, change: SettingChange, all: number): Ac
     (role !== 'tikv' && role !== 'pd') ||
     text === undefined ||
     switchesPool ||
-    withoutSecrets(`${key}: ${text}`) !== `${key}: ${text}` ||
+    [before ?? '', text].some((value) => holdsSecret(key, value)) ||
     change.written?.startsWith('[')
   )
     return undefined;

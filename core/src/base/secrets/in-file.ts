@@ -1,0 +1,35 @@
+/** The secrets of a whole file, for whatever prints its lines. */
+
+import { remembered } from '../collections/remembered';
+import { parseFile } from '../text/parse';
+import type { ParsedFile } from '../text/tree/node';
+import { absolute } from '../text/tree/place';
+import { secretsInComments, secretsInText } from './in-text';
+import { type Secret, secretsIn, spansAsWritten } from './in-tree';
+import { cover, replaced, type Span } from './span';
+
+/** Returns the secrets in the values of all documents of a file. */
+export const secretsOf = remembered(({ documents }: ParsedFile): readonly Secret[] =>
+  documents.flatMap(({ root }) => secretsIn(root)),
+);
+
+/** Returns the text of a file with `•` for each character of its secrets. Every position in it stays the same. */
+export function coveredText(path: string, text: string): string {
+  const parsed = parseFile(path, text);
+  const isWhollyParsed = parsed.problems.length === 0 && parsed.documents.length > 0;
+  const spans = [
+    ...secretsOf(parsed).flatMap((secret) => [...spansAsWritten(secret), ...misread(secret, text)]),
+    ...(isWhollyParsed ? secretsInComments(text) : secretsInText(text)),
+  ];
+  return replaced(text, spans, cover);
+}
+
+/** YAML takes the start of `!a b` for a tag and the end of `a #b` for a comment, but the user may have meant one password. */
+function misread({ scalar, pair }: Secret, text: string): Span[] {
+  if (scalar.style !== 'plain' || pair?.value !== scalar) return [];
+  const { from, to } = absolute(scalar);
+  const tag = scalar.tag?.startsWith('!') ? scalar.tag : '';
+  const comment = /^ +#\S.*/.exec(text.slice(to, to + 200))?.[0] ?? '';
+  if (tag === '' && comment === '') return [];
+  return [{ from: text.lastIndexOf(tag, from), to: to + comment.length, path: [], isExact: false }];
+}

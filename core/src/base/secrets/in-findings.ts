@@ -1,0 +1,101 @@
+/** Keeps secrets out of findings, so that a rule can quote a value without asking what it is. */
+
+import type { Edit, Finding, Fix } from '../findings/finding';
+import type { Message } from '../messages/message';
+import type { ParsedFile, Place } from '../text/tree/node';
+import { absolute } from '../text/tree/place';
+import { secretsOf } from './in-file';
+import { secretsInText } from './in-text';
+import { type Secret, sourceOf } from './in-tree';
+import { isSecretName } from './names';
+import { cover } from './span';
+
+/**
+ * Returns the finding with its secrets covered in its message, its related places and the titles of its fixes. Only the secrets at
+ * its own places count: the password `tidb` must not blank that word in all other messages, which would give it away.
+ */
+export function withoutSecrets(finding: Finding, file: ParsedFile): Finding {
+  const isBroken = file.problems.length > 0 && /^(?:yaml|json)\//.test(finding.code);
+  if (!isBroken && secretsOf(file).length === 0) return finding;
+  const texts = [
+    ...textsAt([finding.at, ...finding.related.map(({ at }) => at)], file),
+    ...(isBroken ? textsOnLine(finding.at) : []),
+  ];
+  if (texts.length === 0) return finding;
+  const hide = (message: Message) => covered(message, texts);
+  return {
+    ...finding,
+    message: hide(finding.message),
+    related: finding.related.map((related) => ({ ...related, message: hide(related.message) })),
+    // The edits of a deferred fix are a getter, which a spread would run.
+    fixes: finding.fixes.map((fix) =>
+      Object.defineProperties({} as Fix, {
+        ...Object.getOwnPropertyDescriptors(fix),
+        title: { value: hide(fix.title), enumerable: true },
+      }),
+    ),
+  };
+}
+
+/** Returns whether the new text of these edits has a secret, because they move or copy one. `files` are by path. */
+export function writesSecret(edits: readonly Edit[], files: ReadonlyMap<string, ParsedFile>): boolean {
+  const moved = edits.flatMap(({ at }) => {
+    const file = files.get(at.block.path);
+    return file === undefined ? [] : textsAt([at], file);
+  });
+  return edits.some(
+    ({ newText }) =>
+      moved.some((text) => coverIn(newText, text) !== newText) || secretsInText(newText).length > 0,
+  );
+}
+
+/** Returns the secrets whose pairs overlap these places, in the spellings that a message may have. */
+function textsAt(places: readonly Place[], file: ParsedFile): string[] {
+  const overlaps = (one: Place, other: Place) => {
+    const [a, b] = [absolute(one), absolute(other)];
+    return one.block.path === other.block.path && a.from < b.to && b.from < a.to;
+  };
+  return secretsOf(file)
+    .filter(({ scalar, pair = scalar }) => places.some((at) => overlaps(at, pair) || overlaps(at, scalar)))
+    .flatMap(spellings);
+}
+
+function spellings({ scalar, spans }: Secret): string[] {
+  const texts = spans.map(({ from, to }) => scalar.text.slice(from, to).trim());
+  const written = texts[0] === scalar.text.trim() ? [sourceOf(scalar)] : [];
+  return [
+    ...written,
+    ...texts.flatMap((text) => [text, JSON.stringify(text).slice(1, -1), text.replaceAll("'", "''")]),
+  ];
+}
+
+function textsOnLine({ block, from, to }: Place): string[] {
+  const before = block.text.slice(Math.max(0, from - 500), from).replace(/^[\s\S]*\n/, '');
+  const line = before + block.text.slice(from, Math.min(to, from + 500) + 500).replace(/\n[\s\S]*/, '');
+  return secretsInText(line)
+    .filter((span) => span.from <= before.length)
+    .map((span) => line.slice(span.from, span.to));
+}
+
+function covered({ template, args }: Message, secrets: readonly string[]): Message {
+  const hide = (text: string) => {
+    // With `pasword: password`, the message must still name the right key.
+    if (/^[a-z_.-]+$/.test(text) && isSecretName(text) && !/secret$/.test(text)) return text;
+    const part = text.replace(/^["']|["'…]$/g, '').toLowerCase();
+    const isPart = part.length >= 4 && secrets.some((secret) => secret.toLowerCase().includes(part));
+    return isPart ? cover(text) : secrets.reduce(coverIn, text);
+  };
+  const entries = Object.entries(args).map(([hole, value]) => [
+    hole,
+    typeof value === 'object' ? covered(value, secrets) : typeof value === 'string' ? hide(value) : value,
+  ]);
+  return { template, args: Object.fromEntries(entries) };
+}
+
+/** Covers a secret where it is not part of a longer name, as the password `secret` is of `secret-access-key`. */
+function coverIn(text: string, secret: string): string {
+  const continuesName = (at: number) => /[\w.-]/.test(text[at] ?? '');
+  return text.replaceAll(secret, (found, at: number) =>
+    secret.length < 8 && (continuesName(at - 1) || continuesName(at + found.length)) ? found : cover(found),
+  );
+}

@@ -1,0 +1,182 @@
+/** Finds the secrets in parsed values. Everything that prints a value or a line of a file asks this first. */
+
+import { remembered } from '../collections/remembered';
+import { parseFile } from '../text/parse';
+import { parseTomlText } from '../text/toml/toml';
+import type { MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
+import { absolute } from '../text/tree/place';
+import { scalarOffsets } from '../text/tree/scalar-offsets';
+import { asMap, asScalar, find, isMerge, resolve } from '../text/tree/walk';
+import { secretsInComments, secretsInText } from './in-text';
+import { describesSecret, isPublicValue, isSecretName } from './names';
+import { cover, joined, replaced, type Span } from './span';
+
+/** A scalar that is a secret, or has some in it. */
+export interface Secret {
+  readonly scalar: ScalarNode;
+  /** In the decoded text of the scalar. */
+  readonly spans: readonly Span[];
+  /** The keys that lead to the scalar. An item of a list is called by its `name`, or else by its index. */
+  readonly path: readonly string[];
+  /** The innermost pair that holds it. */
+  readonly pair?: Pair;
+}
+
+const none: readonly never[] = [];
+
+/** Returns the secrets in a node and behind its aliases. `name` is the key that the node is the value of. */
+export function secretsIn(node: YamlNode | undefined, name = ''): readonly Secret[] {
+  const found = resolve(node);
+  switch (found?.kind) {
+    case undefined:
+      return none;
+    case 'scalar':
+      return inScalar(found, secretsInValue(found.text, name));
+    case 'sequence':
+      return inSequence(found, name);
+    case 'map':
+      return inMap(found, name);
+  }
+}
+
+/** Returns whether the value of a key is a secret or has one in it. */
+export function holdsSecret(key: string, value: string): boolean {
+  return secretsInValue(value, key).length > 0;
+}
+
+/** Returns the value of a key with `•` for each character of its secrets. */
+export function coveredValue(key: string, value: string): string {
+  return replaced(value, secretsInValue(value, key), cover);
+}
+
+/** Returns the secrets in the text of one value: all of it under a secret name, and otherwise those that are written in it. */
+function secretsInValue(text: string, name = ''): readonly Span[] {
+  if (isSecretName(name)) return isPublicValue(text) ? none : [whole(text)];
+  // Most values are one plain word.
+  if (!/[\s=@：]|:\D/.test(text)) return none;
+  const [argument = '', flag = ''] = /^--?([\w.-]+)=/.exec(text) ?? [];
+  if (isSecretName(flag))
+    return isPublicValue(text.slice(argument.length))
+      ? none
+      : [{ from: argument.length, to: text.length, path: [flag], isExact: true }];
+  const guessed = secretsInText(text);
+  const mayHaveMore = text.match(/[\w.-]+/g)?.some((word) => isSecretName(word) || /^-[pu]/.test(word));
+  return guessed.length > 0 || mayHaveMore ? inDocument(text, guessed) : none;
+}
+
+function whole(text: string): Span {
+  return { from: 0, to: text.length, path: [], isExact: true };
+}
+
+function inScalar(scalar: ScalarNode, spans: readonly Span[]): readonly Secret[] {
+  return spans.length === 0 ? none : [{ scalar, spans, path: [] }];
+}
+
+/** The nodes of unchanged text outlive a keystroke, so lists and maps remember their secrets. */
+const inSequence = remembered(({ items }: SequenceNode, name: string): readonly Secret[] => {
+  // Beside a user, `-p` is the password.
+  const isLogin = items.some((item) => item.kind === 'scalar' && /^(?:-u|--user\b|mysql)/.test(item.text));
+  const found: Secret[] = [];
+  for (let at = 0; at < items.length; at++) {
+    const item = resolve(items[at]);
+    const secrets =
+      item?.kind === 'scalar'
+        ? inArgument(item, asScalar(items[at - 1])?.text ?? '', isLogin, name)
+        : secretsIn(item, name);
+    if (secrets.length === 0) continue;
+    const step = asScalar(find(asMap(item), 'name')?.value)?.text ?? `${at}`;
+    for (const secret of secrets) found.push({ ...secret, path: [step, ...secret.path] });
+  }
+  return found;
+});
+
+/** Returns the secrets in an item of a list that may be the arguments of a program. `before` is the item before it. */
+function inArgument(scalar: ScalarNode, before: string, isLogin: boolean, name: string): readonly Secret[] {
+  const { text } = scalar;
+  if (isLogin && /^-p./s.test(text) && !isPublicValue(text.slice(2)))
+    return inScalar(scalar, [{ from: 2, to: text.length, path: ['password'], isExact: true }]);
+  const isFlagged =
+    (/^--?[\w.-]+$/.test(before) && isSecretName(before) && !/^--[a-z]/.test(text)) ||
+    (isLogin && before === '-p' && !text.startsWith('-')) ||
+    (/^(?:-u|--user)$/.test(before) && text.includes(':'));
+  return isFlagged && !isPublicValue(text)
+    ? inScalar(scalar, [{ ...whole(text), path: [before] }])
+    : secretsIn(scalar, name);
+}
+
+const inMap = remembered((map: MapNode, name: string): readonly Secret[] => {
+  const found: Secret[] = [];
+  let isBehindSecret = isSecretName(name);
+  for (const pair of map.pairs) {
+    const { key, value } = pair;
+    // Without quotes, `password: {word}` and `{ password: a,b }` make a key of the secret or of its end.
+    const isStray: boolean = map.flow && value === undefined && isBehindSecret && pair.to === key.to;
+    const own = isMerge(pair) ? name : nameOf(pair, map, name);
+    const secrets = [
+      ...inScalar(key, isStray ? [whole(key.text)] : secretsInValue(key.text)),
+      ...secretsIn(value, own),
+    ];
+    isBehindSecret = secrets.length > 0;
+    const isOwnStep = !isMerge(pair) && !isStray && !(key.text === 'value' && own !== key.text);
+    for (const secret of secrets)
+      found.push({ pair, ...secret, path: isOwnStep ? [key.text, ...secret.path] : secret.path });
+  }
+  return found;
+});
+
+/** Returns the name by which the value of a pair is judged. `outer` is the name of its map. */
+function nameOf({ key: { text } }: Pair, map: MapNode, outer: string): string {
+  const textAt = (key: string) => asScalar(find(map, key)?.value)?.text;
+  // A variable of the environment, or a header, is a `name` with a `value`.
+  if (text === 'value') return textAt('name') ?? text;
+  if ((text === 'data' || text === 'stringData') && textAt('kind') === 'Secret') return 'credentials';
+  // Other secret names, such as `secret` and `authorization`, are also those of maps with ordinary settings.
+  return /(?:passwords|credentials)$/i.test(outer) && !describesSecret(text) ? 'password' : text;
+}
+
+/** Returns the secrets of a text that may be TOML, JSON or YAML. Unless it parses without a fault, the `guessed` ones count too. */
+function inDocument(text: string, guessed: readonly Span[]): readonly Span[] {
+  const toml = /^\s*[\w."'-]+ *=/m.test(text) ? parseTomlText(text) : undefined;
+  const isToml = toml?.problems.length === 0;
+  const yaml = !isToml && /^\s*[[{]|\n/.test(text) ? parseFile('', text) : undefined;
+  const trees = (yaml?.documents ?? []).flatMap(({ root }) => (root?.kind === 'scalar' ? [] : (root ?? [])));
+  const isYaml = yaml?.problems.length === 0 && trees.length === yaml.documents.length && trees.length > 0;
+  const roots = isYaml ? trees : toml === undefined ? [] : [toml.root];
+  const parsed = roots.flatMap((root) => secretsIn(root)).flatMap((secret) => spansAsWritten(secret, isToml));
+  if (!isToml && !isYaml) return joined([...guessed, ...parsed.map((span) => ({ ...span, isExact: false }))]);
+  // No value of a variable changes what a comment means.
+  const comments = secretsInComments(text).map((span) => ({ ...span, path: ['comment'], isExact: true }));
+  return joined([...parsed, ...comments]);
+}
+
+/** Returns where the secrets of a scalar stand in the text that it was parsed from. Quotes around a whole secret are left out. */
+export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false): Span[] {
+  const source = sourceOf(scalar);
+  const { from, to } = absolute(scalar);
+  const isQuoted = scalar.style === 'single' || scalar.style === 'double';
+  const quotes = isQuoted
+    ? (/^("""|''')[\s\S]*\1$|^(["'])[\s\S]*\2$/.exec(source)?.slice(1).join('') ?? '')
+    : '';
+  const isEscaped = quotes === '"';
+  // Elsewhere, some values of a variable would end the scalar.
+  const takesVariable = isEscaped || (isToml && isQuoted);
+  const header = scalar.style === 'literal' || scalar.style === 'folded' ? source.indexOf('\n') + 1 : 0;
+  const all = { from: from + quotes.length + header, to: to - quotes.length };
+  const isWhole = spans[0]?.from === 0 && spans[0].to === scalar.text.length;
+  const offsets = isWhole ? undefined : scalarOffsets(scalar);
+  return spans.map((span) => {
+    const [start, end] = [offsets?.[span.from], offsets?.[span.to]];
+    const isFound = start !== undefined && end !== undefined;
+    return {
+      ...(isFound ? { from: scalar.block.start + start, to: scalar.block.start + end } : all),
+      path: [...path, ...span.path],
+      isExact: span.isExact && takesVariable && !span.isEscaped && (isFound || isWhole),
+      isEscaped,
+    };
+  });
+}
+
+/** Returns the text of a place as it is written. */
+export function sourceOf({ block, from, to }: Place): string {
+  return block.text.slice(from, to);
+}

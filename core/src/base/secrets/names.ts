@@ -1,0 +1,79 @@
+/** The names of keys, variables and flags whose values are secrets. */
+
+import { editDistance } from '../messages/nearest';
+
+/**
+ * How such a name ends, without its separators, and how many letters may be wrong in it. A misspelt key has a finding, so its
+ * line is the one that gets printed.
+ */
+const endings: Readonly<Record<string, number>> = {
+  password: 2,
+  passwd: 1,
+  passphrase: 1,
+  pass: 0,
+  pwd: 0,
+  secret: 1,
+  secretaccess: 1,
+  secretkey: 1,
+  accesskey: 2,
+  accesskeyid: 2,
+  keyid: 0,
+  privatekey: 1,
+  apikey: 0,
+  accountkey: 1,
+  storagekey: 0,
+  routingkey: 0,
+  servicekey: 0,
+  sslkeybytes: 0,
+  keydata: 0,
+  authorization: 1,
+  credentials: 1,
+  credentialsjson: 1,
+  sessiontoken: 1,
+  bearertoken: 1,
+};
+
+/** These count also without a separator before them, as in `PGPASSWORD`. */
+const joinedEnding = /(?:password|passwd|secret|token|tokn|toekn)$/;
+
+/** Variables of the environment have freer names, such as `SIGNING_KEY` and `DB_PASSWORD_ROOT`. */
+const secretVariable = /_KEY$|(?:^|_)(?:PASSWORD|SECRET|TOKEN)_/;
+
+/** Says where a secret is or what it is like, as `password_file` and `secretName` do. */
+export function describesSecret(name: string): boolean {
+  return /(?:name|ref|file|path|dir|type|url|limit|length|ttl)$/i.test(name);
+}
+
+const known = new Map<string, boolean>();
+const knownMost = 10_000;
+
+/** Returns whether the whole value of this key, variable or flag is a secret. The name may be dotted, and in any case. */
+export function isSecretName(name: string): boolean {
+  let answer = known.get(name);
+  if (answer === undefined) {
+    if (known.size >= knownMost) known.clear();
+    answer = judge(name.slice(-64));
+    known.set(name, answer);
+  }
+  return answer;
+}
+
+function judge(name: string): boolean {
+  if (/^[A-Z\d_]+$/.test(name) && secretVariable.test(name) && !describesSecret(name)) return true;
+  const words = (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase());
+  if (joinedEnding.test(words.at(-1) ?? '')) return true;
+  return [1, 2, 3].some((count) => {
+    const end = words.slice(-count).join('');
+    return Object.entries(endings).some(
+      ([ending, slips]) =>
+        Math.abs(end.length - ending.length) <= slips &&
+        (end[0] === ending[0] || slips > 0) &&
+        editDistance(end, ending) <= (end[0] === ending[0] ? slips : 1),
+    );
+  });
+}
+
+/** Returns whether a value keeps nothing secret whatever its name is: it is empty, a boolean, or the name of a variable. */
+export function isPublicValue(text: string): boolean {
+  return /^(?:true|false|null|~|)$/i.test(text.trim()) || /^\$[({][A-Z][A-Z\d_]*[)}]$/.test(text);
+}
