@@ -1,12 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { calibration } from '#core/engines/formula/generated/calibration';
 import { fitTo } from './fit';
-import { fittedRuns } from './generated/runs';
 import { holdOut } from './held-out';
-import type { Run } from './points';
-import { parseRuns } from './run-table';
+import { fittedRuns, type Run } from './points';
 
-const runs = parseRuns(fittedRuns);
+const runs = fittedRuns();
 
 describe('calibration', () => {
   it('ships the coefficients that the runs give', () => {

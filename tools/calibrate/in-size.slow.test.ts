@@ -1,9 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { size } from '#core/commands/size';
 import { calibration } from '#core/engines/formula/generated/calibration';
-import { fittedRuns } from './generated/runs';
 import { general, modelOf } from './model';
-import { parseRuns } from './run-table';
+import { fittedRuns } from './points';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
 pd_servers: [{ host: 10.0.2.1 }]
@@ -54,7 +53,7 @@ describe('CPU in size', () => {
   }
 
   it('has a range for point gets that holds the published peaks', () => {
-    const peaks = parseRuns(fittedRuns).filter((run) => run.isPeak && run.benchmark === 'point_select');
+    const peaks = fittedRuns().filter((run) => run.isPeak && run.benchmark === 'point_select');
     const held = peaks.filter(({ version, throughput = 0, tidbNodes, tidbCores }) => {
       const qps = Math.round((throughput * 2) / tidbNodes);
       const plan = `version: ${version}\nworkload: { qps: ${qps}, statements: { pointGet: 100 % }, costPerQuery: simple }`;

@@ -1,21 +1,19 @@
-/** `npm run calibrate -- DIR`: fits the model to DIR/points.json, and writes the coefficients, the runs and the plot. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+/** `npm run calibrate` fits the model to the published benchmarks, and writes the coefficients and the plot. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { calibrationOf } from './calibration';
 import { holdOut, kinds } from './held-out';
 import { plot } from './plot';
-import { readPoints, runsOf } from './points';
-import { printRuns } from './run-table';
+import { fittedRuns } from './points';
 
 const note =
   "// Written by `npm run calibrate` from the benchmark reports in TiDB's documentation. Do not edit.";
 
-function calibrate([folder, ...surplus]: readonly string[]): void {
-  if (folder === undefined || surplus.length > 0) throw new Error('usage: npm run calibrate -- DIR');
-  const runs = runsOf(readPoints(readFileSync(join(folder, 'points.json'), 'utf8')));
+function calibrate(): void {
+  const runs = fittedRuns();
   const heldOut = holdOut(runs, runs);
   const lacking = Object.entries(kinds).flatMap(([kind, is]) => (heldOut.some(is) ? [] : [kind]));
-  if (lacking.length > 0) throw new Error(`${folder} has no points of these kinds: ${lacking.join(', ')}`);
+  if (lacking.length > 0) throw new Error(`there are no points of these kinds: ${lacking.join(', ')}`);
   const short = (_: string, value: unknown) =>
     typeof value === 'number' ? Number(value.toPrecision(3)) : value;
   const data = JSON.stringify(calibrationOf(runs, heldOut), short, 2);
@@ -24,7 +22,6 @@ function calibrate([folder, ...surplus]: readonly string[]): void {
     'core/src/engines/formula/generated/calibration.ts',
     `${note}\n${units}\nexport const calibration = ${data} as const;\n`,
   );
-  write('tools/calibrate/generated/runs.ts', `${note}\nexport const fittedRuns = \`${printRuns(runs)}\`;\n`);
   write('docs/images/sizing-published.svg', plot(heldOut));
 }
 
@@ -35,7 +32,7 @@ function write(path: string, text: string): void {
 }
 
 try {
-  calibrate(process.argv.slice(2));
+  calibrate();
 } catch (error) {
   process.stderr.write(`calibrate: ${error instanceof Error ? error.message : error}\n`);
   process.exitCode = 1;

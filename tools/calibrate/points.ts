@@ -1,9 +1,10 @@
 /** Published measurements, read into runs of a benchmark. */
+import { readFileSync } from 'node:fs';
+import { measurementsOf } from '../conformance/measurements';
 import { benchmarks } from './benchmarks';
 
 /** A row of `points.json`, as far as it is used. */
 export interface Point {
-  readonly id: string;
   readonly role: string;
   readonly group: string;
   readonly report: string;
@@ -49,6 +50,11 @@ export interface Run extends Setup, Readonly<Partial<Record<Measure, number | un
 export function readPoints(text: string): Point[] {
   const { points = [] }: { points?: Point[] } = JSON.parse(text);
   return points.filter(({ role }) => role === 'predict');
+}
+
+/** Returns the runs that the shipped coefficients are fitted to. */
+export function fittedRuns(): Run[] {
+  return runsOf(readPoints(readFileSync(`${measurementsOf('published')}/points.json`, 'utf8')));
 }
 
 /** Leaves out points that lack their cluster or whose benchmark is not known. */

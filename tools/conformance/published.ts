@@ -1,10 +1,8 @@
 /** The model of CPU and latency against published measurements. Each report is judged by a fit to all others that are known. */
 import { cpuLimit } from '#core/engines/formula/catalogue/compute';
 import { errorsOf } from '../calibrate/errors';
-import { fittedRuns } from '../calibrate/generated/runs';
 import { capacityRatio, type HeldOut, holdOut, kinds, ratioOf } from '../calibrate/held-out';
-import { type Point, readPoints, runsOf } from '../calibrate/points';
-import { parseRuns, printRun } from '../calibrate/run-table';
+import { fittedRuns, type Point, readPoints, runsOf } from '../calibrate/points';
 import { lossProbability } from './published-loss';
 import type { Aim, Suite } from './suite';
 
@@ -30,7 +28,7 @@ export const published: Suite = {
     const points = files.flatMap(({ text }) => readPoints(text));
     const losses = points.filter(({ group }) => group === 'durability');
     const runs = runsOf(points);
-    const known = new Map([...parseRuns(fittedRuns), ...runs].map((run) => [printRun(run), run]));
+    const known = new Map([...fittedRuns(), ...runs].map((run) => [JSON.stringify(run), run]));
     const heldOut = holdOut(runs, [...known.values()]);
     const peaks = heldOut.filter(kinds.peak).map(capacityRatio);
     const held = heldOut.filter(

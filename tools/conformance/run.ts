@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { measurementsOf } from './measurements';
 import type { Aim, CaseFile, CaseResult, Note, Skipped, Suite } from './suite';
 
 /**
  * Runs a suite over a folder of cases: a line for each that fails, and the closing count. Gives the exit code: 0
  * where every case passed and there was at least one, else 1. A case that throws has failed. Cases that are
  * skipped, or test code that no command runs, are listed by name and do not count as passed.
- * `--list` prints the names of the suites instead.
+ * Without a folder, the suite reads our own measurements. `--list` prints the names of the suites instead.
  */
 export function runConformance(
   suites: ReadonlyMap<string, Suite>,
@@ -17,9 +18,9 @@ export function runConformance(
     for (const name of suites.keys()) print(name);
     return 0;
   }
-  const [name, folder, ...surplus] = args;
-  if (name === undefined || folder === undefined || surplus.length > 0) {
-    print('usage: npm run conformance -- SUITE DIR, or --list');
+  const [name, folder = measurementsOf(name ?? ''), ...surplus] = args;
+  if (name === undefined || surplus.length > 0) {
+    print('usage: npm run conformance -- SUITE [DIR], or --list');
     print(`suites: ${listed(suites)}`);
     return 1;
   }
