@@ -1,5 +1,5 @@
 // node esbuild.mjs [TOOL…] [--production] [--out FOLDER] [--meta]
-// Builds what Regionwise ships into dist/, or the named tools. It builds only what a change has outdated.
+// Builds what Regionwise ships into dist/, or the named tools. It builds only if a change has outdated them.
 // `--production` minifies, and `--meta` writes the sizes of the bundles beside them.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { isFresh, noteBuilt } from './tools/build/freshness.mjs';
+import { bundledInputs, noticesFile, noticesOf } from './tools/build/notices.mjs';
 import { buildReportScript } from './tools/build/report-script.mjs';
 
 const { values: flags, positionals: names } = parseArgs({
@@ -61,10 +62,9 @@ const tools = names.map((name) => ({
 }));
 
 const variant = production ? 'production' : 'development';
-const outdated = (tools.length > 0 ? tools : shipped).filter(
-  ({ file }) => flags.meta || !isFresh(join(folder, file), variant),
-);
-if (outdated.length > 0) await buildAll(outdated);
+const wanted = tools.length > 0 ? tools : shipped;
+// The shipped bundles are built together, because one file has the licences of them all.
+if (flags.meta || !wanted.every(({ file }) => isFresh(join(folder, file), variant))) await buildAll(wanted);
 
 async function buildAll(bundles) {
   const startMs = Date.now();
@@ -80,17 +80,20 @@ async function buildAll(bundles) {
   mkdirSync(folder, { recursive: true });
   // The bundles are CommonJS whatever the name of the file.
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
-  const outputs = await Promise.all(
+  const built = await Promise.all(
     bundles.map(async ({ file, entry, options }) => {
       const outfile = join(folder, file);
       const { metafile } = await build({ ...options, define, entryPoints: [entry], outfile });
       if (options.charset === 'ascii') escapeUnicode(outfile);
-      noteBuilt(outfile, variant, [...Object.keys(metafile.inputs), ...inlined], startMs);
-      return metafile.outputs;
+      return { outfile, ...metafile };
     }),
   );
-  if (flags.meta)
-    writeFileSync(join(folder, 'meta.json'), JSON.stringify(Object.assign({}, ...outputs), undefined, 2));
+  const outputs = Object.assign({}, ...built.map((bundle) => bundle.outputs));
+  if (bundles === shipped)
+    writeFileSync(join(folder, noticesFile), noticesOf([...bundledInputs(outputs), ...inlined]));
+  if (flags.meta) writeFileSync(join(folder, 'meta.json'), JSON.stringify(outputs, undefined, 2));
+  for (const { outfile, inputs } of built)
+    noteBuilt(outfile, variant, [...Object.keys(inputs), ...inlined], startMs);
 }
 
 /** The extension writes this script into the page of the report. */

@@ -2,7 +2,13 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 
 /** Every bundle depends on these. The lock file stands for all packages. */
-const always = ['esbuild.mjs', 'package.json', 'package-lock.json', 'tsconfig.base.json'];
+const always = [
+  'esbuild.mjs',
+  'tools/build/notices.mjs',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.base.json',
+];
 
 /** `variant` names the options of the build. */
 export function isFresh(bundle, variant) {

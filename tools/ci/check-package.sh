@@ -13,7 +13,7 @@ cd "$folder"
 
 # pre-commit installs with --global too.
 npm install --silent --no-audit --no-fund --prefer-offline --global --prefix "$folder" "$what"
-expected='LICENSE README.md README.zh-cn.md dist/cli.cjs dist/index.js dist/package.json dist/server.js package.json server/bin/load.cjs server/bin/regionwise.mjs server/bin/server.cjs'
+expected='LICENSE README.md README.zh-cn.md dist/THIRD-PARTY-NOTICES.txt dist/cli.cjs dist/index.js dist/package.json dist/server.js package.json server/bin/load.cjs server/bin/regionwise.mjs server/bin/server.cjs'
 files=$(cd lib/node_modules/regionwise && find . -type f ! -path './dist/types/*.d.ts' | cut -c3- | LC_ALL=C sort | xargs)
 test "$files" = "$expected" || { echo "the package has other files: $files"; exit 1; }
 du -sh lib/node_modules/regionwise
