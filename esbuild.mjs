@@ -1,6 +1,6 @@
 // node esbuild.mjs [TOOL…] [--production] [--out FOLDER] [--meta]
 // Builds what Regionwise ships into dist/, or the named tools. It builds only if a change has outdated them.
-// `--production` minifies, and `--meta` writes the sizes of the bundles beside them.
+// `--production` leaves out the source maps, and `--meta` writes the sizes of the bundles beside them.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join } from 'node:path';
@@ -23,7 +23,8 @@ const shared = {
   legalComments: 'none',
   logLevel: 'warning',
   metafile: true,
-  minify: production,
+  // A smaller source starts faster. With REGIONWISE_DEBUG=1, stack traces follow the source maps.
+  minify: true,
   sourcemap: production ? false : 'linked',
   sourcesContent: false,
   target: 'es2022',
@@ -58,7 +59,7 @@ const shipped = [
 const tools = names.map((name) => ({
   file: `${name}.cjs`,
   entry: `tools/${name}/main.ts`,
-  options: { ...node, external: ['esbuild', 'playwright-core'] },
+  options: { ...node, minify: false, external: ['esbuild', 'playwright-core'] },
 }));
 
 const variant = production ? 'production' : 'development';

@@ -11,6 +11,12 @@ const { Script } = require('node:vm');
  * A missing, stale or rejected cache only costs time.
  */
 exports.load = (bundle, name) => {
+  if (process.env.REGIONWISE_DEBUG) {
+    // Only Node's own loader reads the source map, which a checkout has beside the minified bundle.
+    process.setSourceMapsEnabled(true);
+    require(bundle);
+    return;
+  }
   const cache = join(dirname(bundle), `${name}.cache`);
   // V8 checks only the length of the source.
   const { size, ctimeMs } = fs.statSync(bundle);
@@ -22,13 +28,13 @@ exports.load = (bundle, name) => {
     require(bundle);
     return;
   }
-  const script = new Script(readWrapped(bundle), { filename: bundle, cachedData });
+  const script = new Script(readWrapped(bundle, size), { filename: bundle, cachedData });
   if (cachedData === undefined || script.cachedDataRejected) {
     // By then, the cache also holds the functions that this run has called.
     process.once('exit', () => writeCache(cache, stamp, script));
   }
   const loaded = { exports: {} };
-  script.runInThisContext()(loaded.exports, createRequire(bundle), loaded, bundle, dirname(bundle));
+  script.runInThisContext()(loaded.exports, lazyRequire(bundle), loaded, bundle, dirname(bundle));
 };
 
 /**
@@ -47,10 +53,47 @@ exports.limitHeapGrowth = () => {
  */
 exports.growHeapAtOnce = () => require('node:v8').setFlagsFromString('--semi-space-growth-factor=16');
 
-function readWrapped(bundle) {
-  const bytes = fs.readFileSync(bundle);
-  const source = bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
-  return `(function (exports, require, module, __filename, __dirname) {${source}\n})`;
+/**
+ * Returns the bundle as the text of a function. The wrapper is joined as bytes, because Node keeps a long string from a
+ * buffer outside the heap, while joining strings would copy the whole source into it.
+ */
+function readWrapped(bundle, size) {
+  const [head, tail] = ['(function (exports, require, module, __filename, __dirname) {', '\n})'];
+  const bytes = Buffer.alloc(head.length + size + tail.length);
+  bytes.write(head);
+  bytes.write(tail, head.length + size);
+  const file = fs.openSync(bundle);
+  try {
+    // A read may return only a part, for example from a network drive.
+    for (let done = 0, count = 1; done < size && count > 0; done += count)
+      count = fs.readSync(file, bytes, head.length + done, size - done);
+  } finally {
+    fs.closeSync(file);
+  }
+  return bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
+}
+
+/** The bundles and their libraries ask for these modules at their start, but many runs never use them. */
+const seldomUsed = /^(?:node:)?(?:child_process|crypto|fs\/promises|net|worker_threads)$/;
+
+/** Returns a `require` for the bundle that loads a seldom used module when the first of its exports is read. */
+function lazyRequire(bundle) {
+  const load = createRequire(bundle);
+  const lazy = (id) =>
+    new Proxy(
+      {},
+      {
+        get: (_, key) => load(id)[key],
+        // `import * as` and `import()` copy the exports.
+        ownKeys: () => Object.keys(load(id)),
+        getOwnPropertyDescriptor: (_, key) => ({
+          value: load(id)[key],
+          enumerable: true,
+          configurable: true,
+        }),
+      },
+    );
+  return Object.assign((id) => (seldomUsed.test(id) ? lazy(id) : load(id)), load);
 }
 
 function readCache(path, stamp) {

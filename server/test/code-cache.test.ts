@@ -20,7 +20,8 @@ describe('the code cache', () => {
 
   function assertPrints(word: string): void {
     const script = `require('./server/bin/load.cjs').load(${JSON.stringify(bundle)}, 'bundle.cjs')`;
-    const { stdout, stderr, status } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' });
+    // With `-e`, Node would load `crypto` itself.
+    const { stdout, stderr, status } = spawnSync(process.execPath, { input: script, encoding: 'utf8' });
     assert.deepEqual([stdout, stderr, status], [`${word}\n`, '', 3]);
     assert.deepEqual(readdirSync(folder).sort(), ['bundle.cjs', 'bundle.cjs.cache']);
   }
@@ -51,6 +52,21 @@ describe('the code cache', () => {
       change();
       assertPrints(word);
       assert.equal(statSync(cache, { bigint: true }).ino === ino, isKept);
+    });
+  }
+
+  const uses: readonly [name: string, code: string, word: string][] = [
+    ['is not loaded before its use', "process.moduleLoadList.includes('NativeModule crypto')", 'false'],
+    ['gives its exports', 'crypto.randomUUID().length', '36'],
+    ['can be copied, as `import()` does', '({ ...crypto }).randomUUID().length', '36'],
+  ];
+  for (const [name, code, word] of uses) {
+    it(`runs a bundle whose module of Node ${name}`, () => {
+      writeFileSync(
+        bundle,
+        `const crypto = require('node:crypto'); console.log(String(${code})); process.exitCode = 3;`,
+      );
+      assertPrints(word);
     });
   }
 

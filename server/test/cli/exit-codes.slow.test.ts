@@ -1,4 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
 import { Desk, topologyText } from './command';
 
 const good = topologyText(3, 2);
@@ -208,5 +210,18 @@ describe('a fault of Regionwise itself', () => {
       alone: true,
     });
     assert.match(err, /\n {4}at /);
+  });
+
+  it('names the source file in a checkout, although the bundle is minified', () => {
+    const { stderr } = spawnSync(
+      process.execPath,
+      [resolve('server/bin/regionwise.mjs'), 'check', 'good.yaml'],
+      {
+        cwd: desk.folder,
+        env: { ...env, REGIONWISE_DEBUG: '1' },
+        encoding: 'utf8',
+      },
+    );
+    assert.match(stderr, /\n {4}at .*server\/src\/cli\/terminal\.ts:\d+/);
   });
 });

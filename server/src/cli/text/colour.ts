@@ -1,8 +1,7 @@
-import { randomInt } from 'node:crypto';
 import { sanitize } from '#core/base';
 
 /** Stands in every colour code of ours until it is printed; no file can hold it, as it is drawn anew for each run. */
-const mark = String(randomInt(10 ** 10, 10 ** 11));
+const mark = String(Math.floor((1 + 9 * Math.random()) * 10 ** 10));
 
 const ours = new RegExp(`\\u001b\\[${mark}(\\d\\d)m`);
 
