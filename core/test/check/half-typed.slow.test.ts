@@ -40,7 +40,13 @@ function blocksOf(lines: readonly string[]): readonly number[] {
 const findings = (text: string): ReadonlySet<string> => {
   const [file] = check([{ path: 'topology.yaml', text }], { language: 'en' }).files;
   const found = file?.findings.filter(({ code }) => codes.includes(code)) ?? [];
-  return new Set(found.map(({ code, range }) => `${range.start.line} ${code}`));
+  return new Set(
+    found.flatMap(({ code, range, related }) =>
+      [{ range }, ...related.filter(({ repeat }) => repeat)].map(
+        (place) => `${place.range.start.line} ${code}`,
+      ),
+    ),
+  );
 };
 
 /** What was told outside the block of the line, and is no longer when the line ends after `length` letters. */
