@@ -27,8 +27,8 @@ export {
 export { joinList, punctuation } from './messages/punctuation';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
-export { withoutUrlSecrets } from './secrets/addresses';
 export { coveredText } from './secrets/in-file';
+export { withoutUrlSecrets } from './secrets/patterns/addresses';
 export { mapProgress, Preview, toEnd } from './steps';
 export { isBinary } from './text/binary';
 export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';

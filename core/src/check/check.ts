@@ -1,8 +1,8 @@
 import { anchorOf } from '../base/findings/anchor';
 import type { Edit, Finding, Fix, Related } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
+import { writesSecret } from '../base/findings/without-secrets';
 import { render } from '../base/messages/message';
-import { writesSecret } from '../base/secrets/in-findings';
 import type { Range } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';

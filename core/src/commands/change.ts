@@ -8,9 +8,9 @@ import { withUnfinishedUpgrade } from '../answers/change/running/store-versions'
 import type { Side, Sides } from '../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { firstSyntaxError } from '../base/findings/broken-text';
+import { withoutSecrets } from '../base/findings/without-secrets';
 import { type Language, type Message, message, render, type Template } from '../base/messages/message';
 import type { Result } from '../base/result';
-import { withoutSecrets } from '../base/secrets/in-findings';
 import { toEnd } from '../base/steps';
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';

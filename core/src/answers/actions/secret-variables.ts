@@ -1,7 +1,7 @@
 /** JSON and YAML for a command, with a shell variable in place of each secret. */
 
 import { type Secret, secretsIn } from '../../base/secrets/in-tree';
-import type { Span } from '../../base/secrets/span';
+import type { Span } from '../../base/secrets/patterns/span';
 import { flowText } from '../../base/text/edit/flow';
 import { parseFile } from '../../base/text/parse';
 import type { YamlNode } from '../../base/text/tree/node';

@@ -5,7 +5,7 @@ import type { Role } from '../../base/facts/roles';
 import { message, type Template } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { secretsIn, spansAsWritten } from '../../base/secrets/in-tree';
-import { replaced } from '../../base/secrets/span';
+import { replaced } from '../../base/secrets/patterns/span';
 import { parseFile } from '../../base/text/parse';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';

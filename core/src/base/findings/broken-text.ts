@@ -1,11 +1,11 @@
 /** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
 
 import { type Message, message, type Template } from '../messages/message';
-import { withoutSecrets } from '../secrets/in-findings';
 import { LineIndex } from '../text/tree/lines';
 import type { ParsedFile } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
 import { syntaxFinding } from './syntax';
+import { withoutSecrets } from './without-secrets';
 
 interface ReadFile {
   readonly path: string;

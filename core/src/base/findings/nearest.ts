@@ -1,5 +1,5 @@
 /** Names that a slip of the hand turns into one another. */
-import { editDistance, nearestWords } from '../messages/nearest';
+import { editDistance, nearestWords } from '../collections/nearest-words';
 
 export { editDistance };
 

@@ -1,4 +1,4 @@
-import { coverAddresses } from '../secrets/addresses';
+import { coverAddresses } from '../secrets/patterns/addresses';
 import { sanitizeLine } from './sanitize';
 
 /** The languages that every sentence is written in. */

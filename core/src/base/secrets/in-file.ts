@@ -4,9 +4,9 @@ import { remembered } from '../collections/remembered';
 import { parseFile } from '../text/parse';
 import type { ParsedFile } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
-import { secretsInComments, secretsInText } from './in-text';
 import { type Secret, secretsIn, spansAsWritten } from './in-tree';
-import { cover, replaced, type Span } from './span';
+import { secretsInComments, secretsInText } from './patterns/in-text';
+import { cover, replaced, type Span } from './patterns/span';
 
 /** Returns the secrets in the values of all documents of a file. */
 export const secretsOf = remembered(({ documents }: ParsedFile): readonly Secret[] =>

@@ -7,9 +7,9 @@ import type { MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '.
 import { absolute } from '../text/tree/place';
 import { scalarOffsets } from '../text/tree/scalar-offsets';
 import { asMap, asScalar, find, isMerge, resolve } from '../text/tree/walk';
-import { secretsInComments, secretsInText } from './in-text';
-import { describesSecret, isPublicValue, isSecretName } from './names';
-import { cover, joined, replaced, type Span } from './span';
+import { secretsInComments, secretsInText } from './patterns/in-text';
+import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
+import { cover, joined, replaced, type Span } from './patterns/span';
 
 /** A scalar that is a secret, or has some in it. */
 export interface Secret {

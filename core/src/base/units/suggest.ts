@@ -1,5 +1,5 @@
 /** The nearest right word for a quantity that was not understood. */
-import { nearestWords } from '../messages/nearest';
+import { nearestWords } from '../collections/nearest-words';
 import { type DimensionName, dimensions } from './dimension';
 import { numberPattern } from './exact';
 

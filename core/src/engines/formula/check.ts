@@ -1,5 +1,5 @@
 /** What a user may write over a formula, judged before anything is computed with it. */
-import { nearestWords } from '../../base/messages/nearest';
+import { nearestWords } from '../../base/collections/nearest-words';
 import { type Exponents, sameExponents } from '../../base/units/dimension';
 import { dimensionOf, unitText } from './dimensions';
 import { type Expression, namesIn, type ReadExpression, readExpression } from './expression';

@@ -1,7 +1,7 @@
 /** An import writes no password, because its files go into repositories. */
 
-import { withoutUrlSecrets } from '../../base/secrets/addresses';
-import { isPublicValue, isSecretName } from '../../base/secrets/names';
+import { withoutUrlSecrets } from '../../base/secrets/patterns/addresses';
+import { isPublicValue, isSecretName } from '../../base/secrets/patterns/names';
 import type { ImportedDump } from '../../input/import/inventory';
 
 /** A string of JSON, and the string that it is the key of. */

@@ -1,7 +1,7 @@
 /** A cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
 
+import { nearestWords } from '../../base/collections/nearest-words';
 import { type Message, message, type Template } from '../../base/messages/message';
-import { nearestWords } from '../../base/messages/nearest';
 import type { Result } from '../../base/result';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseReadableSize } from '../../base/units/bytes';

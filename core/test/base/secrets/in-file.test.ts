@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { coveredText } from '#core/base/secrets/in-file';
-import { cover } from '#core/base/secrets/span';
+import { cover } from '#core/base/secrets/patterns/span';
 
 /** What stands between ⟦ and ⟧ is covered, and nothing else. */
 const rows: Readonly<Record<string, readonly string[]>> = {

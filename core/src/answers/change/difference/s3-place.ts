@@ -1,6 +1,6 @@
 /** Where TiFlash's Write Nodes keep their data. */
 
-import { withoutUrlSecrets } from '../../../base/secrets/addresses';
+import { withoutUrlSecrets } from '../../../base/secrets/patterns/addresses';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';

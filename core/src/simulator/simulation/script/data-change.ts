@@ -1,7 +1,7 @@
 /** The events of a scenario that change data, read against the plan's tables. */
 
+import { nearestWords } from '../../../base/collections/nearest-words';
 import { type Message, message, type Template } from '../../../base/messages/message';
-import { nearestWords } from '../../../base/messages/nearest';
 import type { Place } from '../../../base/text/tree/node';
 import type { DoEvent } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';

@@ -1,6 +1,6 @@
 /** The names of keys, variables and flags whose values are secrets. */
 
-import { editDistance } from '../messages/nearest';
+import { editDistance } from '../../collections/nearest-words';
 
 /**
  * How such a name ends, without its separators, and how many letters may be wrong in it. A misspelt key has a finding, so its

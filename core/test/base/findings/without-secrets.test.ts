@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { withoutSecrets, writesSecret } from '#core/base/findings/without-secrets';
 import { message, render } from '#core/base/messages/message';
-import { withoutSecrets, writesSecret } from '#core/base/secrets/in-findings';
 import { parseFile } from '#core/base/text/parse';
 
 /** Returns the file, and the place of the first `what` in it. */

@@ -1,14 +1,14 @@
 /** Keeps secrets out of findings, so that a rule can quote a value without asking what it is. */
 
-import type { Edit, Finding, Fix } from '../findings/finding';
 import type { Message } from '../messages/message';
+import { secretsOf } from '../secrets/in-file';
+import { type Secret, sourceOf } from '../secrets/in-tree';
+import { secretsInText } from '../secrets/patterns/in-text';
+import { isSecretName } from '../secrets/patterns/names';
+import { cover } from '../secrets/patterns/span';
 import type { ParsedFile, Place } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
-import { secretsOf } from './in-file';
-import { secretsInText } from './in-text';
-import { type Secret, sourceOf } from './in-tree';
-import { isSecretName } from './names';
-import { cover } from './span';
+import type { Edit, Finding, Fix } from './finding';
 
 /**
  * Returns the finding with its secrets covered in its message, its related places and the titles of its fixes. Only the secrets at
