@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { isFresh, noteBuilt } from './tools/build/freshness.mjs';
+import { lazyCatalogues } from './tools/build/lazy-catalogues.mjs';
 import { bundledInputs, noticesFile, noticesOf } from './tools/build/notices.mjs';
 import { buildReportScript } from './tools/build/report-script.mjs';
 
@@ -23,6 +24,7 @@ const shared = {
   legalComments: 'none',
   logLevel: 'warning',
   metafile: true,
+  plugins: [lazyCatalogues],
   // A smaller source starts faster. With REGIONWISE_DEBUG=1, stack traces follow the source maps.
   minify: true,
   sourcemap: production ? false : 'linked',

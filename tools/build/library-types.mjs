@@ -11,10 +11,10 @@ export function buildLibraryTypes() {
   const scratch = mkdtempSync(join('dist', 'declarations-'));
   try {
     const emit = ['--noEmit', 'false', '--noCheck', '--declaration', '--emitDeclarationOnly'];
-    tsc('-p', 'core', ...emit, '--rootDir', 'core/src', '--outDir', scratch);
-    const listed = tsc('--listFilesOnly', '--ignoreConfig', '--noLib', join(scratch, 'index.d.ts'));
+    tsc('-p', 'core', ...emit, '--rootDir', 'core', '--outDir', scratch);
+    const listed = tsc('--listFilesOnly', '--ignoreConfig', '--noLib', join(scratch, 'src/index.d.ts'));
     for (const file of listed.trim().split(/\r?\n/)) {
-      const path = relative(scratch, file);
+      const path = relative(join(scratch, 'src'), file);
       if (path.startsWith('..'))
         throw new Error(`The library's types need ${file}, which users do not have.`);
       cpSync(file, join('dist/types', path));

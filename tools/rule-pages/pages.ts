@@ -1,5 +1,5 @@
 /** The rule reference in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
-import type { Language } from '#core/base/messages/message';
+import { type Language, translate } from '#core/base/messages/message';
 import { severityName } from '#core/check/rule-page';
 import { documented } from '#core/rules/documented';
 
@@ -19,8 +19,8 @@ function page(language: Language): string {
     .sort((a, b) => (a.code < b.code ? -1 : 1))
     .flatMap(({ code, severity, title, why }) => [
       `## ${code}`,
-      `**${title[language]}** · ${severityName(severity, language)}`,
-      ...why[language].split('\n\n', 1),
+      `**${translate(title, language)}** · ${severityName(severity, language)}`,
+      ...translate(why, language).split('\n\n', 1),
     ]);
   const notice = '<!-- Written by `npm run docs:rules`. Edit the rule, not this page. -->';
   return `${[notice, introduction[language], ...sections].join('\n\n')}\n`;

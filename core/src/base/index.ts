@@ -1,5 +1,5 @@
 /**
- * What every other folder uses: parsers that keep positions, messages in two languages, units, findings and seeded
+ * What every other folder uses: parsers that keep positions, messages and their translations, units, findings and seeded
  * random numbers. It knows nothing of clusters, except the names of roles and versions.
  */
 
@@ -14,17 +14,23 @@ export type { Described } from './findings/described';
 export type { Edit, Finding, Fix, Severity } from './findings/finding';
 export { fnv1a } from './findings/fingerprint';
 export { nearest } from './findings/nearest';
+export { languageOfTag, languages } from './messages/catalogues';
 export { codeSpan, escapeMarkdown } from './messages/markdown';
 export {
   type Arguments,
+  composed,
   formatIn,
   type Language,
   type Message,
   message,
   render,
   type Template,
+  tr,
+  trAs,
+  translate,
+  verbatim,
 } from './messages/message';
-export { joinList, punctuation } from './messages/punctuation';
+export { commaList, joinList, punctuation } from './messages/punctuation';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
 export { coveredText } from './secrets/in-file';

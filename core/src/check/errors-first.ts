@@ -1,6 +1,6 @@
 /** A cluster whose files have errors, or cannot be read, gets no tick. */
 
-import { type Language, message, type Template } from '../base/messages/message';
+import { type Language, message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
@@ -11,27 +11,14 @@ import type { Workspace } from '../workspace/workspace';
 import { clusterErrors } from './analyse';
 
 const messages = {
-  refusedOne: {
-    en: '1 error: {deployer} refuses this file',
-    'zh-cn': '1 个错误：{deployer} 会拒绝此文件',
-    short: { en: '1 error: cannot deploy', 'zh-cn': '1 个错误：无法部署' },
-  },
+  refusedOne: { ...tr('1 error: {deployer} refuses this file'), short: tr('1 error: cannot deploy') },
   refused: {
-    en: '{count} errors: {deployer} refuses this file',
-    'zh-cn': '{count} 个错误：{deployer} 会拒绝此文件',
-    short: { en: '{count} errors: cannot deploy', 'zh-cn': '{count} 个错误：无法部署' },
+    ...tr('{count} errors: {deployer} refuses this file'),
+    short: tr('{count} errors: cannot deploy'),
   },
-  one: {
-    en: '{headline}; the files have 1 error',
-    'zh-cn': '{headline}，但有 1 个错误',
-    short: { en: '1 error to fix first', 'zh-cn': '请先修复 1 个错误' },
-  },
-  several: {
-    en: '{headline}; the files have {count} errors',
-    'zh-cn': '{headline}，但有 {count} 个错误',
-    short: { en: '{count} errors to fix first', 'zh-cn': '请先修复 {count} 个错误' },
-  },
-} satisfies Record<string, Template>;
+  one: { ...tr('{headline}; the files have 1 error'), short: tr('1 error to fix first') },
+  several: { ...tr('{headline}; the files have {count} errors'), short: tr('{count} errors to fix first') },
+};
 
 /** What the deployer refuses itself. Other errors show only when the servers start, or later. */
 const refusedCodes = /^(?:yaml|tiup|operator)\//;

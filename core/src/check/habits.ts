@@ -3,16 +3,13 @@
 import { groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
 import type { Finding, Fix } from '../base/findings/finding';
-import { message, type Template } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import { haveOverlap, identityOf, type Splice, splicesOf } from '../base/text/edit/splice';
 
 /** Two findings are still easy to read, and each keeps its own underline. */
 const placesLeast = 3;
 
-const everywhere: Template = {
-  en: '{fix}, and likewise in {count} more places',
-  'zh-cn': '{fix}，并同样修改其余 {count} 处',
-};
+const everywhere = tr('{fix}, and likewise in {count} more places');
 
 /**
  * Returns the findings of one file with each habit joined at its first place. The other places become related places, and each
@@ -40,10 +37,7 @@ const habitOf = remembered(({ code, severity, message, related, upstreamPath, pe
 function joined(first: Finding, others: readonly Finding[]): Finding {
   const { template, args } = first.message;
   // The count stays out of the arguments, because baselines store a hash of them.
-  const counted = {
-    en: `${template.en} The same holds in ${others.length} more places.`,
-    'zh-cn': `${template['zh-cn']}另有 ${others.length} 处相同。`,
-  };
+  const counted = tr('{template} The same holds in {count} more places.', { template, count: others.length });
   const repeats = others.map(({ at, message }) => ({ at, message, isRepeat: true }) as const);
   const kinds = groupBy(
     [first, ...others].flatMap(({ fixes }) => fixes.map((fix, position) => ({ fix, position }))),

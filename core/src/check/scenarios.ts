@@ -2,7 +2,7 @@
 
 import type { Finding } from '../base/findings/finding';
 import { syntaxFinding } from '../base/findings/syntax';
-import { message, type Template } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { LineIndex } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
@@ -26,16 +26,12 @@ import { unanswerable } from '../workspace/unanswerable';
 import { type AnalysedFile, analyseFile, type Workspace } from '../workspace/workspace';
 
 const messages = {
-  noFile: {
-    en: '{file} was not found, or is not a whole topology without syntax errors. The path is relative to this file.',
-    'zh-cn': '未找到 {file}，或它不是完整且无语法错误的拓扑。路径相对于此文件所在目录。',
-  },
-  noScenario: {
-    en: '{path} is not a scenario: it needs `topology` and `events`.',
-    'zh-cn': '{path} 不是场景文件：需要 `topology` 与 `events`。',
-  },
-  atLine: { en: '{path}, line {line}: {problem}', 'zh-cn': '{path} 第 {line} 行：{problem}' },
-} satisfies Record<string, Template>;
+  noFile: tr(
+    '{file} was not found, or is not a whole topology without syntax errors. The path is relative to this file.',
+  ),
+  noScenario: tr('{path} is not a scenario: it needs `topology` and `events`.'),
+  atLine: tr('{path}, line {line}: {problem}'),
+};
 
 /** A scenario that can be played, and the cluster that it is about. */
 export interface RunnableScenario {

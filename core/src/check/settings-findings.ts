@@ -2,17 +2,16 @@
 
 import type { Finding } from '../base/findings/finding';
 import { nearest } from '../base/findings/nearest';
-import { message, type Template } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import { messages, schemaError } from '../input/formats/schema/messages';
 import { settingsCodes } from '../input/formats/settings/read';
 import type { Ignore } from '../input/formats/settings/settings';
 import { documented } from '../rules/documented';
 import { hasEnded, type SettingsByPath } from '../workspace/settings';
 
-const expired: Template = {
-  en: 'This entry ended on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
-  'zh-cn': '此条目已于 {date} 到期：{code} 会重新提示。请删除该条目，或设定新的日期。',
-};
+const expired = tr(
+  'This entry ended on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
+);
 
 /** Entries that have ended, and codes that no finding has. */
 export function settingsFindings(settings: SettingsByPath, today: string | undefined): Finding[] {

@@ -9,7 +9,7 @@ import type { Side, Sides } from '../answers/change/sides';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { firstSyntaxError } from '../base/findings/broken-text';
 import { withoutSecrets } from '../base/findings/without-secrets';
-import { type Language, type Message, message, render, type Template } from '../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
 import { LineIndex } from '../base/text/tree/lines';
@@ -34,41 +34,25 @@ import type { AnswerOptions } from './answer';
 import { checkerOf } from './change-checker';
 
 const messages = {
-  broken: {
-    en: '{path}, line {line}: {problem} No plan is made from half a file.',
-    'zh-cn': '{path} 第 {line} 行：{problem} 文件不完整，无法生成变更计划。',
-  },
-  others: {
-    en: '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster.',
-    'zh-cn':
-      '{from} 与 {to} 描述的不是同一个集群：没有共同的节点，或名称、命名空间、部署方式不同。请比较同一集群的两个版本。',
-  },
-  namesakes: {
-    en: 'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
-    'zh-cn':
-      '{from} 与 {to} 中，只有一方在两个命名空间里都有 Pod {pod}。Regionwise 无法规划同名 TidbCluster 增减此类 Pod 的变更。请先手动扩缩容，再规划其余变更。',
-  },
-  noVersion: {
-    en: '{to} is for {version}, and nothing says which version runs today. Give it with --cluster-version, or with a comment `# regionwise: version=…` in {from}.',
-    'zh-cn':
-      '{to} 对应 {version}，但当前运行的版本未知。请用 --cluster-version 指定，或在 {from} 中添加注释 `# regionwise: version=…`。',
-  },
-  unknownVersion: {
-    en: 'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
-    'zh-cn': '无法识别版本 {version}，因此不能规划升级。Regionwise 已知的最新版本为 {newest}。',
-  },
-  drift: {
-    en: 'Drift, which this plan does not correct unless the new file asks for it: {what}',
-    'zh-cn': '配置漂移（除非新文件要求，本计划不会纠正）：{what}',
-  },
-} satisfies Record<string, Template>;
+  broken: tr('{path}, line {line}: {problem} No plan is made from half a file.'),
+  others: tr(
+    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster.',
+  ),
+  namesakes: tr(
+    'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
+  ),
+  noVersion: tr(
+    '{to} is for {version}, and nothing says which version runs today. Give it with --cluster-version, or with a comment `# regionwise: version=…` in {from}.',
+  ),
+  unknownVersion: tr(
+    'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
+  ),
+  drift: tr('Drift, which this plan does not correct unless the new file asks for it: {what}'),
+};
 
 const invalid: RefusalKind = {
-  reason: { en: '{problem}', 'zh-cn': '{problem}' },
-  instead: {
-    en: 'Correct the new file first: `regionwise check` shows the place.',
-    'zh-cn': '请先修正新文件：`regionwise check` 会指出位置。',
-  },
+  reason: tr('{problem}'),
+  instead: tr('Correct the new file first: `regionwise check` shows the place.'),
 };
 
 /** Errors of these families are about what the cluster survives or holds, which the plan judges by itself. */

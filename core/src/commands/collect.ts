@@ -1,5 +1,6 @@
 import { dumpCommands } from '../answers/diagnosis/advice/collect';
 import { type Subject, subjectOf } from '../answers/diagnosis/advice/subject';
+import { translate } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { describeCluster } from '../model/description/describe';
 import type { CollectResult } from '../model/results/collect-result';
@@ -41,7 +42,7 @@ function resultFor(
     folder,
     dumps: dumpCommands(known, folder).map(({ about, ...dump }) => ({
       ...dump,
-      about: about[language],
+      about: translate(about, language),
     })),
   };
 }

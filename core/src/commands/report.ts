@@ -1,7 +1,7 @@
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { surviving } from '../answers/survive/survive';
-import { message, render, type Template } from '../base/messages/message';
+import { message, render, tr } from '../base/messages/message';
 import { toEnd } from '../base/steps';
 import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
@@ -25,10 +25,7 @@ import { orderFix } from './order-fix';
 import { sizeDescribed } from './size';
 
 /** Says why an objective has a warning below a verdict that has a tick. */
-const runsShort: Template = {
-  en: 'Holds today, but capacity runs short. {why}',
-  'zh-cn': '当前满足，但容量将不足。{why}',
-};
+const runsShort = tr('Holds today, but capacity runs short. {why}');
 
 export interface ReportOptions {
   readonly title: string;

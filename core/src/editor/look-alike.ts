@@ -1,19 +1,16 @@
 /** Why a file that looks like a topology is not read as one: nothing is worse than a checker that keeps silent. */
 
-import type { Template } from '../base/messages/message';
+import { type Template, tr } from '../base/messages/message';
 import { serverSections } from '../input/schemas/tiup/topology';
 import { holdsNothing } from './completion/whole-topologies';
 import { isNamedTopology } from './context/context-at';
 
 /** Short: they stand on one line of the editor's status. */
 const messages = {
-  dataMigration: { en: 'it is for TiDB Data Migration', 'zh-cn': '这是 TiDB Data Migration 的拓扑' },
-  noHosts: { en: 'no section lists a `- host: ADDRESS`', 'zh-cn': '没有列出 `- host: 地址` 的配置段' },
-  nothingOfOurs: {
-    en: 'it has no section such as tikv_servers',
-    'zh-cn': '没有 tikv_servers 之类的配置段',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  dataMigration: tr('it is for TiDB Data Migration'),
+  noHosts: tr('no section lists a `- host: ADDRESS`'),
+  nothingOfOurs: tr('it has no section such as tikv_servers'),
+};
 
 const section = new RegExp(`^["']?(?:${serverSections.map(({ name }) => name).join('|')})["']?[ \\t]*:`, 'm');
 

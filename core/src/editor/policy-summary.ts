@@ -1,20 +1,17 @@
 /** What a policy makes of a table's replicas, and the loss of which place they survive, in sentences for a hover. */
 import { ruleWords } from '../answers/survive/rule-text';
-import { type Language, type Message, message, render, type Template } from '../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import { peerRoleOf, type Rule } from '../engines/placement/model/rule';
 import type { PlacementPolicy } from '../input/cluster/placement';
 
 const messages = {
-  head: { en: '{name}: {voters} voters{learners}', 'zh-cn': '{name}：{voters} 个 voter{learners}' },
-  learners: { en: ', {learners} learners', 'zh-cn': '，{learners} 个 learner' },
-  none: { en: '', 'zh-cn': '' },
-  survives: { en: 'keeps its quorum without {place}', 'zh-cn': '失去 {place} 后仍有多数派' },
-  fails: { en: 'loses its quorum without {place}', 'zh-cn': '失去 {place} 后没有多数派' },
-  depends: {
-    en: 'without {place} it depends on where PD has placed the others',
-    'zh-cn': '失去 {place} 后取决于 PD 把其余副本放在何处',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  head: tr('{name}: {voters} voters{learners}'),
+  learners: tr(', {learners} learners'),
+  none: tr(''),
+  survives: tr('keeps its quorum without {place}'),
+  fails: tr('loses its quorum without {place}'),
+  depends: tr('without {place} it depends on where PD has placed the others'),
+};
 
 /** A line for the whole, one for each rule, one for each place that the policy names. */
 export function policySummary(policy: PlacementPolicy, language: Language): readonly string[] {

@@ -1,7 +1,7 @@
 /** Why a name cannot be rewritten everywhere: half a rename would leave rules and policies that point to nothing. */
 
 import { syntaxFindings } from '../base/findings/syntax';
-import { type Message, message } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
@@ -10,25 +10,14 @@ import { sameFolder } from '../workspace/paths';
 import type { AnalysedFile, Workspace } from '../workspace/workspace';
 
 const messages = {
-  fixed: {
-    en: '“{name}” on line {line} of {path} cannot be renamed, because it is spelled differently there. \
-Change that first.',
-    'zh-cn': '{path} 第 {line} 行的“{name}”无法改写：该处以其他写法表示此名称。请先修改该处。',
-  },
-  reserved: {
-    en: 'TiFlash sets the label “engine” and its values itself, and PD looks for these names.',
-    'zh-cn': '标签“engine”及其值由 TiFlash 自行设置，PD 按此名称查找，不能改名。',
-  },
-  faulty: {
-    en: '{path} uses “{name}” and has errors, so that not every use can be found. Correct them first.',
-    'zh-cn': '{path} 中用到“{name}”，但该文件有错误，无法找全所有位置。请先改正错误。',
-  },
-  whose: {
-    en: '{path} uses “{name}” too, and it is not known for which cluster. Add a comment with base=FILE \
-there, or keep only one topology in the folder.',
-    'zh-cn':
-      '{path} 中也用到“{name}”，但不清楚它对应哪个集群。请在其中用注释 base=FILE 指明，或在该文件夹中只保留一个拓扑文件。',
-  },
+  fixed: tr(
+    '“{name}” on line {line} of {path} cannot be renamed, because it is spelled differently there. Change that first.',
+  ),
+  reserved: tr('TiFlash sets the label “engine” and its values itself, and PD looks for these names.'),
+  faulty: tr('{path} uses “{name}” and has errors, so that not every use can be found. Correct them first.'),
+  whose: tr(
+    '{path} uses “{name}” too, and it is not known for which cluster. Add a comment with base=FILE there, or keep only one topology in the folder.',
+  ),
 } as const;
 
 /** `all`: the uses of a name in a cluster, `here` among them. */

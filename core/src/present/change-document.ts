@@ -1,6 +1,6 @@
 /** A change plan as Markdown with boxes to tick, for the editor and for pull requests; and the words that the terminal shares. */
 import { escapeMarkdown } from '../base/messages/markdown';
-import type { Language, Template } from '../base/messages/message';
+import { type Language, tr, trAs, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import type { Interval } from '../base/units/quantity';
 import { printMinutes } from '../model/results/amounts';
@@ -9,21 +9,21 @@ import type { Summary } from './summary';
 import { codeBlock, summaryMarkdown } from './summary-markdown';
 
 export const changeWords = {
-  title: { en: 'Change plan', 'zh-cn': '变更计划' },
-  before: { en: 'Before', 'zh-cn': '前提' },
-  run: { en: 'Run', 'zh-cn': '执行' },
-  waitFor: { en: 'Done when', 'zh-cn': '完成条件' },
-  time: { en: 'Time', 'zh-cn': '耗时' },
-  limit: { en: ', limited by ', 'zh-cn': '，取决于 ' },
-  meanwhile: { en: 'Meanwhile', 'zh-cn': '影响' },
-  ifSkipped: { en: 'If skipped', 'zh-cn': '若跳过' },
-  setup: { en: 'Run this first, in the same shell', 'zh-cn': '请先在同一个 shell 中执行' },
-  undo: { en: 'Rollback', 'zh-cn': '回退' },
-  refused: { en: 'Refused', 'zh-cn': '拒绝' },
-  instead: { en: 'Instead', 'zh-cn': '建议' },
-  risks: { en: 'Know before you start', 'zh-cn': '开始前须知' },
-  assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
-} satisfies Record<string, Template>;
+  title: tr('Change plan'),
+  before: trAs('precondition', 'Before'),
+  run: tr('Run'),
+  waitFor: tr('Done when'),
+  time: trAs('duration', 'Time'),
+  limit: tr(', limited by '),
+  meanwhile: tr('Meanwhile'),
+  ifSkipped: tr('If skipped'),
+  setup: tr('Run this first, in the same shell'),
+  undo: tr('Rollback'),
+  refused: tr('Refused'),
+  instead: tr('Instead'),
+  risks: tr('Know before you start'),
+  assumptions: tr('Assumptions'),
+};
 
 function timeOf({ low, mid, high }: Interval, language: Language): string {
   return `${printMinutes(mid, language)} (${printMinutes(low, language)} – ${printMinutes(high, language)})`;
@@ -33,10 +33,13 @@ function timeOf({ low, mid, high }: Interval, language: Language): string {
 export function stepFacts(step: ChangeStep, language: Language): (readonly [string, string])[] {
   const { time, limit, meanwhile, ifSkipped, undo } = changeWords;
   return [
-    [time[language], timeOf(step.minutes, language) + limit[language] + step.bottleneck],
-    [meanwhile[language], step.effect.sentence],
-    [ifSkipped[language], step.ifSkipped],
-    [undo[language], step.undo],
+    [
+      translate(time, language),
+      timeOf(step.minutes, language) + translate(limit, language) + step.bottleneck,
+    ],
+    [translate(meanwhile, language), step.effect.sentence],
+    [translate(ifSkipped, language), step.ifSkipped],
+    [translate(undo, language), step.undo],
   ];
 }
 
@@ -51,8 +54,8 @@ export function changeDocument(
   addressOf: (path: string) => string,
 ): string {
   const labelled = (label: string, text: string) =>
-    `**${label}**${punctuation[language].colon}${escapeMarkdown(text)}`;
-  const word = (key: keyof typeof changeWords) => changeWords[key][language];
+    `**${label}**${punctuation(language).colon}${escapeMarkdown(text)}`;
+  const word = (key: keyof typeof changeWords) => translate(changeWords[key], language);
   const links = (lines: readonly ChangedLine[]) =>
     lines
       .slice(0, linksMost)
@@ -89,10 +92,10 @@ export function changeDocument(
     ];
   };
   const blocks = [
-    `# ${word('title')}${punctuation[language].colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
+    `# ${word('title')}${punctuation(language).colon}${escapeMarkdown(`${result.from} → ${result.to}`)}`,
     summaryMarkdown(summary, { language }),
     ...result.refused.flatMap(({ subject, reason, instead, lines }) => [
-      `## ${word('refused')}${punctuation[language].colon}${escapeMarkdown(subject)}`,
+      `## ${word('refused')}${punctuation(language).colon}${escapeMarkdown(subject)}`,
       links(lines),
       escapeMarkdown(reason),
       labelled(word('instead'), instead),

@@ -1,6 +1,6 @@
 /** Draws the summary of any answer as Markdown, for hovers, runbooks and pull requests. */
 
-import type { Language, Template } from '../base/messages/message';
+import { type Language, type Template, tr, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import { sanitize, sanitizeLine } from '../base/messages/sanitize';
 import type { NextStep } from '../model/results/next-step';
@@ -8,9 +8,9 @@ import { formatOutcome } from '../model/results/outcome';
 import { type Cell, type ListItem, type Section, type Summary, type Table, toValue } from './summary';
 
 const messages = {
-  next: { en: 'Next', 'zh-cn': '下一步' },
-  later: { en: 'Then', 'zh-cn': '然后' },
-} satisfies Record<string, Template>;
+  next: tr('Next'),
+  later: tr('Then'),
+};
 
 /**
  * The headline, the figures or the table, the notes and the next steps. With `all`, also the subject and the sections,
@@ -21,7 +21,7 @@ export function summaryMarkdown(
   { language, all = false }: { readonly language: Language; readonly all?: boolean },
 ): string {
   const { outcome, explanation = '', subject, diff = [], figures, table, notes, next, sections } = summary;
-  const { colon } = punctuation[language];
+  const { colon } = punctuation(language);
   return paragraphs([
     `**${inlineMarkdown(formatOutcome(outcome))}**`,
     inlineMarkdown(explanation),
@@ -59,7 +59,7 @@ function paragraphs(texts: readonly string[]): string {
 
 function cellMarkdown(cell: Cell, language: Language): string {
   const { text, note } = toValue(cell);
-  return inlineMarkdown(note === undefined ? text : text + punctuation[language].remark(note));
+  return inlineMarkdown(note === undefined ? text : text + punctuation(language).remark(note));
 }
 
 function tableMarkdown({ columns, rows }: Table, language: Language, gap = ''): string {
@@ -77,10 +77,10 @@ function stepMarkdown(
   label: Template,
   language: Language,
 ): string {
-  const { colon, sentence } = punctuation[language];
+  const { colon, sentence } = punctuation(language);
   const text = unless === undefined ? title : title + sentence + unless;
   return paragraphs([
-    `**${label[language]}**${colon}${inlineMarkdown(text)}`,
+    `**${translate(label, language)}**${colon}${inlineMarkdown(text)}`,
     codeBlock([...setup, ...commands]),
   ]);
 }

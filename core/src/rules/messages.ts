@@ -1,6 +1,6 @@
 /** Short ways to build the parts of a violation. */
 import type { Edit, Fix, Related } from '../base/findings/finding';
-import { type Arguments, message, type Template } from '../base/messages/message';
+import { type Arguments, message, type Template, tr } from '../base/messages/message';
 import { setPath } from '../base/text/edit/edit';
 import { removeBranch } from '../base/text/edit/remove-branch';
 import type { MapNode, Place } from '../base/text/tree/node';
@@ -49,20 +49,20 @@ export function deferredFix(template: Template, makeEdits: () => readonly Edit[]
 
 /** A fix that writes another value; an offered one, unless nothing else can be meant. */
 export function valueFix(at: Place, value: string, make: typeof safeFix = choiceFix): Fix {
-  return make({ en: 'Change it to {value}', 'zh-cn': '改为 {value}' }, { value }, [{ at, newText: value }]);
+  return make(tr('Change it to {value}'), { value }, [{ at, newText: value }]);
 }
 
 /** A fix that takes a key out of a map, offered; none where the map does not have it, or is written as none is. */
 export function removalFix(map: MapNode, key: string): readonly Fix[] {
   const pair = find(map, key);
   const edits = pair === undefined ? [] : removeBranch(map, pair);
-  return edits.length === 0 ? [] : [choiceFix({ en: 'Remove {key}', 'zh-cn': '删除 {key}' }, { key }, edits)];
+  return edits.length === 0 ? [] : [choiceFix(tr('Remove {key}'), { key }, edits)];
 }
 
 /** A fix that sets a value below a map, offered; none where something else stands in the way. */
 export function settingFix(map: MapNode, path: readonly string[], value: string | number): readonly Fix[] {
   const edits = setPath(map, path, value);
-  const title = { en: 'Set {key} to {value}', 'zh-cn': '将 {key} 设为 {value}' };
+  const title = tr('Set {key} to {value}');
   return edits.length === 0 ? [] : [choiceFix(title, { key: path.join('.'), value }, edits)];
 }
 

@@ -2,7 +2,7 @@
 
 import { remembered } from '../base/collections/remembered';
 import { nearest } from '../base/findings/nearest';
-import type { Template } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
 import type { LabelConstraint } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
@@ -14,28 +14,16 @@ import type { RuleStore } from './placement-stores';
 import type { Violation } from './rule';
 
 const messages = {
-  keyNowhere: {
-    en: 'No store has a label {key}, so {effect}. The labels are {known}.',
-    'zh-cn': '没有 store 带标签 {key}，因此{effect}。现有标签：{known}。',
-  },
-  valueNowhere: {
-    en: 'No store has {key}={value}, so {effect}. There is {known}.',
-    'zh-cn': '没有 store 为 {key}={value}，因此{effect}。现有：{known}。',
-  },
-  valueCase: {
-    en: 'No store has {key}={value}; {near} differs in case, which counts here. So {effect}.',
-    'zh-cn': '没有 store 为 {key}={value}；{near} 只是大小写不同，而此处区分大小写。因此{effect}。',
-  },
-  noStore: { en: 'these peers are placed nowhere', 'zh-cn': '这些副本无处放置' },
-  fewer: { en: 'this value finds nothing', 'zh-cn': '此值匹配不到任何 store' },
-  nothing: { en: 'this excludes nothing', 'zh-cn': '此约束排除不了任何 store' },
-  none: { en: 'none', 'zh-cn': '无' },
-  preference: {
-    en: 'replicas are not kept apart by it',
-    'zh-cn': '副本不会按它隔离',
-  },
-  write: { en: 'Write {near}', 'zh-cn': '改为 {near}' },
-} as const satisfies Readonly<Record<string, Template>>;
+  keyNowhere: tr('No store has a label {key}, so {effect}. The labels are {known}.'),
+  valueNowhere: tr('No store has {key}={value}, so {effect}. There is {known}.'),
+  valueCase: tr('No store has {key}={value}; {near} differs in case, which counts here. So {effect}.'),
+  noStore: tr('these peers are placed nowhere'),
+  fewer: tr('this value finds nothing'),
+  nothing: tr('this excludes nothing'),
+  none: tr('none'),
+  preference: tr('replicas are not kept apart by it'),
+  write: tr('Write {near}'),
+};
 
 /** Key in lower case to the spelling and the values that stores have. */
 type KnownLabels = ReadonlyMap<string, { readonly key: string; readonly values: ReadonlySet<string> }>;

@@ -1,20 +1,18 @@
 /** Rules and policies while PD has placement rules switched off: the same for both. */
+import { tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { related } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
 import type { Violation } from './rule';
 
 const messages = {
-  off: {
-    en: 'enable-placement-rules is false in {path}: PD refuses these. Remove the setting there; it is on by default.',
-    'zh-cn': '{path} 中 enable-placement-rules 为 false，PD 会拒绝这些规则。请删除该设置，默认即为开启。',
-  },
-  running: {
-    en: 'PD has placement rules switched off, and refuses these. Switch them on with `pd-ctl config placement-rules enable`.',
-    'zh-cn':
-      'PD 已关闭 Placement Rules，会拒绝这些规则。请执行 `pd-ctl config placement-rules enable` 开启。',
-  },
-  setting: { en: 'It is switched off here.', 'zh-cn': '在此处关闭。' },
+  off: tr(
+    'enable-placement-rules is false in {path}: PD refuses these. Remove the setting there; it is on by default.',
+  ),
+  running: tr(
+    'PD has placement rules switched off, and refuses these. Switch them on with `pd-ctl config placement-rules enable`.',
+  ),
+  setting: tr('It is switched off here.'),
 } as const;
 
 /** Told once a file: everything in it is refused. */

@@ -1,4 +1,5 @@
 /** Peers that placement rules ask for and stores have no room for: the same for files and policies. */
+import { tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
@@ -8,27 +9,15 @@ import { keptByExclusiveLabel, type RuleStore, storesFor } from './placement-sto
 import type { Violation } from './rule';
 
 const messages = {
-  few: {
-    en: 'The rule asks for {count} peers, and {found} of {stores} stores can hold one: {missing} can never \
-be placed, and PD treats such Regions as unhealthy.',
-    'zh-cn':
-      '规则要求 {count} 个副本，而 {stores} 个 store 中只有 {found} 个符合：有 {missing} 个永远无法放置，PD 会一直视这些 Region \
-为不健康。',
-  },
-  exclusive: {
-    en: 'The rule asks for {count} peers, and {found} of {stores} stores can hold one: {missing} can never \
-be placed, and PD treats such Regions as unhealthy. {kept} would match, but they have the exclusive label \
-{label}: only rules that name it may use such a store.',
-    'zh-cn':
-      '规则要求 {count} 个副本，而 {stores} 个 store 中只有 {found} 个符合：有 {missing} 个永远无法放置，PD 会一直视这些 Region \
-为不健康。{kept} 本可符合，但带有专属标签 {label}：只有指定该标签的规则才能使用它。',
-  },
-  together: {
-    en: 'Together the rules ask for {count} peers of a Region, each on its own store. The stores that \
-match have room for {found}.',
-    'zh-cn':
-      '这些规则合计要求一个 Region 的 {count} 个副本各占一个 store，而符合条件的 store 只能放下 {found} 个。',
-  },
+  few: tr(
+    'The rule asks for {count} peers, and {found} of {stores} stores can hold one: {missing} can never be placed, and PD treats such Regions as unhealthy.',
+  ),
+  exclusive: tr(
+    'The rule asks for {count} peers, and {found} of {stores} stores can hold one: {missing} can never be placed, and PD treats such Regions as unhealthy. {kept} would match, but they have the exclusive label {label}: only rules that name it may use such a store.',
+  ),
+  together: tr(
+    'Together the rules ask for {count} peers of a Region, each on its own store. The stores that match have room for {found}.',
+  ),
 } as const;
 
 /** Rules that too few stores match, each alone, then those of a policy together. */

@@ -1,6 +1,6 @@
 import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
-import { message } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
@@ -83,13 +83,9 @@ function toFinding(rule: Rule, found: Violation): Finding {
   };
 }
 
-const messages = {
-  en: 'The rule {code} failed on this file and was skipped; all other findings are valid. This is a fault \
-of Regionwise, please report it with the file ({reason}).',
-  'zh-cn':
-    '规则 {code} 在此文件上执行失败，已跳过；其他结果不受影响。这是 Regionwise 的缺陷，请附上此文件反馈（\
-{reason}）。',
-} as const;
+const messages = tr(
+  'The rule {code} failed on this file and was skipped; all other findings are valid. This is a fault of Regionwise, please report it with the file ({reason}).',
+);
 
 /** A rule that throws must not take the others down: it becomes one finding at the start of the file. */
 function ruleFailed(code: string, thrown: unknown, cluster: Place): Finding {

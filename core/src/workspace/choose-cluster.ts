@@ -1,5 +1,5 @@
 import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
-import { type Message, message } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { insteadOf } from '../input/import/instead';
@@ -9,20 +9,12 @@ import { unread } from './unread';
 import type { Workspace } from './workspace';
 
 const messages = {
-  none: { en: 'None of the files describes a TiDB cluster.', 'zh-cn': '所给文件中没有 TiDB 集群。' },
-  fragment: {
-    en: '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole \
-cluster.',
-    'zh-cn': '{path} 只是集群的一部分（缺少 {missing}）。请同时给出整个集群的文件。',
-  },
-  several: {
-    en: 'The files describe several clusters. Choose one with --cluster NAME (or its path): {names}.',
-    'zh-cn': '所给文件包含多个集群。请用 --cluster NAME（或其路径）选择其一：{names}。',
-  },
-  unknown: {
-    en: 'There is no cluster “{name}”. Available: {names}.',
-    'zh-cn': '没有集群 “{name}”。现有：{names}。',
-  },
+  none: tr('None of the files describes a TiDB cluster.'),
+  fragment: tr(
+    '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole cluster.',
+  ),
+  several: tr('The files describe several clusters. Choose one with --cluster NAME (or its path): {names}.'),
+  unknown: tr('There is no cluster “{name}”. Available: {names}.'),
 } as const;
 
 /** More names than this are no help. */

@@ -1,7 +1,7 @@
 /** Clusters that several documents make together. */
 
 import type { Finding } from '../base/findings/finding';
-import { message } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import type { Directive, ParsedFile } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import type { ReadResult } from '../input/formats/read';
@@ -20,13 +20,9 @@ export interface Joined {
   readonly findings: readonly Finding[];
 }
 
-const baseNotFound = {
-  en: 'The base “{base}” of this scale-out file was not found, or is not a complete topology. Rules that \
-need the whole cluster are skipped. Correct the path, which is relative to this file.',
-  'zh-cn':
-    '此扩容文件的基准文件“{base}”不在已读取的文件中，或其中没有完整的拓扑。缺少它时只能做不依赖整个集群的检查。\
-请修正路径（相对于此文件所在目录）。',
-} as const;
+const baseNotFound = tr(
+  'The base “{base}” of this scale-out file was not found, or is not a complete topology. Rules that need the whole cluster are skipped. Correct the path, which is relative to this file.',
+);
 
 /** Puts scale-out files on their bases and parts of a TidbCluster together. What finds no base stays a fragment. */
 export function joinClusters(files: readonly ReadFile[]): Joined {

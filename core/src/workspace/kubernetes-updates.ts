@@ -1,6 +1,6 @@
 /** Manifests against what they replace: the file that `# regionwise: base=FILE` names. */
 import type { Finding } from '../base/findings/finding';
-import { message } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import type { MapNode, ParsedFile } from '../base/text/tree/node';
 import { asMap, find } from '../base/text/tree/walk';
 import { detectTidbClusters, textAt } from '../input/formats/operator/detect';
@@ -10,13 +10,10 @@ import type { ReadFile } from './join';
 import { resolvePath } from './paths';
 
 const messages = {
-  noBase: {
-    en: 'The base “{base}” was not found, or has none of the objects of this file, so that the change is \
-not checked. Correct the path, which is relative to this file.',
-    'zh-cn':
-      '基准文件“{base}”不在已读取的文件中，或其中没有此文件的任何对象，因此无法检查变更的影响。请修正路径（相对于此文件所在目录）。',
-  },
-  before: { en: 'It was here.', 'zh-cn': '原来在此处。' },
+  noBase: tr(
+    'The base “{base}” was not found, or has none of the objects of this file, so that the change is not checked. Correct the path, which is relative to this file.',
+  ),
+  before: tr('It was here.'),
 };
 
 /** What goes wrong in the step from the base, for each object that both files have. */

@@ -1,7 +1,7 @@
 /** Placement rules and policies, and the cluster that they are for. */
 
 import type { Finding } from '../base/findings/finding';
-import { message } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
 import { bareKeyFindings } from '../input/formats/pd/rules/read';
@@ -9,13 +9,9 @@ import { pdSetting } from '../model/description/settings/pd-config';
 import type { ReadFile } from './join';
 import { resolvePath, sameFolder } from './paths';
 
-const baseNotFound = {
-  en: 'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels \
-are not compared. Correct the path, which is relative to this file.',
-  'zh-cn':
-    '这些策略对应的拓扑“{base}”不在已读取的文件中，或其中没有完整的集群；缺少它时不会核对标签。请修正路径（相对于此文\
-件所在目录）。',
-} as const;
+const baseNotFound = tr(
+  'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels are not compared. Correct the path, which is relative to this file.',
+);
 
 export interface PlacedClusters {
   readonly clusters: readonly Cluster[];

@@ -2,7 +2,7 @@
 
 import type { Finding } from '../base/findings/finding';
 import { nearest } from '../base/findings/nearest';
-import { message, type Template } from '../base/messages/message';
+import { message, tr, withParts } from '../base/messages/message';
 import { find } from '../base/text/tree/walk';
 import type { DimensionName } from '../base/units/dimension';
 import {
@@ -43,18 +43,13 @@ export interface PlannedClusters {
 }
 
 const messages = {
-  idleSites: {
-    en: '`sites` places no node here. It applies to Pods that a manifest spreads by zone with maxSkew 1 without naming the zones. PD’s location labels must include the zone.',
-    'zh-cn':
-      '`sites` 在此不起作用。它仅适用于清单中按可用区打散（maxSkew 为 1）且未列出可用区的 Pod，并且 PD 的位置标签须包含可用区。',
-  },
-  unknownHost: {
-    en: '{topology} has no instance on {host}{near}.',
-    'zh-cn': '{topology} 中没有实例位于 {host}{near}。',
-  },
-  near: { en: '; did you mean {near}?', 'zh-cn': '；您是指 {near} 吗？' },
-  rename: { en: 'Change {host} to {near}', 'zh-cn': '将 {host} 改为 {near}' },
-} satisfies Record<string, Template>;
+  idleSites: tr(
+    '`sites` places no node here. It applies to Pods that a manifest spreads by zone with maxSkew 1 without naming the zones. PD’s location labels must include the zone.',
+  ),
+  unknownHost: tr('{topology} has no instance on {host}{near}.'),
+  near: tr('; did you mean {near}?'),
+  rename: tr('Change {host} to {near}'),
+};
 
 export { planPath };
 
@@ -152,11 +147,7 @@ function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
   return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
     if (hosts.has(host) || hosts.size === 0) return [];
     const near = nearest(host, [...hosts]);
-    const hint = near === undefined ? { en: '', 'zh-cn': '' } : messages.near;
-    const template = {
-      en: messages.unknownHost.en.replace('{near}', hint.en),
-      'zh-cn': messages.unknownHost['zh-cn'].replace('{near}', hint['zh-cn']),
-    };
+    const template = withParts(messages.unknownHost, { near: near === undefined ? '' : messages.near });
     const fix = {
       title: message(messages.rename, { host, near: near ?? '' }),
       safe: false,

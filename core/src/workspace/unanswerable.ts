@@ -1,15 +1,13 @@
-import { type Message, message, type Template } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import { unfilled } from './unfilled';
 import { refusingFile } from './unread-files';
 import type { Workspace } from './workspace';
 
-const noStores: Template = {
-  en: 'The import of {path} saw no TiKV. Add the output of `pd-ctl store`, `tiup cluster display` or `kubectl get pods -o wide`.',
-  'zh-cn':
-    '导入 {path} 时未发现 TiKV。请加上 `pd-ctl store`、`tiup cluster display` 或 `kubectl get pods -o wide` 的输出。',
-};
+const noStores = tr(
+  'The import of {path} saw no TiKV. Add the output of `pd-ctl store`, `tiup cluster display` or `kubectl get pods -o wide`.',
+);
 
 /**
  * Says why a cluster cannot be modelled: its plan or a dump cannot be read, its stores were not seen, it is still a

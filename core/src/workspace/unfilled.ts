@@ -1,7 +1,6 @@
 /** Templates that no engine has filled in yet: what cluster they will be, nobody can say. */
 
-import type { Message } from '../base/messages/message';
-import { message } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import type { YamlNode } from '../base/text/tree/node';
 import { isGenerated } from '../base/text/yaml/templates';
 import type { Cluster } from '../input/cluster/cluster';
@@ -29,13 +28,9 @@ const harmless = new Set([
   'env',
 ]);
 
-const messages = {
-  en: '{path} is a template, and `{found}` has no value yet. Use the rendered file instead, or pipe it in, \
-as in `helm template . | regionwise survive -`.',
-  'zh-cn':
-    '{path} 是尚未渲染的模板（首处为 `{found}`）：最终的集群尚不可知。请提供模板渲染后的文件，或通过管道传入，例如 \
-`helm template . | regionwise survive -`。',
-};
+const messages = tr(
+  '{path} is a template, and `{found}` has no value yet. Use the rendered file instead, or pipe it in, as in `helm template . | regionwise survive -`.',
+);
 
 /** What a file is told to be a template with: how many places, and the first of them. */
 export function templateIn({ parsed, read }: AnalysedFile): Message['args'] | undefined {

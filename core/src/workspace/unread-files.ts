@@ -6,7 +6,7 @@
 import { remembered } from '../base/collections/remembered';
 import { syntaxRefusal } from '../base/findings/broken-text';
 import type { Finding } from '../base/findings/finding';
-import { type Message, message, type Template } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, isIn } from '../input/cluster/described-in';
 import { dumpCode } from '../input/formats/pd/messages';
@@ -27,19 +27,13 @@ export interface UnreadFile {
 }
 
 const messages = {
-  headline: { en: '{name} cannot be read', 'zh-cn': '无法读取 {name}' },
-  unusable: { en: '{path} cannot be used. {reason}', 'zh-cn': '{path} 无法使用。{reason}' },
-  noPlan: {
-    en: '{path} is not used: it cannot be read as a plan. `regionwise check` shows why.',
-    'zh-cn': '{path} 不予使用：无法作为规划文件读取。运行 `regionwise check` 查看原因。',
-  },
-  misnamed: {
-    en: 'This file is named like the plan of {topology}, but has none of the keys of a plan, so it is not \
-used. A plan begins with `workload:`, `hardware:` or `objectives:`.',
-    'zh-cn':
-      '按文件名，此文件是 {topology} 的规划文件，但其中没有任何规划键，内容不予使用。规划文件以 `workload:`、`hardware:` 或 `objectives:` 等键开头。',
-  },
-} satisfies Record<string, Template>;
+  headline: tr('{name} cannot be read'),
+  unusable: tr('{path} cannot be used. {reason}'),
+  noPlan: tr('{path} is not used: it cannot be read as a plan. `regionwise check` shows why.'),
+  misnamed: tr(
+    'This file is named like the plan of {topology}, but has none of the keys of a plan, so it is not used. A plan begins with `workload:`, `hardware:` or `objectives:`.',
+  ),
+};
 
 /** Returns the unread plans and dumps of a cluster. Those that refuse every answer come first. */
 export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): readonly UnreadFile[] {

@@ -3,7 +3,7 @@
 import { firstSyntaxError } from '../base/findings/broken-text';
 import type { Finding } from '../base/findings/finding';
 import { syntaxFinding } from '../base/findings/syntax';
-import { type Message, message } from '../base/messages/message';
+import { type Message, message, tr } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
@@ -15,35 +15,21 @@ import { unreadFiles } from './unread-files';
 import type { AnalysedFile, Workspace } from './workspace';
 
 const messages = {
-  unread: { en: '{path} cannot be read. {reason}', 'zh-cn': '{path} 无法读取。{reason}' },
-  one: {
-    en: '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows \
-the error.',
-    'zh-cn': '{path} 第 {line} 行有错误。本结果仅依据可读取的部分：运行 `regionwise check` 查看该错误。',
-  },
-  syntax: {
-    en: '{path} has an error on line {line}, and this answer uses only the rest. {problem}',
-    'zh-cn': '{path} 第 {line} 行有错误，本结果仅依据可读取的部分。{problem}',
-  },
-  syntaxFirst: {
-    en: '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. {problem}',
-    'zh-cn': '{path} 有 {count} 处错误，第一处在第 {line} 行，本结果仅依据可读取的部分。{problem}',
-  },
-  several: {
-    en: '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. \
-`regionwise check` shows the errors.',
-    'zh-cn':
-      '{path} 有 {count} 处错误，第一处在第 {line} 行。本结果仅依据可读取的部分：运行 `regionwise check` 查看这些错误。',
-  },
-  patch: {
-    en: '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
-    'zh-cn':
-      '{path} 是 {name} 的补丁，本结果未包含它。如需包含，请通过管道传入合并后的清单，例如 `kubectl kustomize . | regionwise survive -`。',
-  },
-  refused: {
-    en: '{written} is not a value of {key}. PD’s default, {counted}, is used instead.',
-    'zh-cn': '{written} 不是 {key} 的有效值：此处按 PD 的默认值 {counted} 计算。',
-  },
+  unread: tr('{path} cannot be read. {reason}'),
+  one: tr(
+    '{path} has an error on line {line}, and this answer uses only the rest. `regionwise check` shows the error.',
+  ),
+  syntax: tr('{path} has an error on line {line}, and this answer uses only the rest. {problem}'),
+  syntaxFirst: tr(
+    '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. {problem}',
+  ),
+  several: tr(
+    '{path} has {count} errors that keep parts from being read, the first on line {line}, and this answer uses only the rest. `regionwise check` shows the errors.',
+  ),
+  patch: tr(
+    '{path} is a patch of {name}, and this answer leaves it out. To include it, pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
+  ),
+  refused: tr('{written} is not a value of {key}. PD’s default, {counted}, is used instead.'),
 };
 
 /** A file that looks like a topology and is too large, too deep or not even text. */

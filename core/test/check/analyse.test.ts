@@ -28,8 +28,8 @@ function clusterOf(text: string): Cluster {
 
 const inert = {
   severity: 'warning',
-  title: { en: '', 'zh-cn': '' },
-  why: { en: '', 'zh-cn': '' },
+  title: { en: '' },
+  why: { en: '' },
   sources: [],
   example: { bad: '', good: '' },
 } as const;
@@ -127,7 +127,7 @@ describe('analysis', () => {
     const works: Rule = {
       ...inert,
       code: 'test/works',
-      check: (cluster) => [{ at: cluster.place, template: { en: 'seen', 'zh-cn': '' } }],
+      check: (cluster) => [{ at: cluster.place, template: { en: 'seen' } }],
     };
     const found = runRules([clusterOf(topology)], [fails, works]);
     assert.deepEqual(

@@ -93,20 +93,14 @@ describe('the fingerprint of a finding', () => {
   const [at] = parseFile('a.yaml', 'a: 1\nb: 2\n').documents.map(({ place }) => place);
   const of = (args: Parameters<typeof message>[1], en = 'It is {a}.') => {
     assert.ok(at);
-    const said = message({ en, 'zh-cn': '' }, args);
+    const said = message({ en }, args);
     return fingerprint({ code: 'x', severity: 'hint', message: said, at, related: [], fixes: [] });
   };
 
   it('is of what the message names, whatever its words', () => {
     assert.match(of({ a: 1 }), /^[0-9a-f]{16}$/);
     assert.equal(of({ a: 1, b: 'x' }), of({ b: 'x', a: 1 }, 'Other words for {a}.'));
-    const different = [
-      of({}),
-      of({ a: 1 }),
-      of({ a: '1' }),
-      of({ b: 1 }),
-      of({ a: message({ en: '', 'zh-cn': '' }) }),
-    ];
+    const different = [of({}), of({ a: 1 }), of({ a: '1' }), of({ b: 1 }), of({ a: message({ en: '' }) })];
     assert.equal(new Set(different).size, different.length);
   });
 });

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { Edit, Finding } from '#core/base/findings/finding';
-import { render } from '#core/base/messages/message';
+import { render, translate } from '#core/base/messages/message';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles, examplePath } from '#core/check/example-files';
@@ -51,7 +51,7 @@ describe('the catalogue of rules', () => {
 
       it('says everything in both languages, with every hole filled', () => {
         for (const template of [rule.title, rule.why]) {
-          for (const text of [template.en, template['zh-cn']]) assert.notEqual(text.trim(), '');
+          for (const text of [template.en, translate(template, 'zh-cn')]) assert.notEqual(text.trim(), '');
         }
         for (const { message, related, fixes } of found) {
           const said = [message, ...related.map((each) => each.message), ...fixes.map(({ title }) => title)];

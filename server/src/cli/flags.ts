@@ -1,6 +1,6 @@
+import { commaList, composed, joinList, languages, tr } from '#core/base';
 import { severities } from '#core/model';
 import type { Flag } from './command';
-import { languages } from './language';
 
 /** Flags that every command takes. */
 export const commonFlags: readonly Flag[] = [
@@ -9,26 +9,22 @@ export const commonFlags: readonly Flag[] = [
     type: 'text',
     values: languages,
     placeholder: 'LANGUAGE',
-    about: {
-      en: 'language of the messages: en or zh-cn (default: from LC_ALL, LANG)',
-      'zh-cn': '消息的语言：en 或 zh-cn（默认取自 LC_ALL、LANG）',
-    },
+    about: tr('language of the messages: {languages} (default: from LC_ALL, LANG)', {
+      languages: composed((language) => joinList(languages, language, 'or')),
+    }),
   },
   {
     name: 'color',
     type: 'text',
     values: ['auto', 'always', 'never'],
     placeholder: 'WHEN',
-    about: {
-      en: 'colour: auto (a terminal, no NO_COLOR), always or never',
-      'zh-cn': '颜色：auto（终端且未设置 NO_COLOR）、always 或 never',
-    },
+    about: tr('colour: auto (a terminal, no NO_COLOR), always or never'),
   },
   {
     name: 'help',
     short: 'h',
     type: 'switch',
-    about: { en: 'print this help', 'zh-cn': '显示本帮助' },
+    about: tr('print this help'),
   },
 ];
 
@@ -37,7 +33,7 @@ export const versionFlag: Flag = {
   name: 'version',
   short: 'V',
   type: 'switch',
-  about: { en: 'print the version', 'zh-cn': '显示版本' },
+  about: tr('print the version'),
 };
 
 export function formatFlag(...values: string[]): Flag {
@@ -46,10 +42,7 @@ export function formatFlag(...values: string[]): Flag {
     type: 'text',
     values,
     placeholder: 'FORMAT',
-    about: {
-      en: `${values.join(', ')} (default: ${values[0]})`,
-      'zh-cn': `${values.join('、')}（默认：${values[0]}）`,
-    },
+    about: tr('{values} (default: {first})', { values: commaList(values), first: values[0] ?? '' }),
   };
 }
 
@@ -58,78 +51,56 @@ export const failOnFlag: Flag = {
   type: 'text',
   values: [...severities, 'never'],
   placeholder: 'SEVERITY',
-  about: {
-    en: 'exit with 1 at this severity or above: error (default), warning, information, hint; or never',
-    'zh-cn': '从该级别起以 1 退出：error（默认）、warning、information、hint；或 never',
-  },
+  about: tr('exit with 1 at this severity or above: error (default), warning, information, hint; or never'),
 };
 
 export const clusterFlag: Flag = {
   name: 'cluster',
   type: 'text',
   placeholder: 'NAME',
-  about: {
-    en: 'the cluster to look at, if the files have several',
-    'zh-cn': '文件中有多个集群时，选定其中一个',
-  },
+  about: tr('the cluster to look at, if the files have several'),
 };
 
 export const clusterNameFlag: Flag = {
   name: 'cluster-name',
   type: 'text',
   placeholder: 'NAME',
-  about: {
-    en: 'what TiUP calls the cluster, for the printed commands; overrides the files',
-    'zh-cn': '集群在 TiUP 中的名称，用于输出的命令；优先于文件中的说明',
-  },
+  about: tr('what TiUP calls the cluster, for the printed commands; overrides the files'),
 };
 
 export const clusterVersionFlag: Flag = {
   name: 'cluster-version',
   type: 'text',
   placeholder: 'VERSION',
-  about: {
-    en: 'the version of TiDB, like v8.5.0; overrides the files',
-    'zh-cn': 'TiDB 的版本，例如 v8.5.0；优先于文件中的说明',
-  },
+  about: tr('the version of TiDB, like v8.5.0; overrides the files'),
 };
 
 export const stateFlag: Flag = {
   name: 'state',
   type: 'text',
   placeholder: 'DIR',
-  about: {
-    en: 'the running cluster: a folder with the output of pd-ctl (store.json, config.json, region.json, …), which overrides the files',
-    'zh-cn': '运行中的集群：存放 pd-ctl 输出（store.json、config.json、region.json 等）的目录，优先于文件',
-  },
+  about: tr(
+    'the running cluster: a folder with the output of pd-ctl (store.json, config.json, region.json, …), which overrides the files',
+  ),
 };
 
 export const fixFlag: Flag = {
   name: 'fix',
   type: 'switch',
-  about: {
-    en: 'make the safe fixes in the files, then check them again; standard input is printed, fixed',
-    'zh-cn': '在文件中执行安全修复，然后重新检查；标准输入则输出修复后的内容',
-  },
+  about: tr('make the safe fixes in the files, then check them again; standard input is printed, fixed'),
 };
 
 export const dryRunFlag: Flag = {
   name: 'dry-run',
   type: 'switch',
-  about: {
-    en: 'with --fix: print a diff and change no file',
-    'zh-cn': '与 --fix 合用：输出 diff，不改动文件',
-  },
+  about: tr('with --fix: print a diff and change no file'),
 };
 
 export const htmlFlag: Flag = {
   name: 'html',
   type: 'text',
   placeholder: 'FILE',
-  about: {
-    en: 'write the report, one self-contained page, to this file',
-    'zh-cn': '将报告写入此文件（单个独立页面）',
-  },
+  about: tr('write the report, one self-contained page, to this file'),
 };
 
 export const outputFlag: Flag = {
@@ -137,43 +108,31 @@ export const outputFlag: Flag = {
   type: 'text',
   repeatable: true,
   placeholder: 'FORMAT=FILE',
-  about: {
-    en: 'also write the result to this file, in another format, like sarif=out.sarif; may be repeated',
-    'zh-cn': '同时将结果以另一种格式写入此文件，例如 sarif=out.sarif；可重复使用',
-  },
+  about: tr('also write the result to this file, in another format, like sarif=out.sarif; may be repeated'),
 };
 
 export const baselineFlag: Flag = {
   name: 'baseline',
   type: 'text',
   placeholder: 'FILE',
-  about: {
-    en: 'report only findings that are not in this file',
-    'zh-cn': '只报告此基线文件中尚未记录的问题',
-  },
+  about: tr('report only findings that are not in this file'),
 };
 
 export const writeBaselineFlag: Flag = {
   name: 'write-baseline',
   type: 'switch',
-  about: {
-    en: 'with --baseline: write all current findings to that file, and report none',
-    'zh-cn': '与 --baseline 合用：将当前所有问题写入该文件，不再报告',
-  },
+  about: tr('with --baseline: write all current findings to that file, and report none'),
 };
 
 export const stdinFilenameFlag: Flag = {
   name: 'stdin-filename',
   type: 'text',
   placeholder: 'PATH',
-  about: {
-    en: 'with `-`: the file name for standard input; the file need not exist',
-    'zh-cn': '与 `-` 合用：标准输入所代表的文件，可以不存在',
-  },
+  about: tr('with `-`: the file name for standard input; the file need not exist'),
 };
 
 export const allFlag: Flag = {
   name: 'all',
   type: 'switch',
-  about: { en: 'show the whole answer, not just one screen', 'zh-cn': '显示完整结果，而不只是一屏摘要' },
+  about: tr('show the whole answer, not just one screen'),
 };

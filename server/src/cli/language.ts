@@ -1,6 +1,4 @@
-import type { Language } from '#core/base';
-
-export const languages: readonly Language[] = ['en', 'zh-cn'];
+import { type Language, languageOfTag, languages } from '#core/base';
 
 /** The language of `--lang`, wherever it stands: errors about the other arguments speak it too. */
 export function languageOf(
@@ -14,5 +12,5 @@ export function languageOf(
   if (known !== undefined) return known;
   // POSIX: the first that is set and not empty decides.
   const locale = env.LC_ALL || env.LC_MESSAGES || env.LANG || '';
-  return /^zh/i.test(locale) ? 'zh-cn' : 'en';
+  return languageOfTag(locale);
 }

@@ -1,15 +1,12 @@
-import { type Message, message, parseQuantity, type Template } from '#core/base';
+import { type Message, message, parseQuantity, type Template, tr, translate } from '#core/base';
 import { maxHorizonMonths } from '#core/commands';
 import { type Call, type Flag, isRefusal, type Refusal, refuse } from './command';
 
 const messages = {
-  notATime: {
-    en: '--{flag} is a time like {example}, not "{value}"{near}',
-    'zh-cn': '--{flag} 应为时间，例如 {example}，而不是“{value}”{near}',
-  },
-  near: { en: '. Did you mean {near}?', 'zh-cn': '。您是指 {near} 吗？' },
-  horizon: { en: '18 months or 3y', 'zh-cn': '18 months 或 3y' },
-  tooFar: { en: '--horizon is at most 20 years', 'zh-cn': '--horizon 最长为 20 年' },
+  notATime: tr('--{flag} is a time like {example}, not "{value}"{near}'),
+  near: tr('. Did you mean {near}?'),
+  horizon: tr('18 months or 3y'),
+  tooFar: tr('--horizon is at most 20 years'),
 } as const;
 
 const monthMs = (365 * 86_400_000) / 12;
@@ -18,7 +15,7 @@ export const horizonFlag: Flag = {
   name: 'horizon',
   type: 'text',
   placeholder: 'TIME',
-  about: { en: 'how far to look ahead (default: 1 year)', 'zh-cn': '向前预测多久（默认：1 年）' },
+  about: tr('how far to look ahead (default: 1 year)'),
 };
 
 /** Months, begun ones counted. */
@@ -33,14 +30,14 @@ export function horizonOf(call: Call): number | Refusal | undefined {
 export function timeOf(
   { flags, language }: Pick<Call, 'flags' | 'language'>,
   flag: string,
-  example: Template = { en: '45min or 6 h', 'zh-cn': '45min 或 6 h' },
+  example: Template = tr('45min or 6 h'),
 ): number | Refusal | undefined {
   const value = flags.text(flag);
   if (value === undefined) return undefined;
   const parsed = parseQuantity(value, 'duration');
   if (parsed.ok && parsed.value.mid >= 0) return parsed.value.mid;
   const near = parsed.ok ? undefined : parsed.problem.suggestions[0];
-  return refuse(notATime(flag, value, near, example[language], language));
+  return refuse(notATime(flag, value, near, translate(example, language), language));
 }
 
 function notATime(
@@ -50,6 +47,6 @@ function notATime(
   example: string,
   language: Call['language'],
 ): Message {
-  const hint = near === undefined ? '' : messages.near[language].replace('{near}', near);
+  const hint = near === undefined ? '' : translate(messages.near, language).replace('{near}', near);
   return message(messages.notATime, { flag, value, example, near: hint });
 }

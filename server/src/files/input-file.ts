@@ -1,6 +1,6 @@
 /** Turns what the reader found into a file for the core. */
 
-import { limits, type Message, message, type Template } from '#core/base';
+import { limits, type Message, message, tr } from '#core/base';
 import { type InputFile, isDumpName, isPlanName } from '#core/workspace';
 import type { FileRead, Unreadable } from './read-text';
 
@@ -10,19 +10,10 @@ const mebibyte = 1024 * 1024;
 export const dumpBytesMost = 64 * mebibyte;
 
 export const fileMessages = {
-  unreadable: {
-    en: '{path}: cannot be read ({reason})',
-    'zh-cn': '{path}：无法读取（{reason}）',
-  },
-  folder: {
-    en: '{path}: cannot be read, because it is a folder',
-    'zh-cn': '{path}：是目录，无法读取',
-  },
-  tooLarge: {
-    en: '{path}: {size} MiB is more than the {limit} MiB that an input file may have',
-    'zh-cn': '{path}：大小为 {size} MiB，超过输入文件的上限 {limit} MiB',
-  },
-} satisfies Record<string, Template>;
+  unreadable: tr('{path}: cannot be read ({reason})'),
+  folder: tr('{path}: cannot be read, because it is a folder'),
+  tooLarge: tr('{path}: {size} MiB is more than the {limit} MiB that an input file may have'),
+};
 
 /** Returns the size up to which a file beside a topology is read. */
 export function bytesMostOf(path: string): number {

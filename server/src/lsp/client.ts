@@ -1,5 +1,5 @@
 import type { CompletionClientCapabilities, InitializeParams } from 'vscode-languageserver';
-import type { Language } from '#core/base';
+import { type Language, languageOfTag } from '#core/base';
 import type { InitializationOptions } from '../protocol/requests';
 import { CompletionItemTag, InsertTextMode } from './protocol-values';
 
@@ -84,7 +84,7 @@ export function readClient(params: InitializeParams): Client {
     completion: readCompletion(textDocument?.completion),
     rulePages: options.rulePages,
     sendsFolders: workspace?.workspaceFolders === true,
-    language: toLanguage(options.language ?? params.locale),
+    language: languageOfTag(options.language ?? params.locale),
   };
 }
 
@@ -100,11 +100,6 @@ function readCompletion(completion: CompletionClientCapabilities | undefined): C
     hasLabelDetails: item?.labelDetailsSupport === true,
     hasTags: item?.tagSupport?.valueSet.includes(CompletionItemTag.Deprecated) === true,
   };
-}
-
-/** `zh-cn`, `zh_CN.UTF-8`, `zh-Hans` and plain `zh` are Chinese; everything else reads English. */
-export function toLanguage(tag: string | undefined): Language {
-  return tag !== undefined && /^zh(?![a-z])/i.test(tag) ? 'zh-cn' : 'en';
 }
 
 /** The options come from outside: what has not the promised type is as if it were not there. */

@@ -1,5 +1,5 @@
 import type { Connection } from 'vscode-languageserver';
-import type { Language } from '#core/base';
+import { type Language, languages } from '#core/base';
 import type { Client } from './client';
 import type { Companions } from './documents/companions';
 import type { Documents } from './documents/documents';
@@ -38,7 +38,7 @@ export interface Session {
 /** The language for a document: its setting, else the editor's. */
 export function languageOf(session: Session, uri: string): Language {
   const { language } = session.settings.of(uri);
-  return language === 'auto' ? session.client.language : language;
+  return languages.find((known) => known === language) ?? session.client.language;
 }
 
 /** The language where no document is meant: that of the documents that are open, else the editor's. */

@@ -1,4 +1,5 @@
 import type { RemoteWorkspace } from 'vscode-languageserver';
+import { languages } from '#core/base';
 import { type Settings, settingsSection } from '../protocol/requests';
 
 export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled: true } };
@@ -36,7 +37,7 @@ export function readSettings(given: unknown): Settings {
   const language = at(given, 'language');
   const lens = at(at(given, 'codeLens'), 'enabled');
   return {
-    language: language === 'en' || language === 'zh-cn' ? language : defaultSettings.language,
+    language: languages.find((known) => known === language) ?? defaultSettings.language,
     codeLens: { enabled: typeof lens === 'boolean' ? lens : defaultSettings.codeLens.enabled },
   };
 }

@@ -350,7 +350,8 @@ export const settingsSection = 'regionwise';
 
 /** What the section holds, as the extension's manifest declares it. */
 export interface Settings {
-  readonly language: 'auto' | 'en' | 'zh-cn';
+  /** `auto`, `en`, or the name of a catalogue, such as `zh-cn`. */
+  readonly language: string;
   readonly codeLens: { readonly enabled: boolean };
 }
 

@@ -1,6 +1,6 @@
 /** A change plan as a page for an editor, with boxes to tick. */
 
-import { type Language, punctuation, type Template } from '#core/base';
+import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
 import { changeSummary, changeWords, linksMost, stepFacts } from '#core/present';
 import { commandBlock, nameFields } from './command';
@@ -12,13 +12,10 @@ import { headline, tableBlock } from './summary';
 
 const words = {
   ...changeWords,
-  markdown: { en: 'Open as Markdown', 'zh-cn': '以 Markdown 打开' },
-  facts: { en: 'Time, impact and rollback', 'zh-cn': '耗时、影响与回退' },
-  fixed: {
-    en: 'This plan does not follow later edits. Regionwise runs none of its commands.',
-    'zh-cn': '此计划不随之后的编辑更新。Regionwise 不会执行其中的命令。',
-  },
-} satisfies Record<string, Template>;
+  markdown: tr('Open as Markdown'),
+  facts: tr('Time, impact and rollback'),
+  fixed: tr('This plan does not follow later edits. Regionwise runs none of its commands.'),
+};
 
 const style = `
 main { max-width: 110ch; }
@@ -42,35 +39,35 @@ export function changePage(result: ChangeResult, language: Language): string {
   const { setup, rollback, refused, steps, assumptions } = result;
   const { outcome, diff = [], table } = changeSummary(result, language);
   const view = { id: 'change', language };
-  const title = `${words.title[language]} · ${result.from} → ${result.to}`;
+  const title = `${translate(words.title, language)} · ${result.from} → ${result.to}`;
   const risks = [...(result.warnings ?? []), ...result.risks];
   const refusals = refused.map(
     ({ subject, reason, instead, lines }) =>
-      html`<section><h2>${words.refused[language]} · ${subject}</h2>${links(lines)}<p>${reason}</p><p><b>${words.instead[language]}</b>${punctuation[language].colon}${instead}</p></section>`,
+      html`<section><h2>${translate(words.refused, language)} · ${subject}</h2>${links(lines)}<p>${reason}</p><p><b>${translate(words.instead, language)}</b>${punctuation(language).colon}${instead}</p></section>`,
   );
   const body = html`<main>
-<header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${words.markdown[language]}</button></header>
+<header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${translate(words.markdown, language)}</button></header>
 ${headline(outcome, 2)}
 ${diff.length === 0 ? undefined : html`<ul class="diff">${diff.map(({ text, status }) => html`<li class="value ${status}">${text}</li>`)}</ul>`}
 ${table && tableBlock(table, view)}
-<p class="note">${words.fixed[language]}</p>
+<p class="note">${translate(words.fixed, language)}</p>
 ${refusals}
-${risks.length === 0 ? undefined : html`<section><h2>${words.risks[language]}</h2>${list(risks)}</section>`}
-${setup.length === 0 ? undefined : html`<section><h2>${words.setup[language]}</h2>${nameFields(setup, language)}${commandBlock(setup.join('\n'), language)}</section>`}
+${risks.length === 0 ? undefined : html`<section><h2>${translate(words.risks, language)}</h2>${list(risks)}</section>`}
+${setup.length === 0 ? undefined : html`<section><h2>${translate(words.setup, language)}</h2>${nameFields(setup, language)}${commandBlock(setup.join('\n'), language)}</section>`}
 ${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
-${assumptions.length === 0 ? undefined : html`<details><summary>${words.assumptions[language]}</summary>${list(assumptions)}</details>`}
+${assumptions.length === 0 ? undefined : html`<details><summary>${translate(words.assumptions, language)}</summary>${list(assumptions)}</details>`}
 </main>`;
   return wholePage(title, language, pageStyle + style, body);
 }
 
 function stepSection(step: ChangeStep, rollback: readonly string[] | undefined, language: Language): Markup {
   const box = (label: Template, text = '') =>
-    html`<label><input type="checkbox"><span><b>${label[language]}</b>${text && punctuation[language].colon + text}</span></label>`;
+    html`<label><input type="checkbox"><span><b>${translate(label, language)}</b>${text && punctuation(language).colon + text}</span></label>`;
   return html`<section><h2>${step.n}. ${step.title}</h2>${links(step.lines)}
 ${step.before.map((text) => box(words.before, text))}
 ${box(words.run)}${commandList(step.commands, language)}
 ${box(words.waitFor, step.waitFor)}
-<details><summary>${words.facts[language]}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandList(rollback ?? [], language)}</details></section>`;
+<details><summary>${translate(words.facts, language)}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandList(rollback ?? [], language)}</details></section>`;
 }
 
 function links(lines: readonly ChangedLine[]): Markup {

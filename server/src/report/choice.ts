@@ -1,4 +1,4 @@
-import { formatIn, remembered, type Template } from '#core/base';
+import { formatIn, languageOfTag, remembered, tr, translate } from '#core/base';
 import { type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
 import { repairCell, repairNote, serviceCell } from '#core/present';
 import type { View } from './links';
@@ -6,12 +6,12 @@ import { html, type Markup, trusted } from './markup';
 import { value } from './summary';
 
 const messages = {
-  fail: { en: 'Fail {domain}', 'zh-cn': '查看 {domain} 故障的影响' },
-  fails: { en: 'If only {domain} fails', 'zh-cn': '若仅 {domain} 故障' },
-  service: { en: 'Service', 'zh-cn': '服务' },
-  repair: { en: 'Repair', 'zh-cn': '副本修复' },
-  simulate: { en: 'Simulate this failure', 'zh-cn': '模拟此故障' },
-} satisfies Record<string, Template>;
+  fail: tr('Fail {domain}'),
+  fails: tr('If only {domain} fails'),
+  service: tr('Service'),
+  repair: tr('Repair'),
+  simulate: tr('Simulate this failure'),
+};
 
 /** What can fail alone in a drawing, and the answers that open next to a click. */
 export class Choices {
@@ -46,7 +46,7 @@ export class Choices {
     if (this.answers.size === 0) return undefined;
     const { language } = this.view;
     const answers = [...this.answers.keys()].map((text) => html`<dl hidden>${trusted(text)}</dl>`);
-    return html`<div aria-live="polite"><div class="popup" hidden><b data-title="${messages.fails[language]}"></b>${answers}<button type="button" class="again" data-simulate="" data-cluster="${cluster}" hidden>${messages.simulate[language]}</button></div></div>`;
+    return html`<div aria-live="polite"><div class="popup" hidden><b data-title="${translate(messages.fails, language)}"></b>${answers}<button type="button" class="again" data-simulate="" data-cluster="${cluster}" hidden>${translate(messages.simulate, language)}</button></div></div>`;
   }
 
   private numberOf(failure: LoneResult): number {
@@ -60,9 +60,9 @@ export class Choices {
 
 /** Each drawing of a cluster has the same answers, and so has the page after a click. */
 const answerOf = remembered((failure: LoneResult, given) => {
-  const language = given === 'zh-cn' ? given : 'en';
+  const language = languageOfTag(given);
   const view: View = { language, id: '' };
   const note = repairNote(failure, ['back', 'not-needed'].includes(recoveryOf(failure)), language);
-  return html`<dt>${messages.service[language]}</dt><dd>${value(serviceCell(failure, language), view)}</dd><dt>${messages.repair[language]}</dt><dd>${value({ ...repairCell(failure, language), note }, view)}</dd>`
+  return html`<dt>${translate(messages.service, language)}</dt><dd>${value(serviceCell(failure, language), view)}</dd><dt>${translate(messages.repair, language)}</dt><dd>${value({ ...repairCell(failure, language), note }, view)}</dd>`
     .text;
 });

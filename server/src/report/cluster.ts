@@ -1,6 +1,6 @@
 /** One cluster in four tabs. Without a script, and on paper, they stand below one another. */
 
-import type { Language, Template } from '#core/base';
+import { type Language, type Template, tr, translate } from '#core/base';
 import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
 import { surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
@@ -17,23 +17,23 @@ import { simulationSection } from './simulation';
 import { fold, headline, statusSign, summaryBlock } from './summary';
 
 export const tabNames: Readonly<Record<ReportTab, Template>> = {
-  overview: { en: 'Overview', 'zh-cn': '概览' },
-  failures: { en: 'Failures', 'zh-cn': '故障' },
-  capacity: { en: 'Capacity', 'zh-cn': '容量' },
-  findings: { en: 'Findings', 'zh-cn': '问题' },
+  overview: tr('Overview'),
+  failures: tr('Failures'),
+  capacity: tr('Capacity'),
+  findings: tr('Findings'),
 };
 
 const messages = {
-  fragment: { en: 'This file is only a part of a cluster', 'zh-cn': '该文件只是集群的一部分' },
-  noSize: { en: 'Cannot tell what it needs', 'zh-cn': '无法判断所需资源' },
-  assumed: { en: ' (assumed)', 'zh-cn': '（假设）' },
-  all: { en: 'All clusters', 'zh-cn': '全部集群' },
-  objectives: { en: 'Objectives of the plan', 'zh-cn': '规划目标' },
-  instances: { en: 'Instances', 'zh-cn': '实例' },
-  instance: { en: 'Instance', 'zh-cn': '实例' },
-  role: { en: 'Role', 'zh-cn': '组件' },
-  location: { en: 'Location', 'zh-cn': '位置' },
-} satisfies Record<string, Template>;
+  fragment: tr('This file is only a part of a cluster'),
+  noSize: tr('Cannot tell what it needs'),
+  assumed: tr(' (assumed)'),
+  all: tr('All clusters'),
+  objectives: tr('Objectives of the plan'),
+  instances: tr('Instances'),
+  instance: tr('Instance'),
+  role: tr('Role'),
+  location: tr('Location'),
+};
 
 /** Errors on the first screen. The tab of the findings has all. */
 const errorsMost = 3;
@@ -46,7 +46,7 @@ export function outcomesOf(
   const { survive, size, unfilled, file, otherFiles } = cluster;
   const unknown = (text: Template): Headline => ({
     status: 'unknown',
-    headline: unfilled ?? text[language],
+    headline: unfilled ?? translate(text, language),
   });
   return {
     failures: survive?.outcome ?? unknown(messages.fragment),
@@ -90,15 +90,17 @@ export function clusterSection(
       : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${length}</span>`;
   const tabs = reportTabs.map(
     (tab) =>
-      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === open)}" tabindex="${tab === open ? 0 : -1}">${tabNames[tab][language]}${tab === 'findings' ? count : undefined}</button>`,
+      html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === open)}" tabindex="${tab === open ? 0 : -1}">${translate(tabNames[tab], language)}${tab === 'findings' ? count : undefined}</button>`,
   );
   const bodies = reportTabs.map(
     (tab) =>
-      html`<div class="panel${tab === open ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${tabNames[tab][language]}</p>${panels[tab]}</div>`,
+      html`<div class="panel${tab === open ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${translate(tabNames[tab], language)}</p>${panels[tab]}</div>`,
   );
-  const back = isAlone ? undefined : html`<a class="back" href="#clusters">← ${messages.all[language]}</a>`;
+  const back = isAlone
+    ? undefined
+    : html`<a class="back" href="#clusters">← ${translate(messages.all, language)}</a>`;
   return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${back}
-<header><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && messages.assumed[language]}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
+<header><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
 ${bodies}</section>`;
 }
 
@@ -110,14 +112,14 @@ function overview(cluster: ClusterReport, view: View): Markup {
   const outcomes = outcomesOf(cluster, language);
   const errors = Math.min(errorsMost, countBySeverity(files).errors);
   const card = (tab: keyof typeof outcomes) =>
-    html`<a href="#${id}-${tab}"><small>${tabNames[tab][language]}</small>${statusSign(outcomes[tab].status)}<span>${prose(outcomes[tab].headline)}</span></a>`;
+    html`<a href="#${id}-${tab}"><small>${translate(tabNames[tab], language)}</small>${statusSign(outcomes[tab].status)}<span>${prose(outcomes[tab].headline)}</span></a>`;
   // Errors in the files give all answers the same headline.
   const others = (['capacity', 'findings'] as const).filter(
     (tab) => outcomes[tab].headline !== outcomes.failures.headline,
   );
   const rows = instanceRows(topology, view);
   const heads = [messages.instance, messages.role, messages.location].map(
-    (head) => html`<th scope="col">${head[language]}</th>`,
+    (head) => html`<th scope="col">${translate(head, language)}</th>`,
   );
   const picture = html`${errors === 0 ? undefined : findingList(files, view, errors)}
 <div class="answers">${others.map(card)}</div>${objectiveList(cluster, language)}${clusterDrawing(cluster, view)}`;
@@ -133,7 +135,7 @@ function overview(cluster: ClusterReport, view: View): Markup {
     sections: [],
   };
   const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
-  return html`${summaryBlock(summary, overviewView(cluster, view), picture)}${fold(`${id}-instances`, messages.instances[language], rows.length, instances)}`;
+  return html`${summaryBlock(summary, overviewView(cluster, view), picture)}${fold(`${id}-instances`, translate(messages.instances, language), rows.length, instances)}`;
 }
 
 function objectiveList({ objectives }: ClusterReport, language: Language): Markup | undefined {
@@ -141,7 +143,9 @@ function objectiveList({ objectives }: ClusterReport, language: Language): Marku
     ({ key, status, headline }) =>
       html`<li>${statusSign(status)}<code>${key}</code><span>${prose(headline)}</span></li>`,
   );
-  return items && html`<h4>${messages.objectives[language]}</h4><ul class="objectives">${items}</ul>`;
+  return (
+    items && html`<h4>${translate(messages.objectives, language)}</h4><ul class="objectives">${items}</ul>`
+  );
 }
 
 function failures(cluster: ClusterReport, view: View): Markup {

@@ -1,6 +1,6 @@
 /** Two runs side by side. */
 
-import type { Template } from '#core/base';
+import { tr, trAs, translate } from '#core/base';
 import { percent, type SimulateResult } from '#core/model';
 import { left, marked, simulateSummary } from '#core/present';
 import { lineChart } from './chart';
@@ -12,10 +12,10 @@ import { eventTicks, pointsOf, positionOf, printTime, stopsOf } from './time-axi
 import { peakRate, writeCharts } from './write-charts';
 
 const messages = {
-  title: { en: 'Two runs side by side', 'zh-cn': '两次模拟对比' },
-  figure: { en: 'Figure', 'zh-cn': '指标' },
-  verdict: { en: 'Verdict', 'zh-cn': '结论' },
-} satisfies Record<string, Template>;
+  title: tr('Two runs side by side'),
+  figure: trAs('metric', 'Figure'),
+  verdict: tr('Verdict'),
+};
 
 /** Disks whose fill changes by less than this need no curve beside their figures. */
 const fillLeast = 0.1;
@@ -28,9 +28,12 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
   const summaries = runs.map((run) => simulateSummary(run, { language }));
   const labels = new Set(summaries.flatMap(({ figures }) => figures.map(({ label }) => label)));
   const table = {
-    columns: [messages.figure[language], ...runs.map(nameOf)].map(left),
+    columns: [translate(messages.figure, language), ...runs.map(nameOf)].map(left),
     rows: [
-      [messages.verdict[language], ...runs.map(({ outcome }) => marked(outcome.status, outcome.headline))],
+      [
+        translate(messages.verdict, language),
+        ...runs.map(({ outcome }) => marked(outcome.status, outcome.headline)),
+      ],
       ...[...labels].map((label) => [
         label,
         ...summaries.map(({ figures }) => figures.find((one) => one.label === label) ?? '–'),
@@ -61,15 +64,15 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
       steps: true,
     }));
     const chart = lineChart({
-      label: name[language],
+      label: translate(name, language),
       series,
       ticks,
       yMost: Math.max(0.01, yMost),
       yLabel: (share) => percent(share, language),
     });
-    return html`<h4>${name[language]}</h4><ul class="legend">${legend}</ul>${chart}`;
+    return html`<h4>${translate(name, language)}</h4><ul class="legend">${legend}</ul>${chart}`;
   });
-  return html`<div class="comparison"><h3 class="verdict">${messages.title[language]}</h3>${tableBlock(table, view, 'answer')}${sides.length === 0 ? undefined : html`<div class="written sides">${sides}</div>`}${charts}</div>`;
+  return html`<div class="comparison"><h3 class="verdict">${translate(messages.title, language)}</h3>${tableBlock(table, view, 'answer')}${sides.length === 0 ? undefined : html`<div class="written sides">${sides}</div>`}${charts}</div>`;
 }
 
 /** Without a file, its first event tells one run from another. */

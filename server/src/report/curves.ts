@@ -1,6 +1,6 @@
 /** What a simulation measures over time. */
 
-import type { Template } from '#core/base';
+import { type Template, tr } from '#core/base';
 import { hasKnownDisks, isInS3, type SimulateResult } from '#core/model';
 
 /** A share over time, in ms from the first event. It stays at a value until the next one. */
@@ -14,13 +14,13 @@ export interface Curve {
 }
 
 export const failedRequests: Curve = {
-  name: { en: 'Waiting or failed requests', 'zh-cn': '等待或失败的请求' },
+  name: tr('Waiting or failed requests'),
   look: 'failed area',
   sharesOf: ({ client }) => client.errors,
 };
 
 export const missingCopies: Curve = {
-  name: { en: 'Regions missing a copy', 'zh-cn': '缺少副本的 Region' },
+  name: tr('Regions missing a copy'),
   look: 'warning dashed',
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
 };
@@ -37,7 +37,7 @@ export function diskShares({ curve, stores }: SimulateResult, tMs: number): numb
 
 /** Empty where the amount of data or the size of a disk is assumed. */
 export const fullestDisk: Curve = {
-  name: { en: 'Fullest disk', 'zh-cn': '最满的磁盘' },
+  name: tr('Fullest disk'),
   look: 'information',
   sharesOf: (result) => {
     if (!hasKnownDisks(result)) return [];

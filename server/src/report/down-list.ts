@@ -1,13 +1,13 @@
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, tr } from '#core/base';
 import type { TopologyNode } from '#core/model';
 import { instancesIn } from './drawing';
 import type { DownPart } from './links';
 import { html, type Markup } from './markup';
 
 const messages = {
-  down: { en: 'Down:', 'zh-cn': '故障：' },
-  back: { en: 'Bring back {domain}', 'zh-cn': '恢复 {domain}' },
-} satisfies Record<string, Template>;
+  down: tr('Down:'),
+  back: tr('Bring back {domain}'),
+};
 
 /** The parts that are down. An editor enables the buttons, which bring them back. */
 export function downList(parts: readonly DownPart[], topology: TopologyNode, language: Language): Markup {

@@ -1,6 +1,6 @@
 /** The cluster as a card for each zone, a row for each rack and a square for each store. The browser lays it out. */
 
-import { formatIn, groupBy, punctuation, type Template } from '#core/base';
+import { formatIn, groupBy, punctuation, tr, trAs, translate } from '#core/base';
 import { isMachineLevel } from '#core/input';
 import { type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
 import { Choices } from './choice';
@@ -9,34 +9,22 @@ import { html, type Markup } from './markup';
 import { instanceName, roleName } from './role-names';
 
 const messages = {
-  title: { en: 'The cluster', 'zh-cn': '集群拓扑' },
-  unplaced: { en: 'Location unknown', 'zh-cn': '位置未知' },
-  unscheduled: { en: 'Pods', 'zh-cn': 'Pod（节点待调度）' },
-  machines: { en: 'Machines', 'zh-cn': '机器' },
-  count: { en: '{count} {role}', 'zh-cn': '{count} 个 {role}' },
-  squares: { en: 'One square for each store.', 'zh-cn': '每个方块是一个 store。' },
-  filled: {
-    en: 'One square for each store, filled as its disk is.',
-    'zh-cn': '每个方块是一个 store，填充高度即磁盘使用率。',
-  },
-  average: {
-    en: 'One square for each store, filled as the average disk is.',
-    'zh-cn': '每个方块是一个 store，填充高度即平均磁盘使用率。',
-  },
-  alone: {
-    en: 'Click a part to see what happens if only that part fails.',
-    'zh-cn': '点击任意部分，查看仅该部分故障时的影响。',
-  },
-  click: {
-    en: 'Click a part to fail it, and again to bring it back.',
-    'zh-cn': '点击任意部分使其故障，再次点击即可恢复。',
-  },
-  inS3: { en: '{name} (data in S3)', 'zh-cn': '{name}（数据在 S3）' },
-  failed: { en: 'down', 'zh-cn': '故障' },
-  impaired: { en: 'impaired or leaving', 'zh-cn': '异常或下线中' },
-  outside: { en: 'not in the cluster', 'zh-cn': '不在集群中' },
-  low: { en: 'low on space', 'zh-cn': '空间不足' },
-} satisfies Record<string, Template>;
+  title: tr('The cluster'),
+  unplaced: tr('Location unknown'),
+  unscheduled: tr('Pods'),
+  machines: tr('Machines'),
+  count: tr('{count} {role}'),
+  squares: tr('One square for each store.'),
+  filled: tr('One square for each store, filled as its disk is.'),
+  average: tr('One square for each store, filled as the average disk is.'),
+  alone: tr('Click a part to see what happens if only that part fails.'),
+  click: tr('Click a part to fail it, and again to bring it back.'),
+  inS3: tr('{name} (data in S3)'),
+  failed: trAs('failed', 'down'),
+  impaired: tr('impaired or leaving'),
+  outside: tr('not in the cluster'),
+  low: tr('low on space'),
+};
 
 /** `low`: it runs, and PD puts nothing more on its disk. */
 export const nodeStates = ['failed', 'impaired', 'outside', 'low'] as const;
@@ -183,7 +171,7 @@ function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
   const text =
     node.kind === 'label' || node.kind === 'machine'
       ? node.name
-      : messages[node.kind === 'cluster' ? 'machines' : node.kind][pen.language];
+      : translate(messages[node.kind === 'cluster' ? 'machines' : node.kind], pen.language);
   const title = node.kind === 'label' ? partName(`${node.level}=${text}`, { withLevel: true }) : text;
   const choice = pen.choices.of(title, node.domains, instancesIn(node));
   return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
@@ -193,7 +181,7 @@ function square(instance: TopologyInstance, pen: Pen): Markup {
   const { role, id, domains } = instance;
   const title = `${instanceName(instance)} ${id}`;
   const notes = pen.notesOf?.(instance) ?? [];
-  const { comma, remark } = punctuation[pen.language];
+  const { comma, remark } = punctuation(pen.language);
   const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
   const [fill, state] = [pen.fillOf(instance), pen.stateOf?.(instance)];
   const looks = html`${fill === undefined ? undefined : html` data-fill="${fill}"`}${state && html` data-state="${state}"`}`;

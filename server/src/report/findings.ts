@@ -1,4 +1,4 @@
-import { formatIn, type Language, punctuation, type Template } from '#core/base';
+import { formatIn, type Language, punctuation, type Template, tr, translate } from '#core/base';
 import { severityName } from '#core/check';
 import {
   type CheckedFile,
@@ -13,15 +13,15 @@ import { actButton, placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
 const messages = {
-  none: { en: 'No findings', 'zh-cn': '没有发现问题' },
-  error: { en: '1 error', 'zh-cn': '1 个错误' },
-  errors: { en: '{count} errors', 'zh-cn': '{count} 个错误' },
-  warning: { en: '1 warning', 'zh-cn': '1 个警告' },
-  warnings: { en: '{count} warnings', 'zh-cn': '{count} 个警告' },
-  note: { en: '1 note', 'zh-cn': '1 条提示' },
-  notes: { en: '{count} notes', 'zh-cn': '{count} 条提示' },
-  fix: { en: 'Fix', 'zh-cn': '修复' },
-} satisfies Record<string, Template>;
+  none: tr('No findings'),
+  error: tr('1 error'),
+  errors: tr('{count} errors'),
+  warning: tr('1 warning'),
+  warnings: tr('{count} warnings'),
+  note: tr('1 note'),
+  notes: tr('{count} notes'),
+  fix: tr('Fix'),
+};
 
 const signs = { error: '✕', warning: '▲', information: 'i', hint: '·' } as const;
 
@@ -38,7 +38,7 @@ export function findingsOutcome(files: readonly CheckedFile[], language: Languag
   ];
   return {
     status: errors > 0 ? 'failed' : warnings > 0 ? 'warning' : 'ok',
-    headline: parts.join(punctuation[language].comma) || format(messages.none),
+    headline: parts.join(punctuation(language).comma) || format(messages.none),
   };
 }
 
@@ -65,7 +65,8 @@ function findingItem(path: string, finding: FindingResult, view: View): Markup {
     buttons.length > 0
       ? html`<p class="acts">${buttons}</p>`
       : fixes.map(
-          ({ title }) => html`<p>${messages.fix[language]}${punctuation[language].colon}${prose(title)}</p>`,
+          ({ title }) =>
+            html`<p>${translate(messages.fix, language)}${punctuation(language).colon}${prose(title)}</p>`,
         );
   return html`<li><span class="sign ${severity}" role="img" aria-label="${severityName(severity, language)}">${signs[severity]}</span><div><p>${prose(message)}</p><p>${placeLink(path, range.start, view)} <code>${code}</code></p>${others}${titles}</div></li>`;
 }

@@ -1,16 +1,16 @@
 /** Which store leads how much of the writes, over time. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, tr } from '#core/base';
 import { percent, type SimulateResult } from '#core/model';
 import { axis, type Tick } from './chart';
 import { html, type Markup } from './markup';
 import { positionOf } from './time-axis';
 
 const messages = {
-  title: { en: 'Share of the writes that each store leads', 'zh-cn': '各 store 作为 leader 承担的写入占比' },
-  others: { en: '{count} others', 'zh-cn': '其余 {count} 个' },
-  peak: { en: '{store}: up to {share}', 'zh-cn': '{store}：最高 {share}' },
-} satisfies Record<string, Template>;
+  title: tr('Share of the writes that each store leads'),
+  others: tr('{count} others'),
+  peak: tr('{store}: up to {share}'),
+};
 
 /** Each shade is for the shares above its own. */
 const shades = [

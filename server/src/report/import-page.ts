@@ -1,6 +1,6 @@
 /** What an import has found, and a list of what it misses. */
 
-import type { Language, Template } from '#core/base';
+import { type Language, tr, translate } from '#core/base';
 import type { ImportResult } from '#core/model';
 import { commandBlock } from './command';
 import { html, type Markup, prose } from './markup';
@@ -8,20 +8,17 @@ import { wholePage } from './page';
 import { pageStyle } from './style';
 import { headline, statusSign } from './summary';
 
-export const importTitle: Template = { en: 'Import', 'zh-cn': '导入' };
+export const importTitle = tr('Import');
 
 const messages = {
-  written: { en: 'Written: {files}', 'zh-cn': '已写入：{files}' },
-  added: { en: 'Added to: {files}', 'zh-cn': '已补充到：{files}' },
-  nothingNew: { en: 'The files have all of this already.', 'zh-cn': '文件中已有这些内容。' },
-  missing: { en: 'Still missing', 'zh-cn': '仍缺少' },
-  how: {
-    en: 'Run a command, copy its output, and click Paste. The output is added to this cluster.',
-    'zh-cn': '运行命令并复制其输出，然后点击“粘贴”。输出会补充到此集群。',
-  },
-  copy: { en: 'Copy command', 'zh-cn': '复制命令' },
-  paste: { en: 'Paste', 'zh-cn': '粘贴' },
-} satisfies Record<string, Template>;
+  written: tr('Written: {files}'),
+  added: tr('Added to: {files}'),
+  nothingNew: tr('The files have all of this already.'),
+  missing: tr('Still missing'),
+  how: tr('Run a command, copy its output, and click Paste. The output is added to this cluster.'),
+  copy: tr('Copy command'),
+  paste: tr('Paste'),
+};
 
 const style = `
 .import-list { margin: 12px 0; padding: 0; list-style: none; }
@@ -36,7 +33,7 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
   const list = (items: readonly Markup[]) =>
     items.length === 0 ? undefined : html`<ul class="import-list">${items}</ul>`;
   const step = (command: string) =>
-    html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${messages.paste[language]}</button></div>`;
+    html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${translate(messages.paste, language)}</button></div>`;
   // Our own commands write files, and print nothing to paste.
   const isPasted = (command: string) => !command.startsWith('regionwise ');
   const lacks = missing.map(
@@ -44,9 +41,9 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
       html`<li><b>${what}</b>${isPasted(command) ? step(command) : html`<p>${prose(how)}</p>${commandBlock(command, language, messages.copy)}`}</li>`,
   );
   const hasCommands = missing.some(({ command }) => isPasted(command));
-  const body = html`<main><h1 class="unseen">${importTitle[language]}</h1>${headline(outcome)}
-<p><small>${where[language].replace('{files}', () => files.join(', '))}</small></p>
+  const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${headline(outcome)}
+<p><small>${translate(where, language).replace('{files}', () => files.join(', '))}</small></p>
 ${list(warnings.map((text) => html`<li>${statusSign('warning')} ${prose(text)}</li>`))}
-${lacks.length === 0 ? undefined : html`<h3>${messages.missing[language]}</h3>`}${hasCommands ? html`<p>${messages.how[language]}</p>` : undefined}${list(lacks)}</main>`;
-  return wholePage(importTitle[language], language, pageStyle + style, body);
+${lacks.length === 0 ? undefined : html`<h3>${translate(messages.missing, language)}</h3>`}${hasCommands ? html`<p>${translate(messages.how, language)}</p>` : undefined}${list(lacks)}</main>`;
+  return wholePage(translate(importTitle, language), language, pageStyle + style, body);
 }

@@ -1,6 +1,6 @@
 /** What leads out of the page: to a line of a file, or to the editor around it. */
 
-import type { Language, Position, Template } from '#core/base';
+import { type Language, type Position, tr, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
 import type { ReportAction } from '../protocol/report-action';
 import { html, type Markup } from './markup';
@@ -37,12 +37,12 @@ export interface View extends Links {
 }
 
 const asks = {
-  another: { en: 'Another failure…', 'zh-cn': '模拟其他故障…' },
-  scenarios: { en: 'Scenarios…', 'zh-cn': '场景…' },
-  compare: { en: 'Compare with…', 'zh-cn': '对比…' },
-  save: { en: 'Save as scenario', 'zh-cn': '保存为场景' },
-  clear: { en: 'Clear', 'zh-cn': '清除' },
-} satisfies Record<string, Template>;
+  another: tr('Another failure…'),
+  scenarios: tr('Scenarios…'),
+  compare: tr('Compare with…'),
+  save: tr('Save as scenario'),
+  clear: tr('Clear'),
+};
 
 /**
  * Leads to a place in a file: an editor makes of `data-line` a jump, a browser at least opens the file where
@@ -59,7 +59,7 @@ export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: 
 
 /** A button that an editor shows and answers. */
 export function askButton(ask: keyof typeof asks, language: Language): Markup {
-  return html`<button type="button" class="again" data-ask="${ask}" hidden>${asks[ask][language]}</button>`;
+  return html`<button type="button" class="again" data-ask="${ask}" hidden>${translate(asks[ask], language)}</button>`;
 }
 
 /** A button that changes files. Undefined in a page that stands by itself, where no editor could carry it out. */

@@ -38,7 +38,7 @@ export function momentAt(
   seen: readonly SeenNode[] = [],
 ): Moment {
   const { events, stores, absences, lowSpaceRatio } = result;
-  const signs = punctuation[language];
+  const signs = punctuation(language);
   const used = diskShares(result, tMs);
   const full = idsIn(
     absences.filter(({ why }) => why === 'fullDisk'),

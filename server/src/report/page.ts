@@ -2,7 +2,7 @@
  * The report as one self-contained page: styles and script inline, nothing from the network. Pure text to
  * text: the command line writes it to a file, the language server hands it to the editor's webview.
  */
-import type { Language, Template } from '#core/base';
+import { type Language, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, ReportData } from '#core/model';
 import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, outcomesOf, tabNames } from './cluster';
@@ -25,10 +25,10 @@ const policy = [
 ].join('; ');
 
 const messages = {
-  cluster: { en: 'Cluster', 'zh-cn': '集群' },
-  unknown: { en: 'Unknown', 'zh-cn': '未知' },
-  otherFiles: { en: 'Other files', 'zh-cn': '其他文件' },
-} satisfies Record<string, Template>;
+  cluster: tr('Cluster'),
+  unknown: tr('Unknown'),
+  otherFiles: tr('Other files'),
+};
 
 export interface PageOptions extends Links, Pick<View, 'down'> {
   /** The tab on which it opens. Default: that of a simulation, else the overview or the list of the clusters. */
@@ -56,7 +56,7 @@ export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}
   const others =
     otherFiles.length === 0
       ? undefined
-      : html`<h2>${messages.otherFiles[language]}</h2>${otherFiles.map((file) => html`<h3>${file.path}</h3>${findingList([file], viewOf('other'))}`)}`;
+      : html`<h2>${translate(messages.otherFiles, language)}</h2>${otherFiles.map((file) => html`<h3>${file.path}</h3>${findingList([file], viewOf('other'))}`)}`;
   const list = html`<section class="cluster${open < 0 ? ' open' : ''}" id="clusters"><p class="verdict" aria-hidden="true">${data.title}</p>${clusterList(clusters, language)}${others}</section>`;
   const body = html`<main${shown && html` data-shown="${JSON.stringify(shown)}"`}>
 <h1 class="unseen">${data.title}</h1>
@@ -70,7 +70,7 @@ ${isAlone ? sections : html`${list}${sections}`}
 /** What stands around every page. */
 export function wholePage(title: string, language: Language, style: string, body: Markup): string {
   const page = html`<!doctype html>
-<html lang="${language === 'zh-cn' ? 'zh-Hans' : 'en'}">
+<html lang="${translate(trAs('language tag of HTML', 'en'), language)}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${trusted(policy)}">
@@ -100,13 +100,13 @@ function clusterList(clusters: readonly ClusterReport[], language: Language): Ma
     const outcomes = outcomesOf(cluster, language);
     const cells = tabs.map(
       (tab) =>
-        html`<td data-column="${tabNames[tab][language]}"><a class="${outcomes[tab].status}" href="#cluster-${at + 1}-${tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? messages.unknown[language] : outcomes[tab].headline)}</span></a></td>`,
+        html`<td data-column="${translate(tabNames[tab], language)}"><a class="${outcomes[tab].status}" href="#cluster-${at + 1}-${tab}">${statusSign(outcomes[tab].status)}<span>${prose(tab === 'capacity' && outcomes[tab].status === 'unknown' ? translate(messages.unknown, language) : outcomes[tab].headline)}</span></a></td>`,
     );
     const isUnique = clusters.filter(({ name }) => name === cluster.name).length === 1;
     return html`<tr><th scope="row"><a href="#cluster-${at + 1}-overview">${cluster.name}</a>${isUnique ? undefined : html`<small>${cluster.path.split('/').slice(-2).join('/')}</small>`}</th>${cells}</tr>`;
   };
   const heads = [messages.cluster, ...tabs.map((tab) => tabNames[tab])].map(
-    (head) => html`<th scope="col">${head[language]}</th>`,
+    (head) => html`<th scope="col">${translate(head, language)}</th>`,
   );
   return html`<table class="answer clusters"><thead><tr>${heads}</tr></thead><tbody>${clusters.map(row)}</tbody></table>`;
 }

@@ -1,17 +1,17 @@
 /** The look of a cluster as it is now, before any failure is simulated. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, tr, trAs, translate } from '#core/base';
 import { type ClusterReport, percent, type SeenNode, type TopologyInstance } from '#core/model';
 import { sizeLines } from '#core/present';
 import { fillStep, instancesIn, type Look, type NodeState, nodeStates } from './drawing';
 
 const messages = {
-  down: { en: 'down', 'zh-cn': '故障' },
-  leaving: { en: 'leaving', 'zh-cn': '下线中' },
-  gone: { en: 'removed', 'zh-cn': '已移除' },
-  fill: { en: 'disk {share} full', 'zh-cn': '磁盘已用 {share}' },
-  unsized: { en: 'The amount of data is unknown', 'zh-cn': '数据量未知' },
-} satisfies Record<string, Template>;
+  down: trAs('failed', 'down'),
+  leaving: tr('leaving'),
+  gone: trAs('drawing', 'removed'),
+  fill: tr('disk {share} full'),
+  unsized: tr('The amount of data is unknown'),
+};
 
 const drawnStates = { down: 'failed', leaving: 'impaired', gone: 'outside' } as const;
 
@@ -57,5 +57,5 @@ export function presentLook(cluster: ClusterReport, language: Language): Look {
 /** What the Write Nodes keep in S3 today, in the words of `size`. Nothing for a cluster without them. */
 export function bucketOf({ topology, size }: ClusterReport, language: Language): string | undefined {
   if (!instancesIn(topology).some(({ tiflashMode }) => tiflashMode === 'write')) return undefined;
-  return (size && sizeLines(size, language).s3?.text) ?? messages.unsized[language];
+  return (size && sizeLines(size, language).s3?.text) ?? translate(messages.unsized, language);
 }

@@ -1,4 +1,4 @@
-import { formatIn, joinList, type Language, type Template } from '#core/base';
+import { formatIn, joinList, type Language, tr, translate } from '#core/base';
 import {
   type ClusterReport,
   componentNames,
@@ -23,16 +23,16 @@ import { eventTicks, pointsOf, positionOf, stopsOf, worstTime } from './time-axi
 import { writeCharts } from './write-charts';
 
 const messages = {
-  failure: { en: 'Failure of {failure}', 'zh-cn': '{failure} 的故障' },
-  scenario: { en: 'Scenario {name}', 'zh-cn': '场景 {name}' },
-  writes: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
-  slider: { en: 'Time since the first event', 'zh-cn': '首个事件后的时间' },
-  lowSpace: { en: 'low space', 'zh-cn': '空间不足' },
-  add: { en: 'add {name}', 'zh-cn': '扩容 {name}' },
-  play: { en: 'Play', 'zh-cn': '播放' },
-  pause: { en: 'Pause', 'zh-cn': '暂停' },
-  cluster: { en: 'The cluster at {time}', 'zh-cn': '{time}时的集群' },
-} satisfies Record<string, Template>;
+  failure: tr('Failure of {failure}'),
+  scenario: tr('Scenario {name}'),
+  writes: tr('{time} of writes'),
+  slider: tr('Time since the first event'),
+  lowSpace: tr('low space'),
+  add: tr('add {name}'),
+  play: tr('Play'),
+  pause: tr('Pause'),
+  cluster: tr('The cluster at {time}'),
+};
 
 /** A simulated failure or scenario: its summary around the curves and the drawing, which follow one slider. */
 export function simulationSection(result: SimulateResult, cluster: ClusterReport, view: View): Markup {
@@ -135,7 +135,7 @@ function timeline(
   );
   const numbers = new Map(instances.map((one, at) => [one, at]));
   const time = html`<span data-time>${now?.time}</span>`;
-  const [before, after] = messages.cluster[language].split('{time}');
+  const [before, after] = translate(messages.cluster, language).split('{time}');
   const look: Look = {
     title: html`${before}${time}${after}`,
     bucket: bucketOf(cluster, language),

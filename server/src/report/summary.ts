@@ -1,6 +1,6 @@
 /** Draws the summary of any answer in a page. */
 
-import { formatIn, type Template } from '#core/base';
+import { formatIn, tr, translate } from '#core/base';
 import { type Headline, type NextStep, type OutcomeStatus, statusMarks } from '#core/model';
 import {
   type ListItem,
@@ -16,10 +16,10 @@ import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
 const messages = {
-  next: { en: 'Next', 'zh-cn': '下一步' },
-  later: { en: 'Further steps', 'zh-cn': '后续步骤' },
-  line: { en: 'line {line}', 'zh-cn': '第 {line} 行' },
-} satisfies Record<string, Template>;
+  next: tr('Next'),
+  later: tr('Further steps'),
+  line: tr('line {line}'),
+};
 
 /** Headline, figures or table, `lead`, notes, `picture`, the next step, and the rest folded. */
 export function summaryBlock(summary: Summary, view: View, picture?: Markup, lead?: Markup): Markup {
@@ -94,5 +94,5 @@ function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup |
   const step = ({ title, setup = [], commands, unless, keys = [] }: NextStep) =>
     html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`} ${askStepButton(keys, view)}</p>${nameFields(setup, language)}${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
   const steps = html`<ol class="steps" start="2">${later.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
-  return html`<div class="next"><h4>${messages.next[language]}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, messages.later[language], later.length, steps)}`;
+  return html`<div class="next"><h4>${translate(messages.next, language)}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, translate(messages.later, language), later.length, steps)}`;
 }

@@ -3,7 +3,7 @@
  * Where data is written and nothing fails it is linear, so that a slope is a rate.
  */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, type Template, tr } from '#core/base';
 import {
   width as columnsOf,
   idsIn,
@@ -19,26 +19,26 @@ import type { Point, Tick } from './chart';
 import { allCurves, changes, type Shares } from './curves';
 
 const messages = {
-  back: { en: 'service is back', 'zh-cn': '服务恢复' },
-  repairs: { en: 'repair starts', 'zh-cn': '开始补副本' },
-  repaired: { en: 'repair is done', 'zh-cn': '副本补齐' },
-  blocked: { en: 'repair is blocked', 'zh-cn': '补副本受阻' },
-  low: { en: 'low on space', 'zh-cn': '空间不足' },
-  full: { en: 'full', 'zh-cn': '写满' },
-  starts: { en: '{operation} starts', 'zh-cn': '{operation}开始' },
-  ends: { en: '{operation} is done', 'zh-cn': '{operation}完成' },
-  scaleIn: { en: 'scale-in', 'zh-cn': '缩容' },
-  scaleOut: { en: 'scale-out', 'zh-cn': '扩容' },
-  evictLeader: { en: 'eviction', 'zh-cn': 'leader 驱逐' },
-  restart: { en: 'restart', 'zh-cn': '重启' },
-  recover: { en: 'unsafe recovery', 'zh-cn': '有损恢复' },
-  apply: { en: 'change', 'zh-cn': '变更' },
-  write: { en: 'writing', 'zh-cn': '写入' },
-  delete: { en: 'delete', 'zh-cn': '删除数据' },
-  drop: { en: 'drop', 'zh-cn': '删表' },
-  split: { en: 'split', 'zh-cn': '预切分' },
-  set: { en: 'setting changes', 'zh-cn': '修改配置' },
-} satisfies Record<string, Template>;
+  back: tr('service is back'),
+  repairs: tr('repair starts'),
+  repaired: tr('repair is done'),
+  blocked: tr('repair is blocked'),
+  low: tr('low on space'),
+  full: tr('full'),
+  starts: tr('{operation} starts'),
+  ends: tr('{operation} is done'),
+  scaleIn: tr('scale-in'),
+  scaleOut: tr('scale-out'),
+  evictLeader: tr('eviction'),
+  restart: tr('restart'),
+  recover: tr('unsafe recovery'),
+  apply: tr('change'),
+  write: tr('writing'),
+  delete: tr('delete'),
+  drop: tr('drop'),
+  split: tr('split'),
+  set: tr('setting changes'),
+};
 
 /** Steps of the slider between two events: at least so many where a curve changes, and so many where none does. */
 const [busySteps, quietSteps] = [6, 3];

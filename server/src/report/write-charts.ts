@@ -1,6 +1,6 @@
 /** The writes of a simulation over time: how much the cluster accepts, and which stores take it. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, tr } from '#core/base';
 import { printBytes, type SimulateResult } from '#core/model';
 import { lineChart } from './chart';
 import { heatMap } from './heat-map';
@@ -8,10 +8,10 @@ import { html, type Markup } from './markup';
 import { eventTicks, positionOf } from './time-axis';
 
 const messages = {
-  title: { en: 'Writes', 'zh-cn': '写入流量' },
-  offered: { en: 'Offered', 'zh-cn': '应用发出' },
-  written: { en: 'Accepted', 'zh-cn': '写入成功' },
-} satisfies Record<string, Template>;
+  title: tr('Writes'),
+  offered: tr('Offered'),
+  written: tr('Accepted'),
+};
 
 const curves = [
   { key: 'written', look: 'ok area' },

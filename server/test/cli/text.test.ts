@@ -86,7 +86,7 @@ describe('the language', () => {
 });
 
 describe('arguments', () => {
-  const about = { en: '', 'zh-cn': '' };
+  const about = { en: '' };
   const flags = [
     { name: 'all', type: 'switch', about },
     { name: 'top', type: 'number', about },

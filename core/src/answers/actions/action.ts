@@ -1,6 +1,6 @@
 /** What a step of a runbook is made of. An action's commands and its effect come from the same values. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { MasterKey } from './encryption/master-key';
 import type { Objects } from './kubectl-objects';
@@ -81,10 +81,9 @@ export interface Loss {
   readonly isNoted?: true;
 }
 
-const unknownOld: Template = {
-  en: 'The rollback needs the old value of {name}, which no file gives. Read it first with `{read}`, and set it back by hand.',
-  'zh-cn': '回退需要 {name} 的原值，但文件中没有。请先用 `{read}` 查询并记录，回退时手动改回。',
-};
+const unknownOld = tr(
+  'The rollback needs the old value of {name}, which no file gives. Read it first with `{read}`, and set it back by hand.',
+);
 
 /** The rollback of a value that is unknown. `read`: the statement or command that shows it. */
 export function toBeNoted(name: string, read: string): Loss {

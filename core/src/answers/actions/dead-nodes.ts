@@ -1,6 +1,6 @@
 /** How nodes whose machines are dead are replaced. Source: pingcap/tiup, Manager.ScaleIn, ScaleOut and DestroyTombstone. */
 
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Action } from './action';
 import { kubectl, podCommands, scaleCommand, workloadOf } from './kubectl';
 import { byNamespace, podName } from './pods';
@@ -8,12 +8,11 @@ import { destroys, idsOf, type NodeName, withRecovery } from './processes';
 import { shellWord } from './shell';
 import { removeNodes, scaleOutCommands } from './tiup';
 
-export const scaleOutEndsWithError: Template = {
-  en: 'If the machine of {id} is dead, scale-out starts the new nodes and then ends with an error there. Go on once they are Up.',
-  'zh-cn': '若 {id} 所在机器已宕机，scale-out 会在启动新节点后于该机器上报错。新节点变为 Up 后即可继续。',
-};
+export const scaleOutEndsWithError = tr(
+  'If the machine of {id} is dead, scale-out starts the new nodes and then ends with an error there. Go on once they are Up.',
+);
 
-const deleted: Template = { en: 'The nodes’ data is deleted.', 'zh-cn': '这些节点的数据将被删除。' };
+const deleted = tr('The nodes’ data is deleted.');
 
 /** Takes nodes out at once. A store that PD still counts needs `drainStores` instead. */
 export function dropNodes(nodes: readonly NodeName[]): Action {

@@ -1,6 +1,6 @@
 /** What kubectl does to the objects of TiDB Operator. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import { asObject, type JsonObject } from '../../input/formats/operator/json';
 import type { Json } from '../../input/schemas/operator/schema';
 import { components } from '../../input/schemas/operator/tidb-cluster';
@@ -12,17 +12,11 @@ import { type Secrets, SecretVariables } from './secret-variables';
 import { shellWord, wordOr } from './shell';
 
 const messages = {
-  missing: { en: 'Kubernetes has no {object}.', 'zh-cn': 'Kubernetes 中不存在 {object}。' },
-  exists: { en: 'Kubernetes has {object} already.', 'zh-cn': 'Kubernetes 中已存在 {object}。' },
-  hasPods: {
-    en: '{object} still has Pods, which must be scaled in first.',
-    'zh-cn': '{object} 仍有 Pod，须先缩容。',
-  },
-  claims: {
-    en: 'The volume claims of {name} are deleted, with the data on them.',
-    'zh-cn': '{name} 的 PVC 及其中的数据将被删除。',
-  },
-} satisfies Record<string, Template>;
+  missing: tr('Kubernetes has no {object}.'),
+  exists: tr('Kubernetes has {object} already.'),
+  hasPods: tr('{object} still has Pods, which must be scaled in first.'),
+  claims: tr('The volume claims of {name} are deleted, with the data on them.'),
+};
 
 /** The Pods of one description: a component of a TidbCluster, or a group of TiDB Operator v2. */
 export interface Workload {

@@ -3,7 +3,7 @@
  * of TiDB and of TiDB Operator v1.
  */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
 import { deleteClaims, kubectl, podCommands, scalePods, workloadOf } from './kubectl';
 import { partsOf } from './mysql';
@@ -14,21 +14,12 @@ import { checked, shellWord, wordOr } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
 
 const messages = {
-  members: {
-    en: 'The other members are removed, with the changes that only they had.',
-    'zh-cn': '其余成员将被移除，仅存在于其上的变更也会丢失。',
-  },
-  data: { en: 'PD’s settings and placement rules are lost.', 'zh-cn': 'PD 的配置和放置规则将丢失。' },
-  stores: {
-    en: 'PD forgets all stores until they start again.',
-    'zh-cn': '在 store 重新启动前，PD 中没有其记录。',
-  },
-  dead: { en: '{member} is down.', 'zh-cn': '{member} 已宕机。' },
-  notRebuilt: {
-    en: 'pd-recover needs a PD that has a leader.',
-    'zh-cn': 'pd-recover 需要 PD 已选出 leader。',
-  },
-} satisfies Record<string, Template>;
+  members: tr('The other members are removed, with the changes that only they had.'),
+  data: tr('PD’s settings and placement rules are lost.'),
+  stores: tr('PD forgets all stores until they start again.'),
+  dead: tr('{member} is down.'),
+  notRebuilt: tr('pd-recover needs a PD that has a leader.'),
+};
 
 /** `--from-old-member` of pd-recover. */
 export const fromOldMemberSince = 'v5.3.0';

@@ -1,6 +1,6 @@
 /** Actions on PD's placement rules. Each is one request, which PD takes whole or not at all. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
 import { type BatchStep, changeRules, type RuleChange } from '../../engines/placement/rules/change';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
@@ -10,9 +10,9 @@ import { pdChange, pdChangeFrom } from './pd-ctl';
 import { shellWord } from './shell';
 
 const messages = {
-  refused: { en: 'PD refuses the rules: {reason}.', 'zh-cn': 'PD 拒绝这些规则：{reason}。' },
-  off: { en: 'Placement rules are switched off in PD.', 'zh-cn': 'PD 未启用放置规则。' },
-} satisfies Record<string, Template>;
+  refused: tr('PD refuses the rules: {reason}.'),
+  off: tr('Placement rules are switched off in PD.'),
+};
 
 export function ruleKey({ groupId, id }: Rule): string {
   return `${groupId}/${id}`;

@@ -1,14 +1,11 @@
 /** Actions on PD's schedulers and on what it holds of a store. Source: tikv/pd tools/pd-ctl/pdctl/command. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { type Access, type Action, withEntry } from './action';
 import { pdChange, type StoreName, withStoreId } from './pd-ctl';
 import { shellWord } from './shell';
 
-const unknown: Template = {
-  en: 'The old value of {name} is unknown. Note it first.',
-  'zh-cn': '{name} 的原值未知，请事先记录。',
-};
+const unknown = tr('The old value of {name} is unknown. Note it first.');
 
 /** Commands that set the entry `name` of PD's state. */
 function setting(

@@ -1,6 +1,6 @@
 /** Actions on PD's settings and members. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { holdsSecret } from '../../base/secrets/in-tree';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseGoDuration } from '../../base/units/duration';
@@ -11,28 +11,14 @@ import { pdChange } from './pd-ctl';
 import { secretVariable, shellWord } from './shell';
 
 const messages = {
-  noCommand: {
-    en: 'pd-ctl cannot set {key}. Use PD’s HTTP API.',
-    'zh-cn': 'pd-ctl 无法设置 {key}，请使用 PD 的 HTTP API。',
-  },
-  range: {
-    en: 'PD takes {least} to {most} for {key}.',
-    'zh-cn': 'PD 要求 {key} 在 {least} 到 {most} 之间。',
-  },
-  deprecated: {
-    en: '{key} is deprecated, and cannot be changed in a running PD.',
-    'zh-cn': '{key} 已废弃，无法在运行中的 PD 上修改。',
-  },
-  own: {
-    en: 'PD derives {key} from the versions of the stores.',
-    'zh-cn': '{key} 由 PD 根据各 store 的版本自动确定。',
-  },
-  strict: {
-    en: 'With strictly-match-label, PD would refuse {store} at its next start: its labels are not the location labels.',
-    'zh-cn':
-      '开启 strictly-match-label 后，{store} 的标签与 location-labels 不一致，下次启动时会被 PD 拒绝。',
-  },
-} satisfies Record<string, Template>;
+  noCommand: tr('pd-ctl cannot set {key}. Use PD’s HTTP API.'),
+  range: tr('PD takes {least} to {most} for {key}.'),
+  deprecated: tr('{key} is deprecated, and cannot be changed in a running PD.'),
+  own: tr('PD derives {key} from the versions of the stores.'),
+  strict: tr(
+    'With strictly-match-label, PD would refuse {store} at its next start: its labels are not the location labels.',
+  ),
+};
 
 /**
  * `config set`, or its counterpart for the resource controller. A secret comes from a variable called after `secretName`.

@@ -1,6 +1,6 @@
 /** Actions that stop and start processes. Source: pingcap/tiup pkg/cluster/operation/action.go. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Node } from '../../model/description/nodes';
 import type { Access, Action, Applied, ClusterState, Recovery } from './action';
 import { podCommands, showPods } from './kubectl';
@@ -9,12 +9,9 @@ import { shellWord } from './shell';
 import { nodesFlag, tiupCommand } from './tiup';
 
 const messages = {
-  dead: { en: 'TiUP cannot reach {node}.', 'zh-cn': 'TiUP 无法连接 {node}。' },
-  noPd: {
-    en: '{node} does not start without a working PD.',
-    'zh-cn': 'PD 不可用时，{node} 无法启动。',
-  },
-} satisfies Record<string, Template>;
+  dead: tr('TiUP cannot reach {node}.'),
+  noPd: tr('{node} does not start without a working PD.'),
+};
 
 export type NodeName = Pick<Node, 'id' | 'role'>;
 

@@ -1,6 +1,6 @@
 /** A new cluster from a backup. Sources: the pages br-snapshot-manual of TiDB's docs and backup-restore-cr of TiDB Operator's. */
 
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Access, Action } from './action';
 import { kubectl } from './kubectl';
 import { tlsFlags } from './pd-ctl';
@@ -8,7 +8,7 @@ import { destroys } from './processes';
 import { wordOr } from './shell';
 import { tiupCommand } from './tiup';
 
-const writes: Template = { en: 'Writes after the backup are lost.', 'zh-cn': '备份之后的写入将丢失。' };
+const writes = tr('Writes after the backup are lost.');
 
 function onTiup(old: Access): string[] {
   const version = wordOr('VERSION', old.version);

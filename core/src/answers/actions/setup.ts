@@ -1,6 +1,6 @@
 /** What stands above commands: the names that they use, and the shell functions that they call. */
 
-import type { Language, Template } from '../../base/messages/message';
+import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { Access } from './action';
 import { pdCtlOf } from './pd-ctl';
@@ -8,25 +8,13 @@ import { atPod, podName } from './pods';
 import { hostPort, shellWord } from './shell';
 
 const messages = {
-  pd: { en: 'pd-ctl that fails when PD refuses', 'zh-cn': '调用 pd-ctl，PD 拒绝时返回失败' },
-  storeId: {
-    en: 'the IDs of the stores at these addresses, or a word that PD refuses',
-    'zh-cn': '输出这些地址上 store 的 ID；找不到时输出一个会被 PD 拒绝的值',
-  },
-  noStore: { en: 'PD did not list a store at each of:', 'zh-cn': 'PD 未列出以下全部地址的 store：' },
-  mustShow: {
-    en: 'prints its input, and fails unless a line matches',
-    'zh-cn': '原样输出，没有匹配的行时返回失败',
-  },
-  jsonText: {
-    en: 'escapes a text for a string of JSON or YAML',
-    'zh-cn': '将文本转义为 JSON 或 YAML 字符串的内容',
-  },
-  clusterName: {
-    en: 'set it as in tiup cluster list, or give regionwise --cluster-name',
-    'zh-cn': '请设为 tiup cluster list 中的名称，或使用 --cluster-name',
-  },
-} satisfies Record<string, Template>;
+  pd: tr('pd-ctl that fails when PD refuses'),
+  storeId: tr('the IDs of the stores at these addresses, or a word that PD refuses'),
+  noStore: tr('PD did not list a store at each of:'),
+  mustShow: tr('prints its input, and fails unless a line matches'),
+  jsonText: tr('escapes a text for a string of JSON or YAML'),
+  clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
+};
 
 /** Commands that reach the cluster in one way. */
 export interface Block {
@@ -46,7 +34,7 @@ const helpers: Readonly<
       // A Pod's address is its name with that of its Service.
       String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
       '  END { if (found == count) { print ids; exit }',
-      `    print "${messages.noStore[language]}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
+      `    print "${translate(messages.noStore, language)}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
     ],
   },
   // pd-ctl exits with 0 when PD refuses or is not there. It prints "Success" or the JSON of a reply only with status 200.
@@ -89,7 +77,7 @@ function definitionsOf({ commands, access }: Block, language: Language): Map<str
   for (const [name, { about, body }] of Object.entries(helpers)) {
     if (!calls(texts, name)) continue;
     const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
-    const text = [`${name}() { # ${about[language]}`, ...lines, '}'].join('\n');
+    const text = [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
     functions.unshift([name, text]);
     texts.push(text);
   }
@@ -110,7 +98,7 @@ function variableLine(
   const member = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
   const value = name === 'PD' ? member : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
-  const hint = name === 'CLUSTER' && platform === 'tiup' ? messages.clusterName[language] : '';
+  const hint = name === 'CLUSTER' && platform === 'tiup' ? translate(messages.clusterName, language) : '';
   return `export ${name}="\${${name}:?${hint}}"`;
 }
 

@@ -1,16 +1,13 @@
 /** Actions in SQL. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { PolicyTarget } from '../../input/cluster/placement';
 import { type Action, toBeNoted, withEntry } from './action';
 import { mysql, mysqlAsWritten } from './mysql';
 
 const messages = {
-  inUse: {
-    en: 'TiDB does not drop the policy {name} while {target} has it.',
-    'zh-cn': '{target} 仍在使用放置策略 {name}，TiDB 不允许删除。',
-  },
-} satisfies Record<string, Template>;
+  inUse: tr('TiDB does not drop the policy {name} while {target} has it.'),
+};
 
 /** A name in SQL: `db.table` with each part in backticks. Without `parts`, the name is split at its dots. */
 function sqlName(name: string, parts: readonly string[] = name.split('.')): string {

@@ -1,16 +1,13 @@
 /** `tiup cluster tls`. Source: pingcap/tiup, `Manager.TLS`, `checkTLSEnv` and `buildTLSTask`. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Action } from './action';
 import { started } from './encryption/starts';
 import { deadNode, edited, tiupCommand } from './tiup';
 
 export const tlsField = { owner: 'global', key: 'enable_tls' } as const;
 
-const severalMembers: Template = {
-  en: 'TiUP switches TLS only while PD has one member, and it has {count}.',
-  'zh-cn': 'TiUP 只能在 PD 仅有一个成员时切换 TLS，而当前有 {count} 个。',
-};
+const severalMembers = tr('TiUP switches TLS only while PD has one member, and it has {count}.');
 
 /** Writes the certificates and all configurations, stops the whole cluster, and starts it again. `written`: `enable_tls` afterwards. */
 export function switchTls(hasTls: boolean, written: string | undefined): Action {

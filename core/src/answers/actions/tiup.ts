@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { secretsIn, spansAsWritten } from '../../base/secrets/in-tree';
 import { replaced } from '../../base/secrets/patterns/span';
@@ -22,52 +22,24 @@ import { hostPort, shellWord, wordOr } from './shell';
 import { type StoredTopology, withoutServers, withServers } from './stored-topology';
 
 const messages = {
-  dead: {
-    en: '{node} is down. TiUP must reach every machine before it restarts anything, whatever -R or -N say.',
-    'zh-cn': '{node} 已宕机。无论是否指定 -R 或 -N，TiUP 都必须先连通所有机器才会开始重启。',
-  },
-  unhealthy: {
-    en: 'PD takes no new member while the member {node} is down.',
-    'zh-cn': '成员 {node} 宕机期间，PD 不接受新成员加入。',
-  },
-  taken: { en: 'TiUP still has a node {node}.', 'zh-cn': 'TiUP 中仍有节点 {node}。' },
-  pruned: {
-    en: 'The data directories of the pruned nodes are deleted.',
-    'zh-cn': '被清理节点的数据目录将被删除。',
-  },
-  tombstone: {
-    en: 'PD keeps a store only while it is Offline, and never takes back a Tombstone.',
-    'zh-cn': 'PD 只能撤销仍处于 Offline 的 store 的下线，Tombstone 无法恢复。',
-  },
-  unreachable: {
-    en: 'TiUP cannot deploy {node} again while its machine does not answer.',
-    'zh-cn': '机器恢复之前，TiUP 无法重新部署 {node}。',
-  },
-  upgraded: { en: 'TiDB has no downgrade.', 'zh-cn': 'TiDB 不支持降级。' },
-} satisfies Record<string, Template>;
+  dead: tr(
+    '{node} is down. TiUP must reach every machine before it restarts anything, whatever -R or -N say.',
+  ),
+  unhealthy: tr('PD takes no new member while the member {node} is down.'),
+  taken: tr('TiUP still has a node {node}.'),
+  pruned: tr('The data directories of the pruned nodes are deleted.'),
+  tombstone: tr('PD keeps a store only while it is Offline, and never takes back a Tombstone.'),
+  unreachable: tr('TiUP cannot deploy {node} again while its machine does not answer.'),
+  upgraded: tr('TiDB has no downgrade.'),
+};
 
 /** What a scale-in deletes that no other node has. */
 const losses: Partial<Record<Role, Template>> = {
-  monitoring: {
-    en: 'Prometheus’s history is deleted. Copy its data directory first.',
-    'zh-cn': 'Prometheus 的历史数据将被删除，请先备份其数据目录。',
-  },
-  grafana: {
-    en: 'Grafana’s own dashboards and users are deleted. Export them first.',
-    'zh-cn': 'Grafana 中自建的面板和用户将被删除，请先导出。',
-  },
-  alertmanager: {
-    en: 'Alertmanager’s silences on this node are deleted.',
-    'zh-cn': '此节点上 Alertmanager 的静默规则将被删除。',
-  },
-  pump: {
-    en: 'The binlogs on this Pump are lost. Let Drainer read them first.',
-    'zh-cn': '此 Pump 上的 binlog 将丢失，请先等 Drainer 消费完。',
-  },
-  drainer: {
-    en: 'This Drainer’s replication ends. Note its checkpoint first.',
-    'zh-cn': '此 Drainer 的同步将终止，请先记录其 checkpoint。',
-  },
+  monitoring: tr('Prometheus’s history is deleted. Copy its data directory first.'),
+  grafana: tr('Grafana’s own dashboards and users are deleted. Export them first.'),
+  alertmanager: tr('Alertmanager’s silences on this node are deleted.'),
+  pump: tr('The binlogs on this Pump are lost. Let Drainer read them first.'),
+  drainer: tr('This Drainer’s replication ends. Note its checkpoint first.'),
 };
 
 /** TiUP stops these only when they are Tombstone and it is told to prune. */

@@ -4,7 +4,7 @@
  */
 
 import { atLeast } from '../../base/facts/versions';
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
 import { kubectl } from './kubectl';
 import { pdChange, pdRead, type StoreName, storeIds, tlsFlags } from './pd-ctl';
@@ -13,15 +13,12 @@ import { destroys, isRunning, pdServes, withRecovery } from './processes';
 import { hostPort, shellWord, wordOr } from './shell';
 
 const messages = {
-  writes: {
-    en: 'Writes that only the lost stores had are gone.',
-    'zh-cn': '仅存在于已损坏 store 上的写入将丢失。',
-  },
-  noPd: { en: 'PD has no leader.', 'zh-cn': 'PD 没有 leader。' },
-  unknown: { en: 'PD does not know the store {store}.', 'zh-cn': 'PD 中没有 store {store}。' },
-  silent: { en: 'PD would wait in vain for {store}.', 'zh-cn': 'PD 会一直等待 {store} 的上报。' },
-  running: { en: '{store} is still running.', 'zh-cn': '{store} 仍在运行。' },
-} satisfies Record<string, Template>;
+  writes: tr('Writes that only the lost stores had are gone.'),
+  noPd: tr('PD has no leader.'),
+  unknown: tr('PD does not know the store {store}.'),
+  silent: tr('PD would wait in vain for {store}.'),
+  running: tr('{store} is still running.'),
+};
 
 export const autoDetectSince = 'v6.3.0';
 

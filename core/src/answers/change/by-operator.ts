@@ -2,7 +2,7 @@
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, asSequence } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -18,132 +18,78 @@ import { counterpart, type Manifest, manifestsOf } from './difference/manifests'
 import { podsOf } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';
 
-const itsReason = { en: '{problem}', 'zh-cn': '{problem}' };
+const itsReason = tr('{problem}');
 
 const refusals = {
   volumes: {
     reason: itsReason,
-    instead: {
-      en: 'Keep the volumes and their order; only grow them or append at the end. Smaller ones need a new group of Pods.',
-      'zh-cn': '保持现有卷及其顺序，只能扩容或在末尾追加。如需更小的卷，请新建一组 Pod。',
-    },
+    instead: tr(
+      'Keep the volumes and their order; only grow them or append at the end. Smaller ones need a new group of Pods.',
+    ),
   },
   manifest: {
     reason: itsReason,
-    instead: {
-      en: 'Keep it as it is. Only a new group of Pods or a new cluster can have the new value.',
-      'zh-cn': '保持不变。新值只能用于新的一组 Pod 或新集群。',
-    },
+    instead: tr('Keep it as it is. Only a new group of Pods or a new cluster can have the new value.'),
   },
   resizing: {
-    reason: {
-      en: 'The volumes of {subject} are being resized, and a scale-in would stop that.',
-      'zh-cn': '{subject} 的存储卷正在扩容，缩容会使其中断。',
-    },
-    instead: {
-      en: 'Wait until all volume claims have their new size, then scale in.',
-      'zh-cn': '请等所有 PVC 扩容完成后再缩容。',
-    },
+    reason: tr('The volumes of {subject} are being resized, and a scale-in would stop that.'),
+    instead: tr('Wait until all volume claims have their new size, then scale in.'),
   },
   tls: {
-    reason: {
-      en: 'A rolling restart cannot switch TLS between the components: restarted Pods could not talk to the others.',
-      'zh-cn': '无法通过滚动重启切换组件间 TLS：已重启的 Pod 将无法与其余 Pod 通信。',
-    },
-    instead: {
-      en: 'Create a new cluster with it and bring the data over. Or follow “Enable TLS between TiDB Components” in TiDB Operator’s manual by hand, in a maintenance window: PD’s peer URLs must change too.',
-      'zh-cn':
-        '请用新设置创建集群并迁移数据；或在维护窗口内参照 TiDB Operator 文档“为 TiDB 组件间开启 TLS”手动切换，PD 的 peer URL 也须一并修改。',
-    },
+    reason: tr(
+      'A rolling restart cannot switch TLS between the components: restarted Pods could not talk to the others.',
+    ),
+    instead: tr(
+      'Create a new cluster with it and bring the data over. Or follow “Enable TLS between TiDB Components” in TiDB Operator’s manual by hand, in a maintenance window: PD’s peer URLs must change too.',
+    ),
   },
   suspended: {
-    reason: {
-      en: 'suspendAction stops all Pods of a component at once.',
-      'zh-cn': 'suspendAction 会同时停止组件的全部 Pod。',
-    },
-    instead: {
-      en: 'Do it by hand in a maintenance window, as a change of its own.',
-      'zh-cn': '请在维护窗口内单独手动执行。',
-    },
+    reason: tr('suspendAction stops all Pods of a component at once.'),
+    instead: tr('Do it by hand in a maintenance window, as a change of its own.'),
   },
   slots: {
-    reason: {
-      en: 'Regionwise does not plan with delete-slots, so its steps would be about the wrong Pods.',
-      'zh-cn': 'Regionwise 不支持 delete-slots，生成的步骤会针对错误的 Pod。',
-    },
-    instead: {
-      en: 'Compare without the annotation to see whether the rest has room. Then change it and replicas in one patch.',
-      'zh-cn': '先去掉该注解进行比较，确认剩余节点容量足够；再在同一个 patch 中修改该注解与 replicas。',
-    },
+    reason: tr('Regionwise does not plan with delete-slots, so its steps would be about the wrong Pods.'),
+    instead: tr(
+      'Compare without the annotation to see whether the rest has room. Then change it and replicas in one patch.',
+    ),
   },
   zones: {
-    reason: {
-      en: 'The Pods of {subject} may now run only in {zones}. A Pod whose volume is in another zone would stay Pending after its restart.',
-      'zh-cn': '{subject} 的 Pod 将只能运行在 {zones}。存储卷位于其他可用区的 Pod 重启后会一直处于 Pending。',
-    },
-    instead: {
-      en: 'Add a new group of Pods there (a second TidbCluster, or a new group), then scale this one in.',
-      'zh-cn': '请在目标可用区新建一组 Pod（第二个 TidbCluster 或新的 Group），再将这一组缩容。',
-    },
+    reason: tr(
+      'The Pods of {subject} may now run only in {zones}. A Pod whose volume is in another zone would stay Pending after its restart.',
+    ),
+    instead: tr(
+      'Add a new group of Pods there (a second TidbCluster, or a new group), then scale this one in.',
+    ),
   },
   pdGroup: {
-    reason: {
-      en: 'TiDB Operator v2.0 fails on a cluster with two PDGroups, so one cannot take over from another.',
-      'zh-cn': 'TiDB Operator v2.0 不支持一个集群有两个 PDGroup，因此无法用一个替换另一个。',
-    },
-    instead: {
-      en: 'Keep the PDGroup and its name, and change its fields.',
-      'zh-cn': '请保留现有 PDGroup 及其名称，直接修改其字段。',
-    },
+    reason: tr(
+      'TiDB Operator v2.0 fails on a cluster with two PDGroups, so one cannot take over from another.',
+    ),
+    instead: tr('Keep the PDGroup and its name, and change its fields.'),
   },
   pdMode: {
-    reason: {
-      en: 'TiDB Operator v2.0 takes the mode of PD only when the PDGroup is created.',
-      'zh-cn': 'TiDB Operator v2.0 只允许在创建 PDGroup 时设置 PD 的 mode。',
-    },
-    instead: {
-      en: 'Keep it as it is, or create a new cluster with the new mode.',
-      'zh-cn': '请保持不变，或用新的 mode 创建集群。',
-    },
+    reason: tr('TiDB Operator v2.0 takes the mode of PD only when the PDGroup is created.'),
+    instead: tr('Keep it as it is, or create a new cluster with the new mode.'),
   },
   noCluster: {
-    reason: {
-      en: 'Only the new files have the Cluster {subject}, so what changes in it is unknown.',
-      'zh-cn': '只有新文件包含 Cluster {subject}，无法得知其中的变更。',
-    },
-    instead: {
-      en: 'Add it to the old files. `kubectl get cluster {subject} -o yaml` prints it.',
-      'zh-cn': '请将其加入旧文件，可用 `kubectl get cluster {subject} -o yaml` 导出。',
-    },
+    reason: tr('Only the new files have the Cluster {subject}, so what changes in it is unknown.'),
+    instead: tr('Add it to the old files. `kubectl get cluster {subject} -o yaml` prints it.'),
   },
   paused: {
-    reason: {
-      en: 'The operator changes no Pods while the cluster is paused, so the steps would not end.',
-      'zh-cn': '集群处于 paused 状态时 Operator 不会变更 Pod，各步骤无法完成。',
-    },
-    instead: {
-      en: 'Change paused on its own, and make the other changes while it is false.',
-      'zh-cn': '请单独修改 paused，并在其为 false 时执行其他变更。',
-    },
+    reason: tr('The operator changes no Pods while the cluster is paused, so the steps would not end.'),
+    instead: tr('Change paused on its own, and make the other changes while it is false.'),
   },
 } satisfies Record<string, RefusalKind>;
 
 const risks = {
-  webhook: {
-    en: 'If TiDB Operator’s webhook is on, it refuses a new [{section}] in the manifest. Then leave that out: what pd-ctl sets is in force.',
-    'zh-cn':
-      '若开启了 TiDB Operator 的 webhook，它会拒绝清单中 [{section}] 的修改。此时不必写入清单：以 pd-ctl 设置的值为准。',
-  },
-  bound: {
-    en: 'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
-    'zh-cn':
-      '存储卷不会随 Pod 迁移。若新的 {key} 排除了存储卷所在的 Node 或可用区，{subject} 的 Pod 会一直处于 Pending。',
-  },
-  storageClass: {
-    en: 'A new storageClassName applies to new volumes. The data is not moved to other storage.',
-    'zh-cn': '新的 storageClassName 只对新建的卷生效，已有数据不会迁移到其他存储。',
-  },
-} satisfies Record<string, Template>;
+  webhook: tr(
+    'If TiDB Operator’s webhook is on, it refuses a new [{section}] in the manifest. Then leave that out: what pd-ctl sets is in force.',
+  ),
+  bound: tr(
+    'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
+  ),
+  storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
+};
 
 /** Findings of an update that the order of the steps takes care of. */
 const handled = /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;

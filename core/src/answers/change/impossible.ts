@@ -2,6 +2,7 @@
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import { domainOf } from '../../model/description/nodes';
 import { outageWords } from '../survive/outage-first';
 import { outageNow } from '../survive/outage-now';
@@ -16,96 +17,58 @@ import { isPin } from './tiup';
 
 const refusals = {
   downgrade: {
-    reason: {
-      en: '{to} is older than {from}, and TiDB supports no downgrade.',
-      'zh-cn': '{to} 低于 {from}，而 TiDB 不支持降级。',
-    },
-    instead: {
-      en: 'Stay at {from}, or create a new cluster of {to} and fill it from an export, or from a backup of that version.',
-      'zh-cn': '保持 {from}；或新建 {to} 集群，通过导出的数据或该版本的备份恢复。',
-    },
+    reason: tr('{to} is older than {from}, and TiDB supports no downgrade.'),
+    instead: tr(
+      'Stay at {from}, or create a new cluster of {to} and fill it from an export, or from a backup of that version.',
+    ),
   },
   immutable: {
-    reason: {
-      en: 'TiUP refuses to change {subject} of a deployed cluster.',
-      'zh-cn': 'TiUP 不允许修改已部署集群的 {subject}。',
-    },
-    instead: {
-      en: 'Keep it. Set directories on single instances, which are then scaled in and out. Versions have tiup cluster upgrade.',
-      'zh-cn': '保持不变。目录可在单个实例上修改（先缩容再扩容）；版本请用 tiup cluster upgrade。',
-    },
+    reason: tr('TiUP refuses to change {subject} of a deployed cluster.'),
+    instead: tr(
+      'Keep it. Set directories on single instances, which are then scaled in and out. Versions have tiup cluster upgrade.',
+    ),
   },
   pdMode: {
-    reason: {
-      en: 'A change of pd_mode is an outage: there are no timestamps from PD’s restart until their new source is up.',
-      'zh-cn': '修改 pd_mode 会导致服务中断：从 PD 重启到新的时间戳服务就绪之前无法获取时间戳。',
-    },
-    instead: {
-      en: 'Do it by hand in a maintenance window: reload only PD, and scale the TSO nodes at once. Restart nothing else meanwhile.',
-      'zh-cn': '请在维护窗口手动操作：只 reload PD，随即扩缩容 TSO 节点，期间不要重启其他组件。',
-    },
+    reason: tr(
+      'A change of pd_mode is an outage: there are no timestamps from PD’s restart until their new source is up.',
+    ),
+    instead: tr(
+      'Do it by hand in a maintenance window: reload only PD, and scale the TSO nodes at once. Restart nothing else meanwhile.',
+    ),
   },
   oldTiflash: {
-    reason: {
-      en: 'TiFlash cannot be upgraded online from a version before v5.3.',
-      'zh-cn': 'v5.3 之前的 TiFlash 不支持在线升级。',
-    },
-    instead: {
-      en: 'Do it by hand in a maintenance window: stop TiFlash, upgrade with --offline, then reload the cluster.',
-      'zh-cn': '请在维护窗口手动操作：停止 TiFlash，使用 --offline 升级，再 reload 集群。',
-    },
+    reason: tr('TiFlash cannot be upgraded online from a version before v5.3.'),
+    instead: tr(
+      'Do it by hand in a maintenance window: stop TiFlash, upgrade with --offline, then reload the cluster.',
+    ),
   },
   rulesOff: {
-    reason: {
-      en: 'PD does not switch placement rules off while TiFlash is in the cluster.',
-      'zh-cn': '集群中存在 TiFlash 时，PD 不允许关闭放置规则。',
-    },
-    instead: {
-      en: 'Keep them on, or remove TiFlash first, as a change of its own.',
-      'zh-cn': '保持开启，或先单独移除 TiFlash。',
-    },
+    reason: tr('PD does not switch placement rules off while TiFlash is in the cluster.'),
+    instead: tr('Keep them on, or remove TiFlash first, as a change of its own.'),
   },
   last: {
-    reason: {
-      en: 'No {subject} would be left at some point, so the cluster would stop.',
-      'zh-cn': '过程中将没有任何 {subject}，集群会停止服务。',
-    },
-    instead: {
-      en: 'Keep one, or add new ones at other addresses. They join first, and the old ones then leave one by one.',
-      'zh-cn': '至少保留一个，或在其他地址新增节点：新节点先加入，旧节点再逐个移除。',
-    },
+    reason: tr('No {subject} would be left at some point, so the cluster would stop.'),
+    instead: tr(
+      'Keep one, or add new ones at other addresses. They join first, and the old ones then leave one by one.',
+    ),
   },
   stores: {
-    reason: {
-      en: '{count} TiKV cannot hold {replicas} replicas. PD refuses the scale-in, or the copies stay missing.',
-      'zh-cn': '{count} 个 TiKV 无法容纳 {replicas} 个副本：PD 会拒绝缩容，或副本始终不足。',
-    },
-    instead: {
-      en: 'Keep or add stores until there are {replicas}, or lower max-replicas.',
-      'zh-cn': '保留或扩容到至少 {replicas} 个 store，或调低 max-replicas。',
-    },
+    reason: tr(
+      '{count} TiKV cannot hold {replicas} replicas. PD refuses the scale-in, or the copies stay missing.',
+    ),
+    instead: tr('Keep or add stores until there are {replicas}, or lower max-replicas.'),
   },
   domains: {
-    reason: {
-      en: 'isolation-level {subject} allows one copy in each {subject}, and there would be {count} for {replicas} replicas.',
-      'zh-cn':
-        'isolation-level 为 {subject}，每个 {subject} 只能放一个副本，而 {replicas} 个副本只有 {count} 个 {subject} 可用。',
-    },
-    instead: {
-      en: 'Keep or add stores in another {subject}, or choose a finer isolation-level.',
-      'zh-cn': '在其他 {subject} 保留或新增 store，或改用更细的 isolation-level。',
-    },
+    reason: tr(
+      'isolation-level {subject} allows one copy in each {subject}, and there would be {count} for {replicas} replicas.',
+    ),
+    instead: tr('Keep or add stores in another {subject}, or choose a finer isolation-level.'),
   },
   outage: {
-    reason: {
-      en: '{cause} No change is safe before the service is back.',
-      'zh-cn': '{cause}服务恢复之前，任何变更都不安全。',
-    },
-    instead: {
-      en: 'Bring back what can still start, and scale in nothing. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then take new dumps.',
-      'zh-cn':
-        '请先恢复仍能启动的节点，不要缩容。若节点确定无法再启动，请按 `regionwise why` 给出的步骤恢复，然后重新获取转储。',
-    },
+    reason: tr('{cause} No change is safe before the service is back.'),
+    instead: tr(
+      'Bring back what can still start, and scale in nothing. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then take new dumps.',
+    ),
   },
 } satisfies Record<string, RefusalKind>;
 

@@ -1,7 +1,7 @@
 /** Each step patches only its own fields: `kubectl apply` of the whole file would start all steps at once. */
 
 import { groupBy } from '../../base/collections/maps';
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -36,28 +36,16 @@ export interface Pods extends Workload {
 const irreversible: readonly (readonly [(change: ManifestChange) => boolean, Template])[] = [
   [
     ({ what, path }) => what === 'volumes' && !path.includes('limits'),
-    {
-      en: 'The volumes of {object} cannot shrink or be taken out again.',
-      'zh-cn': '{object} 的存储卷无法再缩小或移除。',
-    },
+    tr('The volumes of {object} cannot shrink or be taken out again.'),
   ],
   [
     ({ what, path }) => what === 'version' && !path.includes('baseImage'),
-    { en: '{object} cannot go back to its old version.', 'zh-cn': '{object} 无法降级到原版本。' },
+    tr('{object} cannot go back to its old version.'),
   ],
-  [
-    ({ path }) => path[0] === 'bootstrapSQL',
-    {
-      en: 'bootstrapSQL cannot be added to {object} again.',
-      'zh-cn': '无法再向 {object} 添加 bootstrapSQL。',
-    },
-  ],
+  [({ path }) => path[0] === 'bootstrapSQL', tr('bootstrapSQL cannot be added to {object} again.')],
 ];
 
-const monitorData: Template = {
-  en: '{object} is deleted. Its metrics are lost unless they are on a persistent volume.',
-  'zh-cn': '{object} 将被删除。未保存在持久卷上的监控数据会丢失。',
-};
+const monitorData = tr('{object} is deleted. Its metrics are lost unless they are on a persistent volume.');
 
 function setsOf(object: Manifest): Pods[] {
   return object.sets.map((set) => ({

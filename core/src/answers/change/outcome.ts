@@ -1,6 +1,6 @@
 /** The conditions of `change`'s verdict. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/description/fill';
 import { type ChangeStep, interrupts } from '../../model/results/change-result';
@@ -13,26 +13,17 @@ import { apiAssumptions } from './procedures/api-version';
 import type { Runbook } from './runbook';
 
 const messages = {
-  nothing: { en: 'Nothing to do', 'zh-cn': '无需变更' },
-  online: { en: '{verdict}, no downtime', 'zh-cn': '{verdict}，服务不中断' },
-  downtime: { en: '{verdict}, with downtime in step {n}', 'zh-cn': '{verdict}，第 {n} 步服务中断' },
-  deletes: { en: '{verdict}; step {n} deletes data', 'zh-cn': '{verdict}；第 {n} 步会删除数据' },
-  final: { en: '{verdict}; step {n} has no rollback', 'zh-cn': '{verdict}；第 {n} 步无法回退' },
-  noted: {
-    en: '{verdict}; note the old values before step {n}',
-    'zh-cn': '{verdict}；第 {n} 步之前请先记录原值',
-  },
-  risks: { en: '{verdict}; read the risks first', 'zh-cn': '{verdict}；请先阅读风险' },
-  unclassified: {
-    en: '{verdict}, if {keys} can change like this: that is unknown',
-    'zh-cn': '{verdict}（前提是 {keys} 可以这样修改：这一点未知）',
-  },
-  unclassifiedShort: { en: 'It is unknown how {keys} can change', 'zh-cn': '{keys} 的修改方式未知' },
-  room: {
-    en: '{verdict}, if the data fits: the disk usage is unknown',
-    'zh-cn': '{verdict}（前提是数据放得下：磁盘使用率未知）',
-  },
-} satisfies Record<string, Template>;
+  nothing: tr('Nothing to do'),
+  online: tr('{verdict}, no downtime'),
+  downtime: tr('{verdict}, with downtime in step {n}'),
+  deletes: tr('{verdict}; step {n} deletes data'),
+  final: tr('{verdict}; step {n} has no rollback'),
+  noted: tr('{verdict}; note the old values before step {n}'),
+  risks: tr('{verdict}; read the risks first'),
+  unclassified: tr('{verdict}, if {keys} can change like this: that is unknown'),
+  unclassifiedShort: tr('It is unknown how {keys} can change'),
+  room: tr('{verdict}, if the data fits: the disk usage is unknown'),
+};
 
 /** `verdict`: the steps and their time, or that the change is refused. */
 export function changeOutcome(

@@ -1,6 +1,7 @@
 /** From today's cluster and the wanted one to a runbook that has been played. */
 
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr, translate } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
@@ -31,19 +32,15 @@ import { judgingSurvival } from './survival';
 import { judgeSimulation } from './unsafe';
 
 const messages = {
-  nothing: {
-    en: 'Nothing to do: both describe the same cluster.',
-    'zh-cn': '无需操作：两者描述的集群相同。',
-  },
-  one: { en: '1 step, about {time}', 'zh-cn': '共 1 步，约 {time}' },
-  several: { en: '{count} steps, about {time}', 'zh-cn': '共 {count} 步，约 {time}' },
-  refused: { en: 'No safe way', 'zh-cn': '没有安全的执行方式' },
-  summary: { en: '{verdict}. The new file {phrases}.', 'zh-cn': '{verdict}。此变更：{phrases}。' },
-  times: {
-    en: 'Queries do not slow the moves and restarts in the simulation. The ranges, and the minutes for running commands, are estimates.',
-    'zh-cn': '模拟时不考虑业务负载对数据迁移与重启速度的影响。时间范围及执行命令所需的分钟数为估计值。',
-  },
-} satisfies Record<string, Template>;
+  nothing: tr('Nothing to do: both describe the same cluster.'),
+  one: tr('1 step, about {time}'),
+  several: tr('{count} steps, about {time}'),
+  refused: tr('No safe way'),
+  summary: tr('{verdict}. The new file {phrases}.'),
+  times: tr(
+    'Queries do not slow the moves and restarts in the simulation. The ranges, and the minutes for running commands, are estimates.',
+  ),
+};
 
 /** A step that takes longer counts as one that never ends. */
 const horizonMs = 2 * 365 * 86_400_000;
@@ -132,7 +129,7 @@ function resultOf(
   });
   const phrases = phrasesOf(book.difference, language)
     .map(({ text }) => text)
-    .join(language === 'en' ? ', ' : '，');
+    .join(punctuation(language).clause);
   const summary =
     ok && steps.length === 0
       ? message(messages.nothing)
@@ -160,6 +157,6 @@ function resultOf(
       lines: linesOf([at]),
     })),
     risks: ok ? [...new Set(book.risks.map((risk) => render(risk, language)))] : [],
-    assumptions: ending === undefined ? [] : [...assumptionsOf(ending), messages.times[language]],
+    assumptions: ending === undefined ? [] : [...assumptionsOf(ending), translate(messages.times, language)],
   };
 }

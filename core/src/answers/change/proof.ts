@@ -1,5 +1,6 @@
 /** Whether the actions of a plan lead to the wanted cluster. What they leave over is refused as not planned. */
 
+import { tr } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../engines/placement/store/label';
@@ -17,14 +18,8 @@ import type { RefusalKind, Runbook } from './runbook';
 import { ruleTexts, sqlEntries, writtenRules } from './state';
 
 const notPlanned: RefusalKind = {
-  reason: {
-    en: 'Not planned: Regionwise knows no safe procedure for {subject}.',
-    'zh-cn': '未纳入计划：Regionwise 没有变更 {subject} 的安全步骤。',
-  },
-  instead: {
-    en: 'Leave it out of this change, and do it by hand from TiDB’s documentation.',
-    'zh-cn': '请将其从本次变更中移除，并参照 TiDB 文档手动完成。',
-  },
+  reason: tr('Not planned: Regionwise knows no safe procedure for {subject}.'),
+  instead: tr('Leave it out of this change, and do it by hand from TiDB’s documentation.'),
 };
 
 /** Reads a topology as TiUP would. */

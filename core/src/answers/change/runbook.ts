@@ -7,6 +7,7 @@ import {
   message,
   render,
   type Template,
+  tr,
 } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
@@ -102,17 +103,13 @@ export interface Refusal {
 /** Adds the steps or the refusals for one kind of difference, if there is any. */
 export type Phase = (book: Runbook) => void;
 
-export const allHealthy: Template = {
-  en: 'All nodes that stay are Up, and no Region lacks a copy (pd-ctl region check miss-peer, down-peer).',
-  'zh-cn': '所有保留的节点均为 Up，且没有 Region 缺副本（pd-ctl region check miss-peer、down-peer）。',
-};
+export const allHealthy = tr(
+  'All nodes that stay are Up, and no Region lacks a copy (pd-ctl region check miss-peer, down-peer).',
+);
 
 export const refusedCommand: RefusalKind = {
-  reason: { en: '{problem}', 'zh-cn': '{problem}' },
-  instead: {
-    en: 'Correct that first, as a change of its own, or leave this part out.',
-    'zh-cn': '请先单独解决该问题，或将这部分从本次变更中移除。',
-  },
+  reason: tr('{problem}'),
+  instead: tr('Correct that first, as a change of its own, or leave this part out.'),
 };
 
 export class Runbook {

@@ -1,6 +1,6 @@
 /** A step with what the simulator made of it. */
 import { assumedFill } from '../../base/facts/assumed-fill';
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { Interval } from '../../base/units/quantity';
@@ -18,29 +18,17 @@ import { bottleneckOf } from '../simulate/operations';
 import type { Draft, WrittenStep } from './runbook';
 
 const templates = {
-  commands: { en: 'the commands themselves', 'zh-cn': '命令本身的执行时间' },
+  commands: tr('the commands themselves'),
 
-  serves: { en: 'All Regions keep serving.', 'zh-cn': '所有 Region 持续可用。' },
-  unavailable: {
-    en: 'Up to {share} of the Regions are unavailable.',
-    'zh-cn': '最多 {share} 的 Region 不可用。',
-  },
-  stops: {
-    en: 'The cluster stops while PD or TiDB restarts: there are too few to spare one.',
-    'zh-cn': 'PD 或 TiDB 重启期间集群停止服务：其数量不足以容忍一个离线。',
-  },
-  connections: {
-    en: 'Connections to each TiDB server break once.',
-    'zh-cn': '每个 TiDB server 上的连接会断开一次。',
-  },
-  degraded: {
-    en: 'Up to {share} of the Regions are one copy short.',
-    'zh-cn': '最多 {share} 的 Region 少一个副本。',
-  },
-  leaders: { en: '{share} of the leaders move.', 'zh-cn': '迁移 {share} 的 leader。' },
-  bytes: { en: '{bytes} are copied.', 'zh-cn': '复制 {bytes} 数据。' },
-  fill: { en: 'The fullest TiKV disk ends at {share}.', 'zh-cn': '结束时 TiKV 磁盘使用率最高为 {share}。' },
-} satisfies Record<string, Template>;
+  serves: tr('All Regions keep serving.'),
+  unavailable: tr('Up to {share} of the Regions are unavailable.'),
+  stops: tr('The cluster stops while PD or TiDB restarts: there are too few to spare one.'),
+  connections: tr('Connections to each TiDB server break once.'),
+  degraded: tr('Up to {share} of the Regions are one copy short.'),
+  leaders: tr('{share} of the leaders move.'),
+  bytes: tr('{bytes} are copied.'),
+  fill: tr('The fullest TiKV disk ends at {share}.'),
+};
 
 /** A real cluster against the play, and real hands against `StepKind.minutes`. Our assumptions: limits cap the speed, and load lowers it. */
 const spread = { played: { low: 0.9, mid: 1, high: 1.5 }, commands: { low: 0.5, mid: 1, high: 3 } } as const;
@@ -73,7 +61,7 @@ export function stepResult(
         : render(limit, language).trim(),
     effect: effectOf(draft, played, ending, language),
     ifSkipped: format(kind.ifSkipped),
-    undo: [format(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation[language].sentence),
+    undo: [format(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation(language).sentence),
     destroys: losses,
     deletesData,
     isFinal: deletesData || kind.isFinal === true,
@@ -141,7 +129,7 @@ function effectOf(
   return {
     ...figures,
     stopsService: stops || kind.stopsCluster === true,
-    sentence: messages.map((one) => render(one, language)).join(punctuation[language].sentence),
+    sentence: messages.map((one) => render(one, language)).join(punctuation(language).sentence),
   };
 }
 

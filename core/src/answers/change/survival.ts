@@ -1,6 +1,6 @@
 /** Whether the wanted cluster survives what the plan asks for, and what today's does. The answers are those of `survive --require`. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { Safety } from '../../model/results/safety';
 import { safetyQuestion } from '../survive/question';
@@ -10,18 +10,13 @@ import type { RefusalKind, Runbook } from './runbook';
 import type { Side, Sides } from './sides';
 
 const missed: RefusalKind = {
-  reason: {
-    en: 'The objective survive: {level} would not hold. {why}',
-    'zh-cn': '将无法满足目标 survive: {level}。{why}',
-  },
-  instead: {
-    en: 'Keep or add nodes, so that no {level} has half of PD’s members or of the copies, or load that the rest cannot take. Or change the objective.',
-    'zh-cn':
-      '保留或新增节点，使任一 {level} 都不占 PD 成员或副本的半数，且其负载可由其余节点承担；或修改该目标。',
-  },
+  reason: tr('The objective survive: {level} would not hold. {why}'),
+  instead: tr(
+    'Keep or add nodes, so that no {level} has half of PD’s members or of the copies, or load that the rest cannot take. Or change the objective.',
+  ),
 };
 
-const afterwards: Template = { en: 'After the change: {why}', 'zh-cn': '变更之后：{why}' };
+const afterwards = tr('After the change: {why}');
 
 /** Refuses a change that ends without the plan's objective, and names any other loss as a risk. */
 export function* judgingSurvival(book: Runbook): Generator<unknown, void> {

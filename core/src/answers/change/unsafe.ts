@@ -1,5 +1,5 @@
 /** What the play of a plan, and the cluster that it leaves, show to be unsafe. */
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, tr } from '../../base/messages/message';
 import { knowsFill } from '../../model/description/fill';
 import { percent } from '../../model/results/percent';
 import type { Work } from '../../model/sizing/demand';
@@ -12,45 +12,32 @@ import { operationResults } from '../simulate/operations';
 import { countersOf } from '../size/count-nodes';
 import type { RefusalKind, Runbook } from './runbook';
 
-const stuck: Template = { en: 'PD cannot finish this. {why}', 'zh-cn': 'PD 无法完成此步骤。{why}' };
-const moreSpace: Template = {
-  en: 'Keep more stores, add some, or grow the disks first. The plan needs {stores} TiKV of this size, evenly over the zones.',
-  'zh-cn':
-    '请保留或新增更多 store，或先扩容磁盘。这些数据至少需要 {stores} 个同规格的 TiKV，且各可用区数量均衡。',
-};
+const stuck = tr('PD cannot finish this. {why}');
+const moreSpace = tr(
+  'Keep more stores, add some, or grow the disks first. The plan needs {stores} TiKV of this size, evenly over the zones.',
+);
 
 const refusals = {
   space: { reason: stuck, instead: moreSpace },
   stuck: {
     reason: stuck,
-    instead: {
-      en: 'Keep these nodes, or first add stores where the copies may go, or change the rule or setting that is in the way.',
-      'zh-cn': '保留这些节点；或先在副本允许的位置扩容；或修改造成阻碍的规则、配置。',
-    },
+    instead: tr(
+      'Keep these nodes, or first add stores where the copies may go, or change the rule or setting that is in the way.',
+    ),
   },
   outage: {
-    reason: {
-      en: '{share} of the Regions would be unavailable while a store restarts: they have too few copies to spare one.',
-      'zh-cn': 'store 重启期间将有 {share} 的 Region 不可用：其副本数不足以容忍一个离线。',
-    },
-    instead: {
-      en: 'Go to three replicas on three stores first, or do it by hand in a maintenance window.',
-      'zh-cn': '先扩展到三个 store、三副本；或在维护窗口内手动执行。',
-    },
+    reason: tr(
+      '{share} of the Regions would be unavailable while a store restarts: they have too few copies to spare one.',
+    ),
+    instead: tr('Go to three replicas on three stores first, or do it by hand in a maintenance window.'),
   },
   headroom: {
-    reason: {
-      en: 'A TiKV disk would be {fill} full, and at most {limit} is allowed.',
-      'zh-cn': 'TiKV 磁盘使用率将达到 {fill}，而上限为 {limit}。',
-    },
+    reason: tr('A TiKV disk would be {fill} full, and at most {limit} is allowed.'),
     instead: moreSpace,
   },
   load: {
-    reason: { en: '{why}', 'zh-cn': '{why}' },
-    instead: {
-      en: 'Keep more nodes, or add larger ones first.',
-      'zh-cn': '保留更多节点，或先扩容更高规格的节点。',
-    },
+    reason: tr('{why}'),
+    instead: tr('Keep more nodes, or add larger ones first.'),
   },
 } satisfies Record<string, RefusalKind>;
 

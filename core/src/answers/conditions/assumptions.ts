@@ -1,6 +1,6 @@
 /** What the conditions of a verdict take for granted where no file gives a fact. */
 
-import { localized, message, type Template } from '../../base/messages/message';
+import { localized, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -12,29 +12,23 @@ import type { Assumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
 
 const messages = {
-  withSource: { en: '{clause} (`{source}`)', 'zh-cn': '{clause}（`{source}`）' },
-  noTidb: {
-    en: 'a TiDB server stays up, although the files list none',
-    'zh-cn': '有 TiDB 保持可用（文件中未列出 TiDB）',
-  },
-  ownNodes: { en: 'each Pod has a Node of its own', 'zh-cn': '每个 Pod 独占一个 Node' },
-  inTurn: { en: 'the Pods stand in the zones in turn', 'zh-cn': 'Pod 按序号轮流分布在各可用区' },
-  load: { en: 'the remaining {scopes} can carry the load', 'zh-cn': '剩余的 {scopes} 能够承载负载' },
-} satisfies Record<string, Template>;
+  withSource: tr('{clause} (`{source}`)'),
+  noTidb: tr('a TiDB server stays up, although the files list none'),
+  ownNodes: tr('each Pod has a Node of its own'),
+  inTurn: tr('the Pods stand in the zones in turn'),
+  load: tr('the remaining {scopes} can carry the load'),
+};
 
 /** Gives the states of Pods and their Nodes. */
 const podsSource = 'kubectl get pods -o wide';
 
 /** The usual value of each fact that a running cluster may hide. */
 const usualValues: Partial<Record<Fact, Template>> = {
-  replicas: { en: 'PD keeps 3 replicas', 'zh-cn': 'PD 维持 3 副本' },
-  policies: {
-    en: 'the tables’ placement policies keep the default rules',
-    'zh-cn': '各表的放置策略与默认规则一致',
-  },
-  storeStates: { en: 'all stores are up', 'zh-cn': '所有 store 均正常' },
-  memberStates: { en: 'all PD members are up', 'zh-cn': '所有 PD 成员均正常' },
-  storeLabels: { en: 'no two machines fail together', 'zh-cn': '任意两台机器不会同时故障' },
+  replicas: tr('PD keeps 3 replicas'),
+  policies: tr('the tables’ placement policies keep the default rules'),
+  storeStates: tr('all stores are up'),
+  memberStates: tr('all PD members are up'),
+  storeLabels: tr('no two machines fail together'),
 };
 
 /** Those of the facts that are neither measured nor stated. An unknown one stays in view. */

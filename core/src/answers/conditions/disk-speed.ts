@@ -1,7 +1,7 @@
 /** What an answer says of TiKV's disks where their speed is unknown. */
 
 import { slowestSsd } from '../../base/facts/hardware';
-import { localized, type Message, message, type Template } from '../../base/messages/message';
+import { localized, type Message, message, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { printBytes, printNumber, roundedUp } from '../../base/units/print';
 import { type SpeedNeed, speedNeedsOf } from '../../model/capacity/limit/disk-speed';
@@ -10,15 +10,11 @@ import { type Check, trouble } from '../../model/results/verdict';
 
 const messages = {
   beyond: {
-    en: 'Each TiKV disk needs {speed}, more than an ordinary SSD',
-    'zh-cn': '每块 TiKV 磁盘需达到 {speed}，超过普通 SSD 的能力',
-    short: { en: 'Each TiKV disk needs {speed}', 'zh-cn': '每块 TiKV 磁盘需达到 {speed}' },
+    ...tr('Each TiKV disk needs {speed}, more than an ordinary SSD'),
+    short: tr('Each TiKV disk needs {speed}'),
   },
-  note: {
-    en: 'Each TiKV disk needs {speed}. Give `{keys}` of the disks in the plan to have it checked.',
-    'zh-cn': '每块 TiKV 磁盘需达到 {speed}。在规划文件中填写磁盘的 `{keys}` 后即可校验。',
-  },
-} satisfies Record<string, Template>;
+  note: tr('Each TiKV disk needs {speed}. Give `{keys}` of the disks in the plan to have it checked.'),
+};
 
 /** Unknown only where an ordinary SSD would be used up. Undefined where both speeds are given, or no load is. */
 export function unknownSpeedCheck(cluster: Description, months: number): Check | undefined {

@@ -1,7 +1,7 @@
 /** The condition `hot-region`: the last Region of each table whose keys rise takes its inserts. */
 
 import { fewest } from '../../base/collections/fewest';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { type HotRegion, hotLeaderUse, hotRegionOf } from '../../model/capacity/limit/hot-region';
 import { isBeyond } from '../../model/capacity/usage';
@@ -11,36 +11,16 @@ import type { Assumption, Check, Trouble } from '../../model/results/verdict';
 import { isClustered } from '../../model/sizing/tables/bytes';
 
 const messages = {
-  beyond: {
-    en: 'One Region of {table} gets {rows} inserts a second and takes {ceiling}. Use {cure}',
-    'zh-cn': '{table} 的单个 Region 每秒有 {rows} 行插入，上限为 {ceiling} 行，请使用 {cure}',
-  },
-  failed: {
-    en: 'One Region cannot take the inserts into {table}: use {cure}',
-    'zh-cn': '单个 Region 无法承载 {table} 的插入，请使用 {cure}',
-  },
-  unknown: {
-    en: 'One Region may not take the inserts into {table}: use {cure}',
-    'zh-cn': '单个 Region 可能无法承载 {table} 的插入，请使用 {cure}',
-  },
-  later: {
-    en: 'The inserts into {table} outgrow one Region in month {month}: use {cure}',
-    'zh-cn': '{table} 的插入将在第 {month} 个月超出单个 Region 的能力，请使用 {cure}',
-  },
-  cpu: {
-    en: 'The inserts into {table} use up the CPU of one store: use {cure}',
-    'zh-cn': '{table} 的插入会耗尽单个 store 的 CPU，请使用 {cure}',
-  },
-  brief: {
-    en: '{table} is hot: use {cure}',
-    'zh-cn': '{table} 存在写热点，请使用 {cure}',
-    short: { en: '{table} has a hot Region', 'zh-cn': '{table} 存在热点 Region' },
-  },
-  updates: {
-    en: 'the writes to {table} beyond its growth are updates, since one Region would not take them as inserts',
-    'zh-cn': '{table} 超出数据增长的写入均为更新；若为插入，单个 Region 将无法承载',
-  },
-} satisfies Record<string, Template>;
+  beyond: tr('One Region of {table} gets {rows} inserts a second and takes {ceiling}. Use {cure}'),
+  failed: tr('One Region cannot take the inserts into {table}: use {cure}'),
+  unknown: tr('One Region may not take the inserts into {table}: use {cure}'),
+  later: tr('The inserts into {table} outgrow one Region in month {month}: use {cure}'),
+  cpu: tr('The inserts into {table} use up the CPU of one store: use {cure}'),
+  brief: { ...tr('{table} is hot: use {cure}'), short: tr('{table} has a hot Region') },
+  updates: tr(
+    'the writes to {table} beyond its growth are updates, since one Region would not take them as inserts',
+  ),
+};
 
 /** Undefined where no table with rising keys is written. Between the middle and the upper end of the ceiling it is unknown. */
 export function hotRegionCheck({ demand }: Description, months: number): Check | undefined {

@@ -2,7 +2,7 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { testShapes } from '../../base/facts/hardware';
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
@@ -17,17 +17,13 @@ import { unknownSpeedCheck } from './disk-speed';
 import { hotRegionCheck } from './hot-region';
 
 const messages = {
-  now: { en: '{name} needs {use} of its {resource}', 'zh-cn': '{name} 的{resource}使用率达 {use}' },
-  later: {
-    en: '{name} is limited by {resource} from month {month}',
-    'zh-cn': '{name} 从第 {month} 个月起达到上限（瓶颈：{resource}）',
-  },
+  now: tr('{name} needs {use} of its {resource}'),
+  later: tr('{name} is limited by {resource} from month {month}'),
   small: {
-    en: 'TiKV has less than the {cores} cores and {memory} that even a test needs',
-    'zh-cn': 'TiKV 低于测试环境的最低配置（{cores} 核、{memory}）',
-    short: { en: 'The machines of TiKV are too small', 'zh-cn': 'TiKV 的机器规格过低' },
+    ...tr('TiKV has less than the {cores} cores and {memory} that even a test needs'),
+    short: tr('The machines of TiKV are too small'),
   },
-} satisfies Record<string, Template>;
+};
 
 type Limit = (work: Pick<Work, 'component' | 'resource'>) => boolean;
 

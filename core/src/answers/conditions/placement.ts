@@ -1,13 +1,13 @@
 /** Whether the quorums after a failure depend on labels or settings that were not seen. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 
 const messages = {
-  storeLabels: { en: 'the stores’ labels keep the copies apart', 'zh-cn': 'store 标签能将副本分散开' },
-  policies: { en: 'the placement policies keep the copies apart', 'zh-cn': '放置策略能将副本分散开' },
-  locationLabels: { en: 'location-labels lists {level}', 'zh-cn': 'location-labels 包含 {level}' },
-} satisfies Record<string, Template>;
+  storeLabels: tr('the stores’ labels keep the copies apart'),
+  policies: tr('the placement policies keep the copies apart'),
+  locationLabels: tr('location-labels lists {level}'),
+};
 
 /**
  * What must be true for a domain with so many TiKV stores to hold only one copy of each Region, as a clause that follows "if".

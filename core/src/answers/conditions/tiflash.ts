@@ -1,6 +1,6 @@
 /** Whether TiFlash still answers queries after a failure. `survive` and `simulate` both ask here. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
@@ -10,27 +10,17 @@ import { type Check, trouble } from '../../model/results/verdict';
 import { assumedFacts, locationAssumption } from './assumptions';
 
 const messages = {
-  fails: {
-    en: '{headline}, but TiFlash queries fail',
-    'zh-cn': '{headline}，但 TiFlash 查询会失败',
-    short: { en: 'Survives, but not TiFlash', 'zh-cn': '可承受，但 TiFlash 不可用' },
-  },
-  failsAlone: {
-    en: 'Survives, but TiFlash queries fail',
-    'zh-cn': '服务可继续，但 TiFlash 查询会失败',
-    short: { en: 'Survives, but not TiFlash', 'zh-cn': '可承受，但 TiFlash 不可用' },
-  },
+  fails: { ...tr('{headline}, but TiFlash queries fail'), short: tr('Survives, but not TiFlash') },
+  failsAlone: { ...tr('Survives, but TiFlash queries fail'), short: tr('Survives, but not TiFlash') },
   open: {
-    en: '{headline}, if enough TiFlash nodes are elsewhere',
-    'zh-cn': '{headline}（前提是其他位置有足够的 TiFlash）',
-    short: { en: 'TiFlash’s location is unknown', 'zh-cn': 'TiFlash 的位置未知' },
+    ...tr('{headline}, if enough TiFlash nodes are elsewhere'),
+    short: tr('TiFlash’s location is unknown'),
   },
   openAlone: {
-    en: 'Survives, if enough TiFlash nodes are elsewhere',
-    'zh-cn': '服务可继续（前提是其他位置有足够的 TiFlash）',
-    short: { en: 'TiFlash’s location is unknown', 'zh-cn': 'TiFlash 的位置未知' },
+    ...tr('Survives, if enough TiFlash nodes are elsewhere'),
+    short: tr('TiFlash’s location is unknown'),
   },
-} satisfies Record<string, Template>;
+};
 
 /** TiDB's documentation recommends two replicas for a table that must stay available. */
 const usualReplicas = 2;

@@ -1,5 +1,5 @@
 /** Why a scheduler that evens out has nothing to do, by the figures that it looks at. */
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { RegionFilter } from '../../engines/placement/filter/region-filter';
 import { regionRefusal } from '../../engines/placement/filter/region-filter';
@@ -16,59 +16,33 @@ import { mayLead } from './leading-rules';
 import { refusalMessage } from './messages/refusals';
 
 const messages = {
-  noPair: {
-    en: 'fewer than two stores may give and take: nothing to balance',
-    'zh-cn': '可调出与调入的 store 不足两个：无法均衡',
-  },
-  tolerated: {
-    en: '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides a move gains nothing',
-    'zh-cn':
-      '{source} 得分最高（{sourceScore}），{target} 得分最低（{targetScore}）：两侧各计入 {tolerance} {unit} 的容忍度后，无需移动',
-  },
-  noSizes: {
-    en: 'the contents of the stores are unknown, so they cannot be compared',
-    'zh-cn': '各 store 的数据量未知：无从比较',
-  },
-  settled: {
-    en: 'no dump of stores was given: the Regions are assumed to be where the dump of Regions has them',
-    'zh-cn': '未提供 store 转储：假设 Region 已均衡',
-  },
-  alike: {
-    en: 'all stores that give and take score alike ({sourceScore})',
-    'zh-cn': '可调出与调入的 store 得分相同（{sourceScore}）',
-  },
-  bySize: {
-    en: '{text}. The counts differ ({least} to {most} Regions), but PD balances by size',
-    'zh-cn': '{text}。Region 数量有差异（{least} 至 {most}），但 PD 按大小均衡',
-  },
-  stuck: {
-    en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but none of its {what} ({count}) may be moved: {why}',
-    'zh-cn':
-      '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），但其 {count} 个 {what} 均不可移动：{why}',
-  },
-  apart: {
-    en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but its Regions have to \
-stay: elsewhere their copies would be closer together by the location labels ({labels})',
-    'zh-cn':
-      '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），但其 Region 只能留在原处：移到别处会使副本按 location-labels（{labels}）的隔离变差',
-  },
-  noPlaceApart: {
-    en: 'elsewhere their copies would be closer together by the location labels ({labels}), or a move gains nothing',
-    'zh-cn': '移到别处会使副本按 location-labels（{labels}）的隔离变差，或不值得移动',
-  },
-  noPlace: {
-    en: 'no other place keeps their rules fulfilled and is worth it',
-    'zh-cn': '没有既满足其规则又值得移动的位置',
-  },
-  uneven: {
-    en: '{source} scores higher ({sourceScore}) than {target} ({targetScore}), beyond the tolerance: PD \
-balances them',
-    'zh-cn': '{source} 的得分（{sourceScore}）高于 {target}（{targetScore}），超出容忍度：应进行均衡',
-  },
-  regionsOf: { en: 'Regions', 'zh-cn': 'Region' },
-  leadersOf: { en: 'leaders', 'zh-cn': 'leader' },
-  leaders: { en: 'leaders', 'zh-cn': '个 leader' },
-} satisfies Record<string, Template>;
+  noPair: tr('fewer than two stores may give and take: nothing to balance'),
+  tolerated: tr(
+    '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides a move gains nothing',
+  ),
+  noSizes: tr('the contents of the stores are unknown, so they cannot be compared'),
+  settled: tr(
+    'no dump of stores was given: the Regions are assumed to be where the dump of Regions has them',
+  ),
+  alike: tr('all stores that give and take score alike ({sourceScore})'),
+  bySize: tr('{text}. The counts differ ({least} to {most} Regions), but PD balances by size'),
+  stuck: tr(
+    '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but none of its {what} ({count}) may be moved: {why}',
+  ),
+  apart: tr(
+    '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but its Regions have to stay: elsewhere their copies would be closer together by the location labels ({labels})',
+  ),
+  noPlaceApart: tr(
+    'elsewhere their copies would be closer together by the location labels ({labels}), or a move gains nothing',
+  ),
+  noPlace: tr('no other place keeps their rules fulfilled and is worth it'),
+  uneven: tr(
+    '{source} scores higher ({sourceScore}) than {target} ({targetScore}), beyond the tolerance: PD balances them',
+  ),
+  regionsOf: tr('Regions'),
+  leadersOf: tr('leaders'),
+  leaders: trAs('after a number', 'leaders'),
+};
 
 export interface Evening {
   readonly balance: Balance;

@@ -1,5 +1,5 @@
 /** Why a store is, or is not, where a Region's next copy goes. */
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { TargetVerdict } from '../../engines/placement/checker/strategy';
 import type { RegionExplanation, RuleTargets } from '../../engines/placement/explain/explain-region';
@@ -9,39 +9,21 @@ import type { Explainer } from './explainer';
 import { ruleName } from './messages/constraints';
 
 const messages = {
-  chosen: {
-    en: 'PD chooses {store} for Region {region}: of the stores that may take the peer none is further from the other copies, or as far and emptier.',
-    'zh-cn':
-      'PD 会为 Region {region} 选择 {store}：在可接收该副本的 store 中，没有隔离更好、或隔离相同而更空的。',
-  },
-  oneOf: {
-    en: 'PD may choose {store} for Region {region}: it is one of {count} that are equally right.',
-    'zh-cn': 'PD 可能为 Region {region} 选择 {store}：它是 {count} 个同样合适的 store 之一。',
-  },
-  hasPeer: {
-    en: '{store} has a peer of Region {region} already.',
-    'zh-cn': '{store} 已有 Region {region} 的副本。',
-  },
-  refused: {
-    en: 'PD does not choose {store} for a peer of {rule}: {why}.',
-    'zh-cn': 'PD 不会为 {rule} 的副本选择 {store}：{why}。',
-  },
-  lessApart: {
-    en: 'PD does not choose {store} for a peer of {rule}: {other} is further from the other copies (place \
-score {better} against {own}).',
-    'zh-cn':
-      'PD 不会为 {rule} 的副本选择 {store}：{other} 与其他副本的隔离更好（位置得分 {better} 对 {own}）。',
-  },
-  fuller: {
-    en: 'PD does not choose {store} for a peer of {rule}: {other} is as far from the other copies and emptier (region score {better} against {own}).',
-    'zh-cn': 'PD 不会为 {rule} 的副本选择 {store}：{other} 隔离相同而更空（region 得分 {better} 对 {own}）。',
-  },
-  nothing: {
-    en: 'PD places no peer for Region {region} now, on {store} or elsewhere.',
-    'zh-cn': 'PD 目前不会为 Region {region} 放置副本，无论是在 {store} 还是其他 store。',
-  },
-  replication: { en: 'max-replicas', 'zh-cn': 'max-replicas' },
-} satisfies Record<string, Template>;
+  chosen: tr(
+    'PD chooses {store} for Region {region}: of the stores that may take the peer none is further from the other copies, or as far and emptier.',
+  ),
+  oneOf: tr('PD may choose {store} for Region {region}: it is one of {count} that are equally right.'),
+  hasPeer: tr('{store} has a peer of Region {region} already.'),
+  refused: tr('PD does not choose {store} for a peer of {rule}: {why}.'),
+  lessApart: tr(
+    'PD does not choose {store} for a peer of {rule}: {other} is further from the other copies (place score {better} against {own}).',
+  ),
+  fuller: tr(
+    'PD does not choose {store} for a peer of {rule}: {other} is as far from the other copies and emptier (region score {better} against {own}).',
+  ),
+  nothing: tr('PD places no peer for Region {region} now, on {store} or elsewhere.'),
+  replication: tr('max-replicas'),
+};
 
 export interface Choice {
   readonly isChosen: boolean;

@@ -51,12 +51,12 @@ export class Explainer {
 
   /** Names joined as the language does. */
   list(names: readonly string[]): string {
-    return names.join(punctuation[this.language].comma);
+    return names.join(punctuation(this.language).comma);
   }
 
   /** Sentences in a row. */
   sentences(texts: readonly string[]): string {
-    return texts.join(punctuation[this.language].semicolon);
+    return texts.join(punctuation(this.language).semicolon);
   }
 
   /** What was described or made has no id: its stores are its name, the leader's with a star. */

@@ -1,5 +1,5 @@
 /** What stands in PD's way by settings, rules and stores, whether a Region feels it yet or not. */
-import { type Arguments, message, type Template } from '../../base/messages/message';
+import { type Arguments, message, type Template, tr } from '../../base/messages/message';
 import { storageThresholdFilter } from '../../engines/placement/filter/simple';
 import { refusals } from '../../engines/placement/filter/store-filter';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
@@ -19,87 +19,43 @@ import { stateOf } from './store-state';
 import type { Circumstances } from './want';
 
 const messages = {
-  halted: {
-    en: 'Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.',
-    'zh-cn': '调度已暂停（schedule.halt-scheduling）：PD 不会产生任何 operator。',
-  },
-  rulesOff: {
-    en: 'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no copy.',
-    'zh-cn': 'Placement Rules 已关闭（replication.enable-placement-rules）：TiFlash 得不到任何副本。',
-  },
-  limitZero: { en: '{key} is 0: {what}.', 'zh-cn': '{key} 为 0：{what}。' },
-  leaders: { en: 'no scheduler moves a leader', 'zh-cn': '没有调度器会转移 leader' },
-  regions: { en: 'no scheduler moves a peer', 'zh-cn': '没有调度器会移动副本' },
-  replicas: { en: 'the checkers repair nothing', 'zh-cn': 'checker 不做任何修复' },
-  down: {
-    en: '{store} is down. PD replaces its peers where there is room.',
-    'zh-cn': '{store} 宕机：有空间时其副本会被替换。',
-  },
-  disconnected: {
-    en: '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
-    'zh-cn': '{store} 失联：不会向其放置副本，且在 max-store-down-time 之前不会替换其副本。',
-  },
-  awaited: {
-    en: '{store} is {state}. PD cannot replace its peers in Regions without a quorum.',
-    'zh-cn': '{store} 处于 {state}：对于失去多数派的 Region，PD 无法替换其上的副本。',
-  },
-  lowSpace: { en: '{store}: {why}.', 'zh-cn': '{store}：{why}。' },
-  full: {
-    en: '{store} refuses writes: {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
-    'zh-cn':
-      '{store} 拒绝写入：磁盘剩余 {available}，而 TiKV 预留 {reserve}（storage.reserve-space）。DROP、TRUNCATE 和 DELETE 仍可执行。',
-  },
-  fullForAll: {
-    en: '{store} refuses all writes, DROP included: {available} of the disk is free, less than half of the reserve of {reserve} (storage.reserve-space).',
-    'zh-cn':
-      '{store} 拒绝所有写入（包括 DROP）：磁盘剩余 {available}，不足预留空间 {reserve}（storage.reserve-space）的一半。',
-  },
-  noLeaderWeight: {
-    en: '{store} has a leader weight of 0: PD moves its leaders away, and sends none.',
-    'zh-cn': '{store} 的 leader 权重为 0：PD 会调走其 leader，且不再向其调度。',
-  },
-  noRegionWeight: {
-    en: '{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.',
-    'zh-cn': '{store} 的 Region 权重为 0：PD 会调走其 Region，且不再向其均衡。',
-  },
-  slow: {
-    en: '{store} is slow (score {score}): its leaders may be taken away.',
-    'zh-cn': '{store} 响应缓慢（得分 {score}）：其 leader 可能被驱逐。',
-  },
-  slowEvicted: {
-    en: '{store} is slow (score {score}): evict-slow-store takes its leaders away.',
-    'zh-cn': '{store} 响应缓慢（得分 {score}）：evict-slow-store 正在驱逐其 leader。',
-  },
-  noStore: {
-    en: 'No store fits {rule} ({constraints}): what it asks for is never placed.',
-    'zh-cn': '没有 store 符合 {rule}（{constraints}）：其副本永远无法放置。',
-  },
-  tooFew: {
-    en: '{rule} needs {count} stores ({constraints}); {found} of {all} fit.',
-    'zh-cn': '{rule} 需要 {count} 个 store（{constraints}），{all} 个中有 {found} 个符合。',
-  },
-  fewStores: {
-    en: '{rule} needs {count} stores; the cluster has {all}.',
-    'zh-cn': '{rule} 需要 {count} 个 store，而集群只有 {all} 个。',
-  },
-  exclusive: {
-    en: '{text} {stores} would, but for the exclusive label {label} that the rule does not name.',
-    'zh-cn': '{text}{stores} 本可符合，但带有规则未指定的专属标签 {label}。',
-  },
-  isolation: {
-    en: '{rule} needs {count} copies apart by {level}, and the stores that match are in {found}: \
-isolation-level forbids the rest.',
-    'zh-cn':
-      '{rule} 需要 {count} 个副本按 {level} 隔离，而符合条件的 store 只分布在 {found} 个中：isolation-level 不允许放置其余副本。',
-  },
-  anyStore: { en: 'any without an exclusive label', 'zh-cn': '任意无专属标签的 store' },
-  mergeOff: { en: '{key} is 0: Regions are not merged.', 'zh-cn': '{key} 为 0：不会合并 Region。' },
-  tablesApart: {
-    en: 'enable-cross-table-merge is false: each table keeps its own Region, even one that was dropped or \
-is empty.',
-    'zh-cn': 'enable-cross-table-merge 为 false：每张表各保留一个 Region，已删除的表和空表也是如此。',
-  },
-} satisfies Record<string, Template>;
+  halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
+  rulesOff: tr(
+    'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no copy.',
+  ),
+  limitZero: tr('{key} is 0: {what}.'),
+  leaders: tr('no scheduler moves a leader'),
+  regions: tr('no scheduler moves a peer'),
+  replicas: tr('the checkers repair nothing'),
+  down: tr('{store} is down. PD replaces its peers where there is room.'),
+  disconnected: tr(
+    '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',
+  ),
+  awaited: tr('{store} is {state}. PD cannot replace its peers in Regions without a quorum.'),
+  lowSpace: tr('{store}: {why}.'),
+  full: tr(
+    '{store} refuses writes: {available} of the disk is free, and TiKV keeps {reserve} in reserve (storage.reserve-space). DROP, TRUNCATE and DELETE still go through.',
+  ),
+  fullForAll: tr(
+    '{store} refuses all writes, DROP included: {available} of the disk is free, less than half of the reserve of {reserve} (storage.reserve-space).',
+  ),
+  noLeaderWeight: tr('{store} has a leader weight of 0: PD moves its leaders away, and sends none.'),
+  noRegionWeight: tr('{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.'),
+  slow: tr('{store} is slow (score {score}): its leaders may be taken away.'),
+  slowEvicted: tr('{store} is slow (score {score}): evict-slow-store takes its leaders away.'),
+  noStore: tr('No store fits {rule} ({constraints}): what it asks for is never placed.'),
+  tooFew: tr('{rule} needs {count} stores ({constraints}); {found} of {all} fit.'),
+  fewStores: tr('{rule} needs {count} stores; the cluster has {all}.'),
+  exclusive: tr('{text} {stores} would, but for the exclusive label {label} that the rule does not name.'),
+  isolation: tr(
+    '{rule} needs {count} copies apart by {level}, and the stores that match are in {found}: isolation-level forbids the rest.',
+  ),
+  anyStore: tr('any without an exclusive label'),
+  mergeOff: tr('{key} is 0: Regions are not merged.'),
+  tablesApart: tr(
+    'enable-cross-table-merge is false: each table keeps its own Region, even one that was dropped or is empty.',
+  ),
+};
 
 export function obstacles(
   explainer: Explainer,

@@ -1,5 +1,5 @@
 /** Why PD makes operators for a cluster, or none: its Regions by what they want, and what stands in the way. */
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { percent } from '../../model/results/percent';
 import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
@@ -12,52 +12,19 @@ import { schedulersWhy } from './schedulers';
 import type { Circumstances } from './want';
 
 const messages = {
-  nothing: {
-    en: 'PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.',
-    'zh-cn': 'PD 不产生 operator，因为没有需要修复的：全部 {count} 个 Region 均满足其规则。',
-  },
-  nothingListed: {
-    en: 'PD makes no operator for the Regions in the dump: all {count} fulfil their rules.',
-    'zh-cn': 'PD 不会为转储中的 Region 产生 operator：全部 {count} 个均满足其规则。',
-  },
-  nothingMade: {
-    en: 'Nothing blocks PD. Every copy that the rules ask for has a place.',
-    'zh-cn': 'PD 没有阻碍：规则要求的每个副本都有位置可放。',
-  },
-  balancing: {
-    en: 'All {count} Regions fulfil their rules. PD balances: {names}.',
-    'zh-cn': '全部 {count} 个 Region 均满足其规则；PD 正在均衡：{names}。',
-  },
-  balancingListed: {
-    en: 'All {count} Regions in the dump fulfil their rules. PD balances: {names}.',
-    'zh-cn': '转储中的全部 {count} 个 Region 均满足其规则；PD 正在均衡：{names}。',
-  },
-  helped: {
-    en: 'PD makes operators for {helped} of {count} Regions. None is stuck.',
-    'zh-cn': 'PD 会为 {count} 个 Region 中的 {helped} 个生成 operator；没有 Region 的需求得不到满足。',
-  },
-  helpedMade: {
-    en: 'PD makes operators for {share} of the Regions. None is stuck.',
-    'zh-cn': 'PD 会为 {share} 的 Region 生成 operator；没有 Region 的需求得不到满足。',
-  },
-  stuck: {
-    en: '{stuck} of {count} Regions are stuck. {reason}',
-    'zh-cn': '{count} 个 Region 中有 {stuck} 个的需求 PD 无法满足。{reason}',
-  },
-  stuckListed: {
-    en: '{stuck} of the {count} Regions in the dump are stuck. {reason}',
-    'zh-cn': '转储的 {count} 个 Region 中有 {stuck} 个的需求 PD 无法满足。{reason}',
-  },
-  stuckMade: {
-    en: '{share} of the Regions are stuck. {reason}',
-    'zh-cn': '{share} 的 Region 的需求 PD 无法满足。{reason}',
-  },
-  leftAlone: {
-    en: '{why} Until then balance-region moves none of them.',
-    'zh-cn': '{why}在此之前，balance-region 不会移动这些 Region。',
-  },
-  though: { en: '{text} But: {obstacle}', 'zh-cn': '{text}但是：{obstacle}' },
-} satisfies Record<string, Template>;
+  nothing: tr('PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.'),
+  nothingListed: tr('PD makes no operator for the Regions in the dump: all {count} fulfil their rules.'),
+  nothingMade: tr('Nothing blocks PD. Every copy that the rules ask for has a place.'),
+  balancing: tr('All {count} Regions fulfil their rules. PD balances: {names}.'),
+  balancingListed: tr('All {count} Regions in the dump fulfil their rules. PD balances: {names}.'),
+  helped: tr('PD makes operators for {helped} of {count} Regions. None is stuck.'),
+  helpedMade: tr('PD makes operators for {share} of the Regions. None is stuck.'),
+  stuck: tr('{stuck} of {count} Regions are stuck. {reason}'),
+  stuckListed: tr('{stuck} of the {count} Regions in the dump are stuck. {reason}'),
+  stuckMade: tr('{share} of the Regions are stuck. {reason}'),
+  leftAlone: tr('{why} Until then balance-region moves none of them.'),
+  though: tr('{text} But: {obstacle}'),
+};
 
 /** Where the Regions are from: all of a dump, the few that one lists, or none. */
 export type Origin = 'whole' | 'listed' | 'made';

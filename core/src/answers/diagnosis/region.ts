@@ -1,5 +1,5 @@
 /** One Region: how it stands to its rules, what PD would do, and what it tried where it does nothing. */
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import {
   explainRegion,
   type RegionExplanation,
@@ -17,27 +17,15 @@ import { triedSteps } from './tried';
 import { type Circumstances, type Want, wantOf } from './want';
 
 const messages = {
-  fulfilled: { en: 'fulfilled', 'zh-cn': '已满足' },
-  missing: { en: '{count} of {all} peers missing', 'zh-cn': '{all} 个副本中缺 {count} 个' },
-  wrongRole: { en: 'in another role than the rule’s: {peers}', 'zh-cn': '角色与规则不符：{peers}' },
-  replacing: { en: 'the peer on {store} has to be replaced', 'zh-cn': '{store} 上的副本需要替换' },
-  well: {
-    en: 'PD leaves Region {region} as it is: it fulfils its rules, and no place is better.',
-    'zh-cn': 'PD 不会变动 Region {region}：规则已满足，且没有更好的位置。',
-  },
-  helped: {
-    en: 'PD makes an operator for Region {region}: {operator}{others}.',
-    'zh-cn': 'PD 会为 Region {region} 生成 operator：{operator}{others}。',
-  },
-  others: {
-    en: ', or another of {count} that are equally right',
-    'zh-cn': '，或 {count} 个等价 operator 中的另一个',
-  },
-  blocked: {
-    en: 'PD makes no operator for Region {region}. {reason}',
-    'zh-cn': 'PD 不会为 Region {region} 生成 operator。{reason}',
-  },
-} satisfies Record<string, Template>;
+  fulfilled: tr('fulfilled'),
+  missing: tr('{count} of {all} peers missing'),
+  wrongRole: tr('in another role than the rule’s: {peers}'),
+  replacing: tr('the peer on {store} has to be replaced'),
+  well: tr('PD leaves Region {region} as it is: it fulfils its rules, and no place is better.'),
+  helped: tr('PD makes an operator for Region {region}: {operator}{others}.'),
+  others: tr(', or another of {count} that are equally right'),
+  blocked: tr('PD makes no operator for Region {region}. {reason}'),
+};
 
 export interface RegionAnswer {
   readonly why: RegionWhy;

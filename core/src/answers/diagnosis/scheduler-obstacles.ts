@@ -1,6 +1,6 @@
 /** What stands in PD's way by its schedulers: one that was removed, or one that was left behind. */
 
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { messages as assumptions } from '../../model/description/messages';
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
@@ -8,31 +8,13 @@ import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 
 const messages = {
-  noRegions: {
-    en: '{name} does not run: nothing moves Regions to emptier stores, new ones stay empty.',
-    'zh-cn': '{name} 未运行：没有调度器会把 Region 移到较空的 store，新增的 store 会一直为空。',
-  },
-  noLeaders: {
-    en: '{name} does not run: nothing spreads the leaders.',
-    'zh-cn': '{name} 未运行：没有调度器会均衡 leader。',
-  },
-  noHot: {
-    en: '{name} does not run: nothing spreads hot Regions.',
-    'zh-cn': '{name} 未运行：没有调度器会打散热点 Region。',
-  },
-  paused: {
-    en: '{name} is paused: it moves nothing until the pause ends.',
-    'zh-cn': '{name} 已暂停：暂停结束前不会产生调度。',
-  },
-  evicts: {
-    en: '{store} has no leaders: {name} takes them away, and keeps others from coming.',
-    'zh-cn': '{store} 没有 leader：{name} 会驱逐其 leader，且不再向其调度。',
-  },
-  grants: {
-    en: '{store} keeps its leaders: {name} gathers them there, and no other scheduler takes them away.',
-    'zh-cn': '{store} 的 leader 不会减少：{name} 将 leader 集中到该 store，其他调度器不会调走。',
-  },
-} satisfies Record<string, Template>;
+  noRegions: tr('{name} does not run: nothing moves Regions to emptier stores, new ones stay empty.'),
+  noLeaders: tr('{name} does not run: nothing spreads the leaders.'),
+  noHot: tr('{name} does not run: nothing spreads hot Regions.'),
+  paused: tr('{name} is paused: it moves nothing until the pause ends.'),
+  evicts: tr('{store} has no leaders: {name} takes them away, and keeps others from coming.'),
+  grants: tr('{store} keeps its leaders: {name} gathers them there, and no other scheduler takes them away.'),
+};
 
 /** Without them nothing is evened out; other defaults of PD come into play with slow stores only. */
 const balancers: ReadonlyMap<string, Template> = new Map([

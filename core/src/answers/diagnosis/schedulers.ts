@@ -1,6 +1,6 @@
 /** What PD's schedulers would do next, or why they have nothing to do. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import { takeFirst } from '../../engines/placement/choice';
 import {
   emptyRegionSizeMib,
@@ -32,22 +32,16 @@ import { touchedStores } from './messages/operators';
 import type { Circumstances } from './want';
 
 const messages = {
-  stopped: { en: 'switched off, so it balances nothing', 'zh-cn': '已停用：不会进行相应的均衡' },
-  paused: { en: 'paused', 'zh-cn': '已暂停' },
-  halted: {
-    en: 'scheduling is halted (schedule.halt-scheduling)',
-    'zh-cn': '调度已暂停（schedule.halt-scheduling）',
-  },
-  limitZero: { en: '{key} is 0: it makes no operator', 'zh-cn': '{key} 为 0：不会产生 operator' },
-  next: { en: 'next: {operator} for Region {region}', 'zh-cn': '下一步：对 Region {region} 执行 {operator}' },
-  evict: {
-    en: 'takes all leaders off {stores}, and PD sends none there',
-    'zh-cn': '驱逐 {stores} 上的所有 leader，且 PD 不再向其调度 leader',
-  },
-  grant: { en: 'gives all leaders that it can to {stores}', 'zh-cn': '将可转移的 leader 都交给 {stores}' },
-  other: { en: 'not simulated', 'zh-cn': '此处不作推演' },
-  unknownStores: { en: 'the stores that it was given', 'zh-cn': '其指定的 store' },
-} satisfies Record<string, Template>;
+  stopped: tr('switched off, so it balances nothing'),
+  paused: tr('paused'),
+  halted: tr('scheduling is halted (schedule.halt-scheduling)'),
+  limitZero: tr('{key} is 0: it makes no operator'),
+  next: tr('next: {operator} for Region {region}'),
+  evict: tr('takes all leaders off {stores}, and PD sends none there'),
+  grant: tr('gives all leaders that it can to {stores}'),
+  other: tr('not simulated'),
+  unknownStores: tr('the stores that it was given'),
+};
 
 interface Balancer extends Evening {
   readonly limit: keyof ScheduleConfig;

@@ -1,6 +1,6 @@
 /** One store: what PD would have it do, and what keeps it from the rest. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import {
   defaultPeersPerMinute,
   unlimitedPeersPerMinute,
@@ -28,44 +28,31 @@ import { stateOf, usedShare } from './store-state';
 import type { Circumstances } from './want';
 
 const messages = {
-  matches: { en: 'may hold its peers', 'zh-cn': '可存放其副本' },
-  constraint: {
-    en: 'may not: {constraint} does not hold for {labels}',
-    'zh-cn': '不可：{labels} 不满足 {constraint}',
-  },
-  exclusive: {
-    en: 'may not: the label {label} is exclusive, and the rule does not name it',
-    'zh-cn': '不可：标签 {label} 为专属标签，而规则未指定该标签',
-  },
-  noLabels: { en: 'no labels', 'zh-cn': '无标签' },
-  takes: { en: '{store} can take peers', 'zh-cn': '{store} 可接收副本' },
-  refuses: { en: '{store} takes no peer: {why}', 'zh-cn': '{store} 不接收副本：{why}' },
-  noRule: { en: 'no rule may use it', 'zh-cn': '没有规则可以使用它' },
-  openRules: {
-    en: 'Nothing in the state of {store} keeps peers away. Whether a placement rule gives it any is not known: `{command}` shows the rules.',
-    'zh-cn': '{store} 的状态不妨碍其接收副本。是否有放置规则使用它尚不清楚，可用 `{command}` 查看规则。',
-  },
-  noVoterRule: { en: 'no rule for voters may use it', 'zh-cn': '没有 voter 规则可以使用它' },
-  noLeaderRule: { en: '{rule} has the leaders elsewhere', 'zh-cn': '{rule} 要求 leader 位于别处' },
-  andLeaders: { en: '{text} and leaders.', 'zh-cn': '{text}和 leader。' },
-  perhapsEvicted: {
-    en: '{text}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no dump lists its stores.',
-    'zh-cn': '{text}。是否接收 leader 未知：evict-leader-scheduler 正在运行，但转储未列出其作用的 store。',
-  },
-  butNoLeader: { en: '{text}, but no leader: {why}.', 'zh-cn': '{text}，但不接收 leader：{why}。' },
-  gathers: {
-    en: '{text}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
-    'zh-cn':
-      '{text}。其 leader 不会减少：grant-leader-scheduler 将 leader 集中到该 store，其他调度器不会调走。',
-  },
-  leadersToo: { en: '{text}. It takes leaders.', 'zh-cn': '{text}。可接收 leader。' },
-  noLeadersToo: {
-    en: '{text}. It takes no leader either: {why}.',
-    'zh-cn': '{text}。也不接收 leader：{why}。',
-  },
-  plain: { en: '{text}.', 'zh-cn': '{text}。' },
-  though: { en: '{text} But: {obstacle}', 'zh-cn': '{text}但是：{obstacle}' },
-} satisfies Record<string, Template>;
+  matches: tr('may hold its peers'),
+  constraint: tr('may not: {constraint} does not hold for {labels}'),
+  exclusive: tr('may not: the label {label} is exclusive, and the rule does not name it'),
+  noLabels: tr('no labels'),
+  takes: tr('{store} can take peers'),
+  refuses: tr('{store} takes no peer: {why}'),
+  noRule: tr('no rule may use it'),
+  openRules: tr(
+    'Nothing in the state of {store} keeps peers away. Whether a placement rule gives it any is not known: `{command}` shows the rules.',
+  ),
+  noVoterRule: tr('no rule for voters may use it'),
+  noLeaderRule: tr('{rule} has the leaders elsewhere'),
+  andLeaders: tr('{text} and leaders.'),
+  perhapsEvicted: tr(
+    '{text}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no dump lists its stores.',
+  ),
+  butNoLeader: tr('{text}, but no leader: {why}.'),
+  gathers: tr(
+    '{text}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
+  ),
+  leadersToo: tr('{text}. It takes leaders.'),
+  noLeadersToo: tr('{text}. It takes no leader either: {why}.'),
+  plain: tr('{text}.'),
+  though: tr('{text} But: {obstacle}'),
+};
 
 export interface StoreAnswer {
   readonly why: StoreWhy;

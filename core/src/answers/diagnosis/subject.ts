@@ -1,7 +1,7 @@
 /** Which store or Region is asked about, as the user names it. */
 
 import { nearest } from '../../base/findings/nearest';
-import { type Arguments, message, type Template } from '../../base/messages/message';
+import { type Arguments, message, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Key } from '../../engines/placement/model/key';
 import type { Peer, PeerRole, Region } from '../../engines/placement/model/region';
@@ -11,31 +11,17 @@ import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 
 const messages = {
-  noStore: {
-    en: 'No store “{name}”{near}. Available: {known}.',
-    'zh-cn': '没有 store “{name}”{near}。现有：{known}。',
-  },
-  near: { en: ' (did you mean {near}?)', 'zh-cn': '（您是指 {near} 吗？）' },
-  noRegions: {
-    en: 'Region {id} is in none of the dumps. Give --state DIR with the output of `pd-ctl region` and \
-`pd-ctl store`, or describe it by its stores: --region "{example}".',
-    'zh-cn':
-      '已有转储中没有 Region {id}。请用 --state DIR 提供 `pd-ctl region` 与 `pd-ctl store` 的输出，或用 store 描述它：--region "{example}"。',
-  },
-  notARegion: {
-    en: '“{text}” is not a Region: give its ID, or its stores with a star after the leader’s, such as \
-"{example}".',
-    'zh-cn': '“{text}” 不是 Region：请给出其 id，或列出其 store 并在 leader 后加星号，例如 "{example}"。',
-  },
-  twice: {
-    en: 'A Region has one peer on a store at the most: {store} is named twice.',
-    'zh-cn': '一个 Region 在一个 store 上最多一个副本：{store} 出现了两次。',
-  },
-  noRange: {
-    en: 'No range has rules of the group “{group}”. Available: {known}.',
-    'zh-cn': '没有范围使用规则组 “{group}”。现有：{known}。',
-  },
-} satisfies Record<string, Template>;
+  noStore: tr('No store “{name}”{near}. Available: {known}.'),
+  near: tr(' (did you mean {near}?)'),
+  noRegions: tr(
+    'Region {id} is in none of the dumps. Give --state DIR with the output of `pd-ctl region` and `pd-ctl store`, or describe it by its stores: --region "{example}".',
+  ),
+  notARegion: tr(
+    '“{text}” is not a Region: give its ID, or its stores with a star after the leader’s, such as "{example}".',
+  ),
+  twice: tr('A Region has one peer on a store at the most: {store} is named twice.'),
+  noRange: tr('No range has rules of the group “{group}”. Available: {known}.'),
+};
 
 /** Names that are listed; more are no help. */
 const listedMost = 12;

@@ -1,40 +1,27 @@
 /** The trace of the checkers as a tree: what was tried, and what came of it. */
-import type { Message, Template } from '../../base/messages/message';
-import { message } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { TraceEntry } from '../../engines/placement/trace';
 import type { TriedStep } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { failures } from './messages/failures';
 
 const messages = {
-  addPeer: { en: 'Add the missing peer', 'zh-cn': '补齐缺少的副本' },
-  replaceDown: { en: 'Replace the peer on the store that is down', 'zh-cn': '替换宕机 store 上的副本' },
-  replaceOffline: {
-    en: 'Replace the peer on the store that is leaving',
-    'zh-cn': '替换正在下线的 store 上的副本',
-  },
-  swapFit: {
-    en: 'Make room by moving a peer of another rule away',
-    'zh-cn': '移走其他规则的副本以腾出位置',
-  },
-  better: { en: 'Move a peer further from the others', 'zh-cn': '将副本移到隔离更好的位置' },
-  orphans: { en: 'Remove peers that no rule needs', 'zh-cn': '移除没有规则需要的副本' },
-  rule: { en: 'Rule {rule}', 'zh-cn': '规则 {rule}' },
-  other: { en: '{scope}', 'zh-cn': '{scope}' },
-  refused: { en: '{store}: {why}', 'zh-cn': '{store}：{why}' },
-  takes: { en: 'could take the peer: {stores}', 'zh-cn': '可接收该副本：{stores}' },
-  gives: { en: 'would lose a peer: {stores}', 'zh-cn': '将移出副本：{stores}' },
-  nothing: { en: 'nothing is left to choose from', 'zh-cn': '没有可选的 store' },
-  failed: { en: 'no result: {why}', 'zh-cn': '未能成功：{why}' },
-  noLeader: {
-    en: 'The Region has no leader, and PD cannot repair it without a quorum',
-    'zh-cn': '该 Region 没有 leader：失去多数派时 PD 无法处理',
-  },
-  needsSplit: {
-    en: 'The Region spans the ranges of several rules and is split first',
-    'zh-cn': '该 Region 跨越多个规则的范围，需先分裂',
-  },
-} satisfies Record<string, Template>;
+  addPeer: tr('Add the missing peer'),
+  replaceDown: tr('Replace the peer on the store that is down'),
+  replaceOffline: tr('Replace the peer on the store that is leaving'),
+  swapFit: tr('Make room by moving a peer of another rule away'),
+  better: tr('Move a peer further from the others'),
+  orphans: tr('Remove peers that no rule needs'),
+  rule: tr('Rule {rule}'),
+  other: tr('{scope}'),
+  refused: tr('{store}: {why}'),
+  takes: tr('could take the peer: {stores}'),
+  gives: tr('would lose a peer: {stores}'),
+  nothing: tr('nothing is left to choose from'),
+  failed: tr('no result: {why}'),
+  noLeader: tr('The Region has no leader, and PD cannot repair it without a quorum'),
+  needsSplit: tr('The Region spans the ranges of several rules and is split first'),
+};
 
 const scopes: Readonly<Record<string, Template>> = {
   'add-rule-peer': messages.addPeer,

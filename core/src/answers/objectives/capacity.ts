@@ -1,6 +1,6 @@
 /** The capacity judge's shortfalls as missed or unknown objectives. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Capacity, Shortfall } from '../../model/capacity/judge';
@@ -14,28 +14,18 @@ import { componentNames, roleOf, scopeName } from '../../model/sizing/components
 import type { Judgement } from './judgement';
 
 const messages = {
-  allUp: {
-    en: '{scope} needs {use} of its {resource} (limit {limit})',
-    'zh-cn': '{scope} 的{resource}使用率达 {use}（上限 {limit}）',
-  },
+  allUp: tr('{scope} needs {use} of its {resource} (limit {limit})'),
   failed: {
-    en: 'If {failure} fails, {scope} needs {use} of its {resource} (limit {limit})',
-    'zh-cn': '若 {failure} 故障，{scope} 的{resource}使用率达 {use}（上限 {limit}）',
-    short: {
-      en: 'After a failure, {scope} needs {use} of its {resource}',
-      'zh-cn': '故障后 {scope} 的{resource}使用率达 {use}',
-    },
+    ...tr('If {failure} fails, {scope} needs {use} of its {resource} (limit {limit})'),
+    short: tr('After a failure, {scope} needs {use} of its {resource}'),
   },
-  later: { en: '{sentence} in month {month}', 'zh-cn': '第 {month} 个月：{sentence}' },
-  anyDomain: { en: 'one {level}', 'zh-cn': '任一 {level}' },
-  hardware: { en: 'The {resource} of {name} is unknown', 'zh-cn': '{name} 的{resource}规格未知' },
-  shares: {
-    en: 'The amount of data under each placement rule is unknown',
-    'zh-cn': '各放置规则下的数据量未知',
-  },
-  data: { en: 'The amount of data is unknown', 'zh-cn': '数据量未知' },
-  free: { en: '{share} of the fullest disk stays free', 'zh-cn': '最满的磁盘仍有 {share} 余量' },
-} satisfies Record<string, Template>;
+  later: tr('{sentence} in month {month}'),
+  anyDomain: trAs('any one', 'one {level}'),
+  hardware: tr('The {resource} of {name} is unknown'),
+  shares: tr('The amount of data under each placement rule is unknown'),
+  data: tr('The amount of data is unknown'),
+  free: tr('{share} of the fullest disk stays free'),
+};
 
 /** Whether requests fail or the data does not fit. Any other shortfall only uses up the reserve. */
 export function isOverload(shortfall: Shortfall): boolean {

@@ -1,6 +1,6 @@
 /** `objectives.survive`, `rpo` and `rto`: what the failure of any one domain does. */
 
-import { localized, message, type Template } from '../../base/messages/message';
+import { localized, message, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { serviceAfter } from '../../model/description/failures/service';
@@ -15,46 +15,26 @@ import type { SafetyJudgement } from '../survive/safety';
 import type { Judgement } from './judgement';
 
 const messages = {
-  survives: {
-    en: 'Survives the loss of any one {level}',
-    'zh-cn': '可承受任意 1 个 {level} 故障',
-    short: { en: 'Survives any one {level}', 'zh-cn': '可承受任一 {level} 故障' },
-  },
-  fails: {
-    en: 'If {failure} fails, {why}',
-    'zh-cn': '若 {failure} 故障，{why}',
-    short: { en: 'One failure can stop the service', 'zh-cn': '单个故障即可导致服务中断' },
-  },
-  already: {
-    en: 'Even without a failure, {why}',
-    'zh-cn': '即使没有故障，{why}',
-    short: { en: 'Missed even without a failure', 'zh-cn': '即使没有故障也未达标' },
-  },
+  survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
+  fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
+  already: { ...tr('Even without a failure, {why}'), short: tr('Missed even without a failure') },
   unknown: {
-    en: 'Cannot tell what the loss of a {level} does: {why}',
-    'zh-cn': '无法判断 {level} 故障的影响：{why}',
-    short: { en: 'Cannot tell what the loss of a {level} does', 'zh-cn': '无法判断 {level} 故障的影响' },
+    ...tr('Cannot tell what the loss of a {level} does: {why}'),
+    short: tr('Cannot tell what the loss of a {level} does'),
   },
-  pd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
-  tidb: { en: 'no TiDB is left', 'zh-cn': '没有剩余的 TiDB' },
-  unplaced: {
-    en: 'the {level} of some nodes is unknown. Add it under `{key}`',
-    'zh-cn': '部分节点所在的 {level} 未知，请在 `{key}` 中填写',
-  },
+  pd: tr('PD has no majority'),
+  tidb: tr('no TiDB is left'),
+  unplaced: tr('the {level} of some nodes is unknown. Add it under `{key}`'),
   bound: {
-    en: 'Elections and retries can take more than {time}. `regionwise simulate` gives the recovery time',
-    'zh-cn': '选举加重试可能超过 {time}。恢复时间见 `regionwise simulate`',
-    short: { en: 'Recovery can take more than {time}', 'zh-cn': '恢复可能超过 {time}' },
+    ...tr('Elections and retries can take more than {time}. `regionwise simulate` gives the recovery time'),
+    short: tr('Recovery can take more than {time}'),
   },
-  keeps: { en: 'Loses no writes', 'zh-cn': '不丢失写入' },
-  mayLose: {
-    en: 'May lose the latest writes if a {level} fails',
-    'zh-cn': '{level} 故障时可能丢失最近的写入',
-  },
-  recovers: { en: 'Recovers within {got}', 'zh-cn': '{got}内恢复' },
-  late: { en: 'Recovery takes up to {got} (goal {wanted})', 'zh-cn': '恢复最长需要 {got}（目标 {wanted}）' },
-  never: { en: 'Does not recover by itself', 'zh-cn': '无法自行恢复' },
-} satisfies Record<string, Template>;
+  keeps: tr('Loses no writes'),
+  mayLose: tr('May lose the latest writes if a {level} fails'),
+  recovers: tr('Recovers within {got}'),
+  late: tr('Recovery takes up to {got} (goal {wanted})'),
+  never: tr('Does not recover by itself'),
+};
 
 /** `objectives.survive` today, as `survive --require` answers it. */
 export function judgeSurvival({ answer, why, troubles: [worst] }: SafetyJudgement, level: string): Judgement {

@@ -1,6 +1,6 @@
 /** The modelled latency against `objectives.p99`, in the same words for `size` and the lens. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
 import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
 import { cpuSkew, usesOf } from '../../model/capacity/uses';
@@ -12,19 +12,13 @@ import { value } from '../../model/sizing/given';
 import type { Judgement } from './judgement';
 
 const messages = {
-  met: { en: 'p99 of about {got}, wanted {wanted}', 'zh-cn': 'p99 约为 {got}，目标为 {wanted}' },
-  missed: { en: 'p99 of about {got}, wanted {wanted}', 'zh-cn': 'p99 约为 {got}，目标为 {wanted}' },
-  open: { en: 'p99 of about {got} may miss {wanted}', 'zh-cn': 'p99 约为 {got}，不一定能达到 {wanted}' },
-  overloaded: {
-    en: 'no p99 of {wanted}: the nodes cannot carry the load',
-    'zh-cn': 'p99 无法达到 {wanted}：现有节点承载不了该负载',
-  },
-  nearlyFull: {
-    en: 'p99 may miss {wanted}: the CPUs may be full',
-    'zh-cn': 'p99 不一定能达到 {wanted}：CPU 可能跑满',
-  },
-  unknown: { en: 'p99 is not known without workload.qps', 'zh-cn': '未给出 workload.qps，无法估算 p99' },
-} satisfies Readonly<Record<string, Template>>;
+  met: tr('p99 of about {got}, wanted {wanted}'),
+  missed: tr('p99 of about {got}, wanted {wanted}'),
+  open: tr('p99 of about {got} may miss {wanted}'),
+  overloaded: tr('no p99 of {wanted}: the nodes cannot carry the load'),
+  nearlyFull: tr('p99 may miss {wanted}: the CPUs may be full'),
+  unknown: tr('p99 is not known without workload.qps'),
+};
 
 /** What queries wait for. */
 const queued: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'timestamps'];

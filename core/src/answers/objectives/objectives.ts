@@ -1,6 +1,6 @@
 /** Whether a cluster meets the objectives of its plan. Every command, lens and finding asks here. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -30,9 +30,9 @@ export interface ObjectiveJudgement extends Judgement {
 }
 
 const messages = {
-  noLevel: { en: 'The {level} of each store is unknown', 'zh-cn': '各 store 所在的 {level} 未知' },
-  nothing: { en: 'No failure has to be survived', 'zh-cn': '不要求容忍故障' },
-} satisfies Record<string, Template>;
+  noLevel: tr('The {level} of each store is unknown'),
+  nothing: tr('No failure has to be survived'),
+};
 
 /** Judges the objectives under the load of `month` (0 is today), in steps. Recovery time and latency are today's. */
 export function* judgingObjectives(

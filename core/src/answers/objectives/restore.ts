@@ -1,7 +1,7 @@
 /** The time of a restore against `objectives.restore`. */
 
 import { slowestSsd } from '../../base/facts/hardware';
-import { localized, message, type Template } from '../../base/messages/message';
+import { localized, message, tr } from '../../base/messages/message';
 import { printFigure } from '../../engines/formula/derivation';
 import { backupSheet } from '../../model/capacity/durations';
 import { isBeyond } from '../../model/capacity/usage';
@@ -11,27 +11,19 @@ import { knowsDiskSpeeds } from '../../model/sizing/backups/inputs';
 import type { Judgement } from './judgement';
 
 const messages = {
-  met: { en: 'A restore takes about {got}', 'zh-cn': '恢复快照约需 {got}' },
-  late: {
-    en: 'A restore takes about {got} (goal {wanted})',
-    'zh-cn': '恢复快照约需 {got}（目标 {wanted}）',
-  },
-  lateLater: {
-    en: 'In month {month}, a restore takes about {got} (goal {wanted})',
-    'zh-cn': '第 {month} 个月恢复快照约需 {got}（目标 {wanted}）',
-  },
+  met: tr('A restore takes about {got}'),
+  late: tr('A restore takes about {got} (goal {wanted})'),
+  lateLater: tr('In month {month}, a restore takes about {got} (goal {wanted})'),
   never: {
-    en: 'No cluster restores {bytes} within {wanted}: allow at least {least}',
-    'zh-cn': '任何集群都无法在 {wanted}内恢复 {bytes}，目标至少应为 {least}',
-    short: { en: 'A restore takes at least {least}', 'zh-cn': '恢复快照至少需要 {least}' },
+    ...tr('No cluster restores {bytes} within {wanted}: allow at least {least}'),
+    short: tr('A restore takes at least {least}'),
   },
   disks: {
-    en: 'Restores within {wanted} if each TiKV disk has a bandwidth of {speed}',
-    'zh-cn': '若每块 TiKV 磁盘的带宽达到 {speed}，可在 {wanted}内恢复',
-    short: { en: 'The restore needs disks of {speed}', 'zh-cn': '恢复需要 {speed} 的磁盘带宽' },
+    ...tr('Restores within {wanted} if each TiKV disk has a bandwidth of {speed}'),
+    short: tr('The restore needs disks of {speed}'),
   },
-  data: { en: 'The amount of data to restore is unknown', 'zh-cn': '需恢复的数据量未知' },
-} satisfies Record<string, Template>;
+  data: tr('The amount of data to restore is unknown'),
+};
 
 /**
  * By the middle figures for the data of `month`, as the counts of `size` are. The cause of a miss is `capacity` where more

@@ -1,7 +1,7 @@
 /** What happens when, in the order of time. The name and `what` of an event read as one sentence. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr, translate } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
 import { printDuration } from '../../model/results/amounts';
@@ -18,14 +18,14 @@ import { replicationEvents } from './replication';
 type Add = (tMs: number, what: Template | Message, subject: string, step?: Step) => void;
 
 const fails: Readonly<Record<FailureMode['kind'], Template>> = {
-  crash: { en: 'fails', 'zh-cn': '发生故障' },
-  power: { en: 'loses power', 'zh-cn': '断电' },
-  hang: { en: 'hangs', 'zh-cn': '卡住' },
-  pause: { en: 'is paused', 'zh-cn': '进程暂停' },
-  partition: { en: 'is cut off', 'zh-cn': '网络中断' },
-  slowDisk: { en: 'has a slow disk', 'zh-cn': '磁盘变慢' },
-  fullDisk: { en: 'has a full disk', 'zh-cn': '磁盘写满' },
-  clock: { en: 'has a wrong clock', 'zh-cn': '时钟跳变' },
+  crash: tr('fails'),
+  power: tr('loses power'),
+  hang: tr('hangs'),
+  pause: tr('is paused'),
+  partition: tr('is cut off'),
+  slowDisk: tr('has a slow disk'),
+  fullDisk: tr('has a full disk'),
+  clock: tr('has a wrong clock'),
 };
 
 /** The words that English changes where an event is about several parts. */
@@ -43,68 +43,41 @@ const plurals: Readonly<Record<string, string>> = {
 };
 
 const messages = {
-  slow: { en: 'is marked slow, and PD evicts its leaders', 'zh-cn': '被 PD 判定为慢节点，开始驱逐 leader' },
-  fast: { en: 'can take leaders again', 'zh-cn': '可重新承载 leader' },
-  handsOver: { en: 'hands its leaders over', 'zh-cn': '让出 leader' },
-  hasSpace: {
-    en: 'accepts writes again, because PD has moved copies away',
-    'zh-cn': '恢复写入，PD 已迁走部分副本',
-  },
-  timeJumps: {
-    en: 'moves its timestamps ahead, so locks and old versions expire early',
-    'zh-cn': '的时间戳向前跳变，锁与旧版本提前过期',
-  },
-  timeStands: {
-    en: 'stops the time in its timestamps, so locks and old versions do not expire',
-    'zh-cn': '的时间戳物理时间停滞，锁与旧版本不再过期',
-  },
-  timeRuns: { en: 'has timestamps that follow its clock again', 'zh-cn': '的时间戳恢复随时钟前进' },
-  timeout: { en: 'still has leaders at the transfer timeout', 'zh-cn': '的 leader 迁移超时' },
-  restarted: { en: 'is up again', 'zh-cn': '重启完成' },
-  tombstone: { en: 'is empty and becomes Tombstone', 'zh-cn': '已清空，变为 Tombstone' },
-  begins: { en: 'starts', 'zh-cn': '开始' },
-  ends: { en: 'is done', 'zh-cn': '完成' },
-  refused: { en: 'is refused', 'zh-cn': '被拒绝' },
-  half: {
-    en: 'are half finished',
-    'zh-cn': '已完成一半',
-  },
-  all: { en: 'are finished', 'zh-cn': '已结束' },
-  pd: { en: 'loses its majority', 'zh-cn': '失去多数派' },
-  pdMember: { en: 'continues without {members}', 'zh-cn': '失去 {members}，由其余成员继续服务' },
-  disconnected: { en: 'is marked Disconnected by PD', 'zh-cn': '被 PD 标记为 Disconnected' },
-  stuck: {
-    en: 'reports the slow score 100, and PD has the other stores wake its Regions',
-    'zh-cn': '上报 slow score 100，PD 通知其他 store 唤醒相关 Region',
-  },
-  reported: {
-    en: 'is reported down by the leaders of its Regions',
-    'zh-cn': '的 peer 被其 leader 上报为 down',
-  },
-  down: { en: 'is marked Down by PD', 'zh-cn': '被 PD 标记为 Down' },
-  repair: { en: 'starts to rebuild the missing copies', 'zh-cn': '开始重建缺失的副本' },
-  full: {
-    en: 'reaches low-space-ratio and gets no more copies',
-    'zh-cn': '达到 low-space-ratio，PD 不再向其放置副本',
-  },
-  repaired: { en: 'have all their copies again', 'zh-cn': '的所有副本均已恢复' },
-  repairedRest: {
-    en: 'have all their copies again, except those without a quorum',
-    'zh-cn': '的所有副本均已恢复，失去多数派的 Region 除外',
-  },
-  stopped: { en: 'cannot rebuild more copies', 'zh-cn': '无法继续重建' },
-  buried: {
-    en: 'starts, but PD refuses the Tombstone stores',
-    'zh-cn': '启动，但 PD 拒绝已是 Tombstone 的 store',
-  },
-  heals: { en: 'is back', 'zh-cn': '恢复' },
-  served: { en: 'work as before (after {high} at the latest)', 'zh-cn': '恢复正常（最迟 {high}）' },
-  elections: { en: 'Leader elections', 'zh-cn': 'leader 选举' },
-  applications: { en: 'Applications', 'zh-cn': '应用' },
-} satisfies Record<string, Template>;
+  slow: tr('is marked slow, and PD evicts its leaders'),
+  fast: tr('can take leaders again'),
+  handsOver: tr('hands its leaders over'),
+  hasSpace: tr('accepts writes again, because PD has moved copies away'),
+  timeJumps: tr('moves its timestamps ahead, so locks and old versions expire early'),
+  timeStands: tr('stops the time in its timestamps, so locks and old versions do not expire'),
+  timeRuns: tr('has timestamps that follow its clock again'),
+  timeout: tr('still has leaders at the transfer timeout'),
+  restarted: tr('is up again'),
+  tombstone: tr('is empty and becomes Tombstone'),
+  begins: tr('starts'),
+  ends: tr('is done'),
+  refused: tr('is refused'),
+  half: tr('are half finished'),
+  all: tr('are finished'),
+  pd: tr('loses its majority'),
+  pdMember: tr('continues without {members}'),
+  disconnected: tr('is marked Disconnected by PD'),
+  stuck: tr('reports the slow score 100, and PD has the other stores wake its Regions'),
+  reported: tr('is reported down by the leaders of its Regions'),
+  down: tr('is marked Down by PD'),
+  repair: tr('starts to rebuild the missing copies'),
+  full: tr('reaches low-space-ratio and gets no more copies'),
+  repaired: tr('have all their copies again'),
+  repairedRest: tr('have all their copies again, except those without a quorum'),
+  stopped: tr('cannot rebuild more copies'),
+  buried: tr('starts, but PD refuses the Tombstone stores'),
+  heals: tr('is back'),
+  served: tr('work as before (after {high} at the latest)'),
+  elections: tr('Leader elections'),
+  applications: tr('Applications'),
+};
 
 /** Of many Regions; Chinese has no plural. */
-const regionsName: Template = { en: 'Regions', 'zh-cn': 'Region' };
+const regionsName = tr('Regions');
 
 /** `served`: when applications notice nothing any more, if they do. */
 export function timeline(
@@ -124,8 +97,8 @@ export function timeline(
   };
   for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
   for (const [fromMs, together] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {
-    add(fromMs + gapMs(together, 0.5), messages.half, messages.elections[language]);
-    add(fromMs + gapMs(together, 1), messages.all, messages.elections[language]);
+    add(fromMs + gapMs(together, 0.5), messages.half, translate(messages.elections, language));
+    add(fromMs + gapMs(together, 1), messages.all, translate(messages.elections, language));
   }
   for (const { tMs, what, subject, step } of stage.happenings) add(tMs, messages[what], subject, step);
   for (const { tMs, what, step } of recoveryEvents(ending)) add(tMs, what, 'PD', step);
@@ -141,7 +114,7 @@ export function timeline(
     add(
       served.mid,
       message(messages.served, { high: printDuration(served.high, language) }),
-      messages.applications[language],
+      translate(messages.applications, language),
     );
   }
   // Where labels that nobody knows decide, no event is promised.
@@ -186,6 +159,6 @@ function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Ad
     add(
       endsMs,
       ending.last.noQuorum === 0 ? messages.repaired : messages.repairedRest,
-      regionsName[ending.language],
+      translate(regionsName, ending.language),
     );
 }

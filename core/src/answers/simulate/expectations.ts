@@ -1,6 +1,14 @@
 /** The `expect` of a scenario against what was played. */
 
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  type Template,
+  tr,
+  trAs,
+  translate,
+} from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Comparison } from '../../input/formats/scenario/scenario';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
@@ -14,45 +22,41 @@ import type { Ending } from './ending';
 import { gapMs } from './leaderless';
 
 const messages = {
-  never: { en: 'never', 'zh-cn': '不会发生' },
-  notPlayed: { en: 'not simulated', 'zh-cn': '未模拟' },
-  leaderless: { en: 'time without a leader', 'zh-cn': '无 leader 时长' },
-  early: { en: 'The simulation ends too early', 'zh-cn': '模拟结束得过早' },
-  missed: {
-    en: '{happened} (expected {text})',
-    'zh-cn': '{happened}（期望 {text}）',
-    short: { en: '{happened}', 'zh-cn': '{happened}' },
-  },
-  unmet: { en: 'Expected {text}, but got {got}.', 'zh-cn': '期望 {text}，实际为 {got}。' },
-} satisfies Record<string, Template>;
+  never: tr('never'),
+  notPlayed: trAs('expectation', 'not simulated'),
+  leaderless: tr('time without a leader'),
+  early: tr('The simulation ends too early'),
+  missed: { ...tr('{happened} (expected {text})'), short: tr('{happened}') },
+  unmet: tr('Expected {text}, but got {got}.'),
+};
 
 /** What happened, by the metric of the expectation. */
 const happenings: Readonly<Record<string, Template>> = {
-  downtime: { en: 'Downtime is up to {got}', 'zh-cn': '中断最长 {got}' },
-  rto: { en: 'Regions are without a leader for {got}', 'zh-cn': 'Region 无 leader 的时间为 {got}' },
-  unavailable: { en: '{got} of the Regions are unavailable', 'zh-cn': '{got} 的 Region 不可用' },
-  degraded: { en: '{got} of the Regions lack a copy', 'zh-cn': '{got} 的 Region 缺少副本' },
-  lost: { en: '{got} of the Regions are lost', 'zh-cn': '{got} 的 Region 丢失' },
-  usedShare: { en: 'A disk is {got} full', 'zh-cn': '磁盘使用率达 {got}' },
-  'repair.bytes': { en: 'The repair copies {got}', 'zh-cn': '补副本共复制 {got}' },
-  'repair.startsMs': { en: 'The repair starts after {got}', 'zh-cn': '{got}后开始补副本' },
-  'repair.endsMs': { en: 'The repair is done after {got}', 'zh-cn': '{got}后副本补齐' },
-  accepted: { en: '{got} of the writes are accepted', 'zh-cn': '{got} 的写入被接受' },
-  written: { en: 'The cluster accepts {got}', 'zh-cn': '集群写入速度为 {got}' },
-  hottest: { en: 'One store takes {got} of the writes', 'zh-cn': '单个 store 承担 {got} 的写入' },
-  regions: { en: 'The cluster has {got} Regions', 'zh-cn': '集群有 {got} 个 Region' },
-  'writes.lowSpaceMs': { en: 'A disk is low on space after {got}', 'zh-cn': '{got}后磁盘空间不足' },
-  'writes.fullMs': { en: 'A disk is full after {got}', 'zh-cn': '{got}后磁盘写满' },
+  downtime: tr('Downtime is up to {got}'),
+  rto: tr('Regions are without a leader for {got}'),
+  unavailable: tr('{got} of the Regions are unavailable'),
+  degraded: tr('{got} of the Regions lack a copy'),
+  lost: tr('{got} of the Regions are lost'),
+  usedShare: tr('A disk is {got} full'),
+  'repair.bytes': tr('The repair copies {got}'),
+  'repair.startsMs': tr('The repair starts after {got}'),
+  'repair.endsMs': tr('The repair is done after {got}'),
+  accepted: tr('{got} of the writes are accepted'),
+  written: tr('The cluster accepts {got}'),
+  hottest: tr('One store takes {got} of the writes'),
+  regions: tr('The cluster has {got} Regions'),
+  'writes.lowSpaceMs': tr('A disk is low on space after {got}'),
+  'writes.fullMs': tr('A disk is full after {got}'),
 };
 
 /** The same where the time never comes. */
 const omissions: Readonly<Record<string, Template>> = {
-  downtime: { en: 'The downtime does not end', 'zh-cn': '中断不会结束' },
-  rto: { en: 'Regions stay without a leader', 'zh-cn': 'Region 始终没有 leader' },
-  'repair.startsMs': { en: 'The repair never starts', 'zh-cn': '补副本始终未开始' },
-  'repair.endsMs': { en: 'The repair is never done', 'zh-cn': '副本始终未补齐' },
-  'writes.lowSpaceMs': { en: 'No disk gets low on space', 'zh-cn': '没有磁盘空间不足' },
-  'writes.fullMs': { en: 'No disk gets full', 'zh-cn': '没有磁盘写满' },
+  downtime: tr('The downtime does not end'),
+  rto: tr('Regions stay without a leader'),
+  'repair.startsMs': tr('The repair never starts'),
+  'repair.endsMs': tr('The repair is never done'),
+  'writes.lowSpaceMs': tr('No disk gets low on space'),
+  'writes.fullMs': tr('No disk gets full'),
 };
 
 /** By the sign of `got - wanted`. */
@@ -84,9 +88,9 @@ export function expectationResults(
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
     // `rto` in a plan is the application's downtime. Here it is not, so it is shown under another name.
-    const title = metric === 'rto' ? text.replace(metric, messages.leaderless[language]) : text;
+    const title = metric === 'rto' ? text.replace(metric, translate(messages.leaderless, language)) : text;
     if ((typeof at === 'number' ? at : fromMs) > (script.untilMs ?? never))
-      return { text, title, got: messages.notPlayed[language], ok: false, line };
+      return { text, title, got: translate(messages.notPlayed, language), ok: false, line };
     const holds = (got: number) =>
       holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
     const values = valuesOf(ending, expectation, unavailable, written).sort((a, b) =>
@@ -99,7 +103,7 @@ export function expectationResults(
     return {
       text,
       title,
-      got: worst === never ? messages.never[language] : print(worst, language),
+      got: worst === never ? translate(messages.never, language) : print(worst, language),
       ok: holds(worst),
       line,
     };
@@ -117,9 +121,9 @@ export function missedHeadline(
   const { got, title } = result;
   const { metric, text } = expectation;
   const template =
-    got === messages.notPlayed[language]
+    got === translate(messages.notPlayed, language)
       ? messages.early
-      : (got === messages.never[language] ? omissions : happenings)[metric];
+      : (got === translate(messages.never, language) ? omissions : happenings)[metric];
   if (template === undefined) return message(messages.unmet, { text: title, got });
   const wanted = template === messages.early ? title : text.replace(`${metric} `, '');
   return message(messages.missed, { happened: message(template, { got }), text: wanted });

@@ -1,7 +1,7 @@
 /** A simulation in which nothing happens but the plan's growth answers how full the disks get, and when to add nodes. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgedUsages } from '../../model/capacity/judge';
 import { leastNodes } from '../../model/capacity/least-nodes';
@@ -15,18 +15,13 @@ import { componentNames } from '../../model/sizing/components';
 import type { Ending } from './ending';
 
 const headlines = {
-  enough: { en: 'Disks go from {from} to {to}', 'zh-cn': '磁盘使用率从 {from} 增至 {to}' },
-  now: {
-    en: 'Disks go from {from} to {to}; add {name} now',
-    'zh-cn': '磁盘使用率从 {from} 增至 {to}，现在需扩容 {name}',
-    short: { en: 'Add {name} now', 'zh-cn': '现在需扩容 {name}' },
-  },
+  enough: tr('Disks go from {from} to {to}'),
+  now: { ...tr('Disks go from {from} to {to}; add {name} now'), short: tr('Add {name} now') },
   later: {
-    en: 'Disks go from {from} to {to}; add {name} by month {month}',
-    'zh-cn': '磁盘使用率从 {from} 增至 {to}，第 {month} 个月前需扩容 {name}',
-    short: { en: 'Add {name} by month {month}', 'zh-cn': '第 {month} 个月前需扩容 {name}' },
+    ...tr('Disks go from {from} to {to}; add {name} by month {month}'),
+    short: tr('Add {name} by month {month}'),
   },
-} satisfies Record<string, Template>;
+};
 
 /** The limit that `size` finds first. Undefined where the data does not grow, or where something else happens too. */
 export const growthLimit = remembered(({ script, language }: Ending): DecidingLimit | undefined => {

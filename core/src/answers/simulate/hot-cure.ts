@@ -1,7 +1,7 @@
 /** The SQL that spreads the writes of a hot table. It is simulated before it is shown. */
 
 import { atLeast } from '../../base/facts/versions';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr, translate } from '../../base/messages/message';
 import { printBytes } from '../../model/results/amounts';
 import type { NextStep } from '../../model/results/next-step';
 import { percent } from '../../model/results/percent';
@@ -11,39 +11,21 @@ import { mysql } from '../actions/mysql';
 import type { Ending } from './ending';
 
 const messages = {
-  autoRandom: {
-    en: 'Change the key of {table} to AUTO_RANDOM.',
-    'zh-cn': '将 {table} 的主键改为 AUTO_RANDOM。',
-  },
-  autoRandomUnless: {
-    en: 'The key must be a BIGINT that TiDB fills in, and its values no longer rise. Write UNSIGNED too if it has that. This cannot be undone.',
-    'zh-cn':
-      '主键须为由 TiDB 自动生成的 BIGINT，修改后其值不再递增。若为 UNSIGNED，请一并写出。此操作不可撤销。',
-  },
-  shard: { en: 'Shard the row IDs of {table}.', 'zh-cn': '打散 {table} 的隐式行 ID。' },
-  shardUnless: {
-    en: 'An index on a rising column stays hot.',
-    'zh-cn': '建在递增列上的索引仍会是热点。',
-  },
-  partition: { en: 'Partition {table} by the hash of its key.', 'zh-cn': '按主键的哈希对 {table} 分区。' },
-  partitionUnless: {
-    en: 'This copies the table. Every unique key must include the column, and range scans then read all partitions.',
-    'zh-cn': '此操作会复制整张表。每个唯一键都必须包含该列，范围扫描将读取所有分区。',
-  },
-  split: { en: 'Split {table} before the writes begin.', 'zh-cn': '在写入开始前预切分 {table}。' },
-  splitUnless: {
-    en: 'Do it at most an hour before: PD merges Regions that stay empty.',
-    'zh-cn': '请勿提前超过 1 小时：PD 会合并一直为空的 Region。',
-  },
-  spreads: {
-    en: '{step} Simulated, the busiest store then leads {after} of the writes instead of {before}.',
-    'zh-cn': '{step}模拟结果：最忙的 store 承担的写入从 {before} 降至 {after}。',
-  },
-  takesMore: {
-    en: '{step} Simulated, the cluster then accepts {after} instead of {before}.',
-    'zh-cn': '{step}模拟结果：集群接受的写入从 {before} 增至 {after}。',
-  },
-} satisfies Record<string, Template>;
+  autoRandom: tr('Change the key of {table} to AUTO_RANDOM.'),
+  autoRandomUnless: tr(
+    'The key must be a BIGINT that TiDB fills in, and its values no longer rise. Write UNSIGNED too if it has that. This cannot be undone.',
+  ),
+  shard: tr('Shard the row IDs of {table}.'),
+  shardUnless: tr('An index on a rising column stays hot.'),
+  partition: tr('Partition {table} by the hash of its key.'),
+  partitionUnless: tr(
+    'This copies the table. Every unique key must include the column, and range scans then read all partitions.',
+  ),
+  split: tr('Split {table} before the writes begin.'),
+  splitUnless: tr('Do it at most an hour before: PD merges Regions that stay empty.'),
+  spreads: tr('{step} Simulated, the busiest store then leads {after} of the writes instead of {before}.'),
+  takesMore: tr('{step} Simulated, the cluster then accepts {after} instead of {before}.'),
+};
 
 /** A change of a table, and the script in which it has been made. */
 export interface Cure {
@@ -135,7 +117,7 @@ export function cureStep(cure: Cure, before: Ending, after: Ending): NextStep[] 
     {
       title: render(title, language),
       commands: [mysql(tidb, cure.statement)],
-      unless: cure.unless[language],
+      unless: translate(cure.unless, language),
     },
   ];
 }

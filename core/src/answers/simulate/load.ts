@@ -2,7 +2,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import {
   byScope,
   isHardLimit,
@@ -23,15 +23,9 @@ import type { Period } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 
 const messages = {
-  high: {
-    en: '{scope} needs {peak} of its {resource} (was {before}) and has little headroom.',
-    'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}），余量很小。',
-  },
-  over: {
-    en: '{scope} needs {peak} of its {resource} (was {before}) and cannot carry the load.',
-    'zh-cn': '{scope} 的 {resource} 使用率达 {peak}（此前 {before}），无法承载负载。',
-  },
-} satisfies Record<string, Template>;
+  high: tr('{scope} needs {peak} of its {resource} (was {before}) and has little headroom.'),
+  over: tr('{scope} needs {peak} of its {resource} (was {before}) and cannot carry the load.'),
+};
 
 /** One entry for each resource of a component whose load is known. */
 export function loadOf(ending: Ending, periods: readonly Period[] = ending.stage.periods): LoadResult[] {

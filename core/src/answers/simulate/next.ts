@@ -1,6 +1,6 @@
 /** What to do in the state that a play ends in. */
 
-import type { Template } from '../../base/messages/message';
+import { tr, translate } from '../../base/messages/message';
 import { patienceMs } from '../../model/description/patience';
 import type { NextStep } from '../../model/results/next-step';
 import { nodesIn } from '../../simulator/simulation/script/script';
@@ -12,10 +12,7 @@ import { type Ending, regionsAtEnd } from './ending';
 import { growthLimit, isReached } from './growth';
 import { recoveredOf } from './recovery';
 
-const growth: Template = {
-  en: 'Find out how many stores the growth needs, and when.',
-  'zh-cn': '查看数据增长需要多少 store，以及何时扩容。',
-};
+const growth = tr('Find out how many stores the growth needs, and when.');
 
 export function nextStepsOf(ending: Ending): readonly NextStep[] {
   const { cluster, script, last, obstacles, stuck, language } = ending;
@@ -79,7 +76,7 @@ function lowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
 function sizeStep({ cluster, horizonMs, language }: Ending): NextStep {
   const days = Math.ceil(horizonMs / 86_400_000);
   return {
-    title: growth[language],
+    title: translate(growth, language),
     commands: [`regionwise size ${shellWord(cluster.path)} --horizon ${days}d`],
   };
 }

@@ -1,6 +1,6 @@
 /** How long each operation took, what held it up, and why it did not end. */
 
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Action } from '../../input/formats/scenario/scenario';
 import { printBytes, printDuration } from '../../model/results/amounts';
@@ -12,112 +12,62 @@ import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';
 
 const names: Readonly<Record<Action, Template>> = {
-  set: { en: 'Setting {subject}', 'zh-cn': '设置 {subject}' },
-  scaleIn: { en: 'The scale-in of {subject}', 'zh-cn': '缩容 {subject}' },
-  scaleOut: { en: 'The scale-out with {subject}', 'zh-cn': '按 {subject} 扩容' },
-  apply: { en: 'The change to {subject}', 'zh-cn': '变更为 {subject}' },
-  evictLeader: { en: 'Evicting the leaders of {subject}', 'zh-cn': '驱逐 {subject} 的 leader' },
-  recover: { en: 'The unsafe recovery without {subject}', 'zh-cn': '移除 {subject} 的有损恢复' },
-  write: { en: 'The writing to {subject}', 'zh-cn': '写入 {subject}' },
-  delete: { en: 'The DELETE from {subject}', 'zh-cn': '删除 {subject} 的行' },
-  drop: { en: 'The DROP of {subject}', 'zh-cn': '删除表 {subject}' },
-  split: { en: 'The split of {subject}', 'zh-cn': '切分 {subject}' },
-  restart: { en: 'The rolling restart of {subject}', 'zh-cn': '滚动重启 {subject}' },
+  set: tr('Setting {subject}'),
+  scaleIn: tr('The scale-in of {subject}'),
+  scaleOut: tr('The scale-out with {subject}'),
+  apply: tr('The change to {subject}'),
+  evictLeader: tr('Evicting the leaders of {subject}'),
+  recover: tr('The unsafe recovery without {subject}'),
+  write: tr('The writing to {subject}'),
+  delete: tr('The DELETE from {subject}'),
+  drop: tr('The DROP of {subject}'),
+  split: tr('The split of {subject}'),
+  restart: tr('The rolling restart of {subject}'),
 };
 
 const messages = {
-  instant: { en: '{name} takes effect immediately.', 'zh-cn': '{name} 立即生效。' },
-  takes: { en: '{name} is done after {time}.', 'zh-cn': '{name} 在 {time}后完成。' },
-  moves: {
-    en: '{name} moves {bytes} and is done after {time}. It is limited by {limit}.',
-    'zh-cn': '{name} 迁移 {bytes}，{time}后完成，瓶颈是{limit}。',
-  },
-  starts: { en: 'It starts after {time}.', 'zh-cn': '该操作在 {time}后开始。' },
-  refused: { en: '{name} does not start. {why}', 'zh-cn': '{name} 无法开始。{why}' },
-  open: { en: '{name} does not finish. {why}', 'zh-cn': '{name} 未能完成。{why}' },
-  timedOut: {
-    en: '{stores} still has leaders at the transfer timeout, and restarts with them.',
-    'zh-cn': '{stores} 在 leader 迁移超时后仍有 leader，随即被重启。',
-  },
-  leaders: {
-    en: 'leader-schedule-limit ({value} transfers at once)',
-    'zh-cn': ' leader-schedule-limit（同时迁移 {value} 个）',
-  },
-  heartbeats: { en: 'the heartbeats of the stores', 'zh-cn': 'store 的心跳间隔' },
-  inTurn: { en: 'one restart after another', 'zh-cn': '逐个重启' },
-  restarts: {
-    en: 'one restart after another, each after its leaders have left',
-    'zh-cn': '逐个重启，且每次须先迁走 leader',
-  },
-} satisfies Record<string, Template>;
+  instant: tr('{name} takes effect immediately.'),
+  takes: tr('{name} is done after {time}.'),
+  moves: tr('{name} moves {bytes} and is done after {time}. It is limited by {limit}.'),
+  starts: tr('It starts after {time}.'),
+  refused: tr('{name} does not start. {why}'),
+  open: tr('{name} does not finish. {why}'),
+  timedOut: tr('{stores} still has leaders at the transfer timeout, and restarts with them.'),
+  leaders: tr('leader-schedule-limit ({value} transfers at once)'),
+  heartbeats: tr('the heartbeats of the stores'),
+  inTurn: tr('one restart after another'),
+  restarts: tr('one restart after another, each after its leaders have left'),
+};
 
 const reasons = {
   ...recoveryReasons,
-  'address-buried': {
-    en: 'A new store at the address of a recovered one is not simulated. Give it another address.',
-    'zh-cn': '不支持模拟复用已被有损恢复移除的 store 的地址。请为新 store 换一个地址。',
-  },
-  'too-few-stores': {
-    en: 'PD refuses it, because fewer TiKV than the {replicas} replicas would be left. Scale out first.',
-    'zh-cn': 'PD 会拒绝：剩余 TiKV 将少于副本数 {replicas}。请先扩容。',
-  },
-  'no-store-for-leaders': {
-    en: 'PD refuses it, because leaders are evicted from all other stores.',
-    'zh-cn': 'PD 会拒绝：其余 store 均处于 leader 驱逐状态。',
-  },
-  'already-removed': { en: 'The store has been removed already.', 'zh-cn': '该 store 已被移除。' },
-  'unknown-store': { en: 'PD does not know the store.', 'zh-cn': 'PD 中没有该 store。' },
-  'no-pd': { en: 'PD has no majority.', 'zh-cn': 'PD 已失去多数派。' },
-  'last-pd': { en: 'No PD member would be left.', 'zh-cn': '将没有剩余的 PD 成员。' },
-  'address-in-use': {
-    en: 'A store with the same address is not Tombstone yet.',
-    'zh-cn': '相同地址的 store 尚未变为 Tombstone。',
-  },
-  halted: {
-    en: 'halt-scheduling is on, so PD moves nothing.',
-    'zh-cn': 'halt-scheduling 已开启，PD 不做任何调度。',
-  },
-  down: {
-    en: '{node} is down, and the restart cannot go past it.',
-    'zh-cn': '{node} 处于故障中，重启无法继续。',
-  },
-  unreachable: {
-    en: '{node} is down. TiUP must reach every machine before it restarts anything.',
-    'zh-cn': '{node} 处于故障中。TiUP 必须先连通所有机器才会开始重启。',
-  },
-  time: {
-    en: 'The simulation ends before it does. Raise `until`.',
-    'zh-cn': '模拟时长不足：请调大 `until`。',
-  },
-  leaders: {
-    en: 'No follower can take over the leaders, or leader-schedule-limit is 0.',
-    'zh-cn': '没有 follower 能接任 leader，或 leader-schedule-limit 为 0。',
-  },
-  balance: {
-    en: 'balance-region is off, or region-schedule-limit is 0.',
-    'zh-cn': 'balance-region 未启用，或 region-schedule-limit 为 0。',
-  },
-  copies: {
-    en: 'PD cannot move the last copies off the store.',
-    'zh-cn': 'PD 无法迁走该 store 上剩余的副本。',
-  },
-} satisfies Record<string, Template>;
+  'address-buried': tr(
+    'A new store at the address of a recovered one is not simulated. Give it another address.',
+  ),
+  'too-few-stores': tr(
+    'PD refuses it, because fewer TiKV than the {replicas} replicas would be left. Scale out first.',
+  ),
+  'no-store-for-leaders': tr('PD refuses it, because leaders are evicted from all other stores.'),
+  'already-removed': tr('The store has been removed already.'),
+  'unknown-store': tr('PD does not know the store.'),
+  'no-pd': tr('PD has no majority.'),
+  'last-pd': tr('No PD member would be left.'),
+  'address-in-use': tr('A store with the same address is not Tombstone yet.'),
+  halted: tr('halt-scheduling is on, so PD moves nothing.'),
+  down: tr('{node} is down, and the restart cannot go past it.'),
+  unreachable: tr('{node} is down. TiUP must reach every machine before it restarts anything.'),
+  time: tr('The simulation ends before it does. Raise `until`.'),
+  leaders: tr('No follower can take over the leaders, or leader-schedule-limit is 0.'),
+  balance: tr('balance-region is off, or region-schedule-limit is 0.'),
+  copies: tr('PD cannot move the last copies off the store.'),
+};
 
-const operators: Template = {
-  en: '{name} ({value} operators at once)',
-  'zh-cn': ' {name}（同时执行 {value} 个 operator）',
-};
-const storeLimit: Template = {
-  en: 'the store limit {name} ({stores} × {value} per minute)',
-  'zh-cn': ' store limit {name}（每分钟 {stores} × {value} 个）',
-};
+const operators = tr('{name} ({value} operators at once)');
+const storeLimit = tr('the store limit {name} ({stores} × {value} per minute)');
 const limits: Readonly<Record<Limit['name'], Template>> = {
   'add-peer': storeLimit,
   'remove-peer': storeLimit,
-  snapshots: {
-    en: 'snap-io-max-bytes-per-sec ({stores} × {value}/s)',
-    'zh-cn': ' snap-io-max-bytes-per-sec（每秒 {stores} × {value}）',
-  },
+  snapshots: tr('snap-io-max-bytes-per-sec ({stores} × {value}/s)'),
   'replica-schedule-limit': operators,
   'region-schedule-limit': operators,
 };

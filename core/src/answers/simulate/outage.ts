@@ -1,6 +1,6 @@
 /** The worst outage that lasts: how much data is offline, for how long, and which parts cause it. */
 
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
@@ -18,86 +18,52 @@ import type { Ending } from './ending';
 
 const headlines = {
   quorums: {
-    lasting: { en: '{share} of the data is offline', 'zh-cn': '{share}的数据不可用' },
+    lasting: tr('{share} of the data is offline'),
     ending: {
-      en: '{share} of the data is offline for {time}',
-      'zh-cn': '{share}的数据不可用，持续 {time}',
-      short: { en: '{share} of data offline for {time}', 'zh-cn': '{share}的数据不可用 {time}' },
+      ...tr('{share} of the data is offline for {time}'),
+      short: tr('{share} of data offline for {time}'),
     },
   },
   pd: {
     lasting: {
-      en: 'All data is offline: PD has no majority',
-      'zh-cn': '全部数据不可用：PD 失去多数派',
-      short: { en: 'All data is offline: no PD majority', 'zh-cn': '全部数据不可用：PD 失去多数派' },
+      ...tr('All data is offline: PD has no majority'),
+      short: tr('All data is offline: no PD majority'),
     },
     ending: {
-      en: 'All data is offline for {time}: PD has no majority',
-      'zh-cn': '全部数据不可用，持续 {time}：PD 失去多数派',
-      short: { en: 'Offline for {time}: no PD majority', 'zh-cn': '不可用 {time}：PD 失去多数派' },
+      ...tr('All data is offline for {time}: PD has no majority'),
+      short: tr('Offline for {time}: no PD majority'),
     },
   },
   tidb: {
-    lasting: { en: 'All queries fail: no TiDB is left', 'zh-cn': '所有查询失败：没有可用的 TiDB' },
+    lasting: tr('All queries fail: no TiDB is left'),
     ending: {
-      en: 'All queries fail for {time}: no TiDB is left',
-      'zh-cn': '所有查询失败，持续 {time}：没有可用的 TiDB',
-      short: { en: 'Queries fail for {time}: no TiDB', 'zh-cn': '查询失败 {time}：没有 TiDB' },
+      ...tr('All queries fail for {time}: no TiDB is left'),
+      short: tr('Queries fail for {time}: no TiDB'),
     },
   },
 } satisfies Record<OutageResult['what'], Record<string, Template>>;
 
 const messages = {
-  share: { en: '{share}', 'zh-cn': '{share} ' },
-  holds: {
-    en: '{parts} holds {down} of its {voters} copies.',
-    'zh-cn': '其 {voters} 个副本中有 {down} 个位于 {parts}。',
-  },
-  hold: {
-    en: '{parts} hold {down} of its {voters} copies.',
-    'zh-cn': '其 {voters} 个副本中有 {down} 个位于 {parts}。',
-  },
-  holdsMany: {
-    en: 'Without {parts}, its Regions have no quorum.',
-    'zh-cn': '失去 {parts} 后，其 Region 没有多数派。',
-  },
-  noQuorum: { en: 'Its Regions have no quorum.', 'zh-cn': '其 Region 没有多数派。' },
-  pd: {
-    en: 'Without {parts}, PD has {left} of its {count} members and gives out no timestamps.',
-    'zh-cn': '失去 {parts} 后，PD 的 {count} 个成员只剩 {left} 个，无法分配时间戳。',
-  },
-  tidb: {
-    en: 'Without {parts}, no TiDB server takes connections.',
-    'zh-cn': '失去 {parts} 后，没有 TiDB server 可供连接。',
-  },
-  alsoQuorums: {
-    en: '{share} of the Regions have no quorum either.',
-    'zh-cn': '另有 {share} 的 Region 失去多数派。',
-  },
-  itStarts: {
-    en: 'Nothing is lost while it can start again.',
-    'zh-cn': '只要它还能重新启动，就不会丢失数据。',
-  },
-  oneStarts: {
-    en: 'Nothing is lost while one of them can start again.',
-    'zh-cn': '只要其中之一还能重新启动，就不会丢失数据。',
-  },
-  allStart: {
-    en: 'Nothing is lost while they can start again.',
-    'zh-cn': '只要它们还能重新启动，就不会丢失数据。',
-  },
-  noCopy: {
-    en: '{share} of the data has no other copy. If the disks are gone, only a backup restores it.',
-    'zh-cn': '{share} 的数据没有其他副本。若磁盘已损坏，只能从备份恢复。',
-  },
-} satisfies Record<string, Template>;
+  share: tr('{share}'),
+  holds: tr('{parts} holds {down} of its {voters} copies.'),
+  hold: tr('{parts} hold {down} of its {voters} copies.'),
+  holdsMany: tr('Without {parts}, its Regions have no quorum.'),
+  noQuorum: tr('Its Regions have no quorum.'),
+  pd: tr('Without {parts}, PD has {left} of its {count} members and gives out no timestamps.'),
+  tidb: tr('Without {parts}, no TiDB server takes connections.'),
+  alsoQuorums: tr('{share} of the Regions have no quorum either.'),
+  itStarts: tr('Nothing is lost while it can start again.'),
+  oneStarts: tr('Nothing is lost while one of them can start again.'),
+  allStart: tr('Nothing is lost while they can start again.'),
+  noCopy: tr('{share} of the data has no other copy. If the disks are gone, only a backup restores it.'),
+};
 
 const fractions: readonly (readonly [share: number, name: Template])[] = [
-  [1 / 4, { en: 'A quarter', 'zh-cn': '四分之一' }],
-  [1 / 3, { en: 'A third', 'zh-cn': '三分之一' }],
-  [1 / 2, { en: 'Half', 'zh-cn': '一半' }],
-  [2 / 3, { en: 'Two thirds', 'zh-cn': '三分之二' }],
-  [1, { en: 'All', 'zh-cn': '全部' }],
+  [1 / 4, tr('A quarter')],
+  [1 / 3, tr('A third')],
+  [1 / 2, tr('Half')],
+  [2 / 3, tr('Two thirds')],
+  [1, tr('All')],
 ];
 
 const englishNumbers = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];

@@ -1,7 +1,7 @@
 /** The conditions of `simulate`'s verdict. */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
 import { knowsFill } from '../../model/description/fill';
@@ -36,73 +36,43 @@ import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
 
 const messages = {
-  failing: {
-    en: '{share} of the requests fail until you act',
-    'zh-cn': '{share} 的请求持续失败，需人工处理',
-  },
+  failing: tr('{share} of the requests fail until you act'),
   overloaded: {
-    en: 'The nodes that are left cannot carry the load',
-    'zh-cn': '剩余节点无法承载负载',
-    short: { en: 'The rest cannot carry the load', 'zh-cn': '剩余节点无法承载负载' },
+    ...tr('The nodes that are left cannot carry the load'),
+    short: tr('The rest cannot carry the load'),
   },
-  overloadedAllUp: { en: 'The nodes cannot carry the load', 'zh-cn': '现有节点无法承载负载' },
-  open: { en: 'An operation does not end', 'zh-cn': '有操作未能完成' },
-  late: {
-    en: 'Recovery takes up to {got} (goal {wanted})',
-    'zh-cn': '恢复最长需要 {got}（目标 {wanted}）',
-    short: { en: 'Recovery takes up to {got}', 'zh-cn': '恢复最长需要 {got}' },
-  },
+  overloadedAllUp: tr('The nodes cannot carry the load'),
+  open: tr('An operation does not end'),
+  late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
   places: {
-    en: 'Cannot tell: the location of {roles} is unknown',
-    'zh-cn': '无法判断：{roles} 的位置未知',
-    short: { en: 'Cannot tell: locations are unknown', 'zh-cn': '无法判断：部分节点位置未知' },
+    ...tr('Cannot tell: the location of {roles} is unknown'),
+    short: tr('Cannot tell: locations are unknown'),
   },
-  ifElsewhere: {
-    en: '{headline}, if enough {roles} are elsewhere',
-    'zh-cn': '{headline}（前提是其他位置有足够的 {roles}）',
-  },
-  onlyIf: {
-    en: '{headline}, if {condition}',
-    'zh-cn': '{headline}，前提是 {condition}',
-    short: { en: 'Cannot tell: labels are unknown', 'zh-cn': '无法判断：标签未知' },
-  },
-  quorums: { en: 'Regions keep a quorum', 'zh-cn': 'Region 可保有多数派' },
-  noRoom: {
-    en: '{headline}, but the disks have no room for the repair',
-    'zh-cn': '{headline}，但磁盘没有空间补齐副本',
-  },
+  ifElsewhere: tr('{headline}, if enough {roles} are elsewhere'),
+  onlyIf: { ...tr('{headline}, if {condition}'), short: tr('Cannot tell: labels are unknown') },
+  quorums: tr('Regions keep a quorum'),
+  noRoom: tr('{headline}, but the disks have no room for the repair'),
   noRoomAlone: {
-    en: 'Survives, but the disks have no room for the repair',
-    'zh-cn': '服务可继续，但磁盘没有空间补齐副本',
-    short: { en: 'Survives, no room to repair', 'zh-cn': '可承受，但无空间补副本' },
+    ...tr('Survives, but the disks have no room for the repair'),
+    short: tr('Survives, no room to repair'),
   },
   cores: {
-    en: 'Cannot tell whether the rest carries the load: the cores are unknown',
-    'zh-cn': '无法判断剩余节点能否承载负载：CPU 核数未知',
-    short: { en: 'Cannot tell: the cores are unknown', 'zh-cn': '无法判断：CPU 核数未知' },
+    ...tr('Cannot tell whether the rest carries the load: the cores are unknown'),
+    short: tr('Cannot tell: the cores are unknown'),
   },
   room: {
-    en: 'Cannot tell whether the data fits: its size or the disks are unknown',
-    'zh-cn': '无法判断数据能否容纳：数据量或磁盘容量未知',
-    short: { en: 'Cannot tell whether the data fits', 'zh-cn': '无法判断数据能否容纳' },
+    ...tr('Cannot tell whether the data fits: its size or the disks are unknown'),
+    short: tr('Cannot tell whether the data fits'),
   },
-  unnoticed: { en: 'Service is not interrupted', 'zh-cn': '服务不会中断' },
+  unnoticed: tr('Service is not interrupted'),
   returns: {
-    en: 'Service returns when the failure is over',
-    'zh-cn': '故障结束后服务恢复',
-    short: { en: 'Service returns after the failure', 'zh-cn': '故障结束后服务恢复' },
+    ...tr('Service returns when the failure is over'),
+    short: tr('Service returns after the failure'),
   },
-  survives: { en: 'Survives the loss of {failure}', 'zh-cn': '可承受 {failure} 故障' },
-  busy: {
-    en: '{headline}, with {scope} {resource} at {share}',
-    'zh-cn': '{headline}，但 {scope} {resource}使用率达 {share}',
-  },
-  recovers: {
-    en: 'Service returns by itself within {time}',
-    'zh-cn': '服务可在 {time}内自行恢复',
-    short: { en: 'Service returns within {time}', 'zh-cn': '服务可在 {time}内恢复' },
-  },
-} satisfies Record<string, Template>;
+  survives: tr('Survives the loss of {failure}'),
+  busy: tr('{headline}, with {scope} {resource} at {share}'),
+  recovers: { ...tr('Service returns by itself within {time}'), short: tr('Service returns within {time}') },
+};
 
 type Simulated = Omit<SimulateResult, 'outcome'>;
 

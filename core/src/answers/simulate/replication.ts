@@ -1,6 +1,6 @@
 /** The states of DR auto-sync, and what the loss of the primary site costs in each. */
 
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { printDuration } from '../../model/results/amounts';
 import { percent } from '../../model/results/percent';
 import type { DrAutoSyncResult, DrMoment } from '../../model/results/simulation/replication-result';
@@ -8,42 +8,20 @@ import type { Exposure } from '../../simulator/simulation/replication';
 import type { Ending } from './ending';
 
 const messages = {
-  nothing: { en: 'no confirmed write is lost', 'zh-cn': '已确认的写入不会丢失' },
-  since: {
-    en: 'writes confirmed from {since} on may be lost',
-    'zh-cn': '第 {since}起确认的写入可能丢失',
-  },
-  sinceBefore: {
-    en: 'writes confirmed since DR auto-sync left sync may be lost',
-    'zh-cn': 'DR auto-sync 退出 sync 之后确认的写入可能丢失',
-  },
-  noVoters: {
-    en: 'confirmed writes may be lost, because the DR site lacks voters of some Regions',
-    'zh-cn': '灾备站点缺少部分 Region 的 voter，已确认的写入可能丢失',
-  },
-  switches: {
-    en: 'switches to {state}: if the primary site is lost now, {loss}',
-    'zh-cn': '切换为 {state}：若此时主站点损毁，{loss}',
-  },
-  switchesAlone: { en: 'switches to {state}', 'zh-cn': '切换为 {state}' },
-  waits: {
-    en: 'With DR auto-sync, writes wait {time} until PD has switched to async.',
-    'zh-cn': '在 DR auto-sync 模式下，写入需等待 {time}，直到 PD 切换为 async。',
-  },
-  waitsForCopies: {
-    en: 'With DR auto-sync, writes wait until their Region has a voter at both sites again. They are {share} of all requests.',
-    'zh-cn': '在 DR auto-sync 模式下，写入需等到其 Region 在两个站点都重新有 voter，占全部请求的 {share}。',
-  },
-  back: { en: 'DR auto-sync is back in sync after {time}.', 'zh-cn': 'DR auto-sync 在 {time}后回到 sync。' },
-  stays: {
-    en: 'DR auto-sync ends in {state}: if the primary site is lost then, {loss}.',
-    'zh-cn': 'DR auto-sync 最终处于 {state}：若此时主站点损毁，{loss}。',
-  },
-  primaryLost: {
-    en: 'The primary site fails in the state {state}: if the DR site takes over, {loss}.',
-    'zh-cn': '主站点在 {state} 状态下故障：若由灾备站点接管，{loss}。',
-  },
-} satisfies Record<string, Template>;
+  nothing: tr('no confirmed write is lost'),
+  since: tr('writes confirmed from {since} on may be lost'),
+  sinceBefore: tr('writes confirmed since DR auto-sync left sync may be lost'),
+  noVoters: tr('confirmed writes may be lost, because the DR site lacks voters of some Regions'),
+  switches: tr('switches to {state}: if the primary site is lost now, {loss}'),
+  switchesAlone: tr('switches to {state}'),
+  waits: tr('With DR auto-sync, writes wait {time} until PD has switched to async.'),
+  waitsForCopies: tr(
+    'With DR auto-sync, writes wait until their Region has a voter at both sites again. They are {share} of all requests.',
+  ),
+  back: tr('DR auto-sync is back in sync after {time}.'),
+  stays: tr('DR auto-sync ends in {state}: if the primary site is lost then, {loss}.'),
+  primaryLost: tr('The primary site fails in the state {state}: if the DR site takes over, {loss}.'),
+};
 
 function lossOf({ language }: Ending, { unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
   if (lacksDrVoters) return message(messages.noVoters);

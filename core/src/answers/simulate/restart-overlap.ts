@@ -1,22 +1,19 @@
 /** Whether a rolling restart costs Regions their quorum. */
 
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { percent } from '../../model/results/percent';
 import type { Fault } from '../../simulator/simulation/faults';
 import { silences } from '../../simulator/simulation/script/script';
 import type { Period, Stage } from '../../simulator/simulation/stage';
 
 const messages = {
-  overlap: {
-    en: 'The restart takes down another copy while a store is down. Up to {share} of the Regions have no quorum until the restarted store is back.',
-    'zh-cn':
-      '已有 store 故障时，滚动重启又停止了一个副本。在重启的 store 恢复前，最多 {share} 的 Region 失去多数派。',
-  },
-  alone: {
-    en: 'The restart leaves up to {share} of the Regions without a quorum until the restarted store is back.',
-    'zh-cn': '在重启的 store 恢复前，滚动重启使最多 {share} 的 Region 失去多数派。',
-  },
-} satisfies Record<string, Template>;
+  overlap: tr(
+    'The restart takes down another copy while a store is down. Up to {share} of the Regions have no quorum until the restarted store is back.',
+  ),
+  alone: tr(
+    'The restart leaves up to {share} of the Regions without a quorum until the restarted store is back.',
+  ),
+};
 
 function lastsAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
   return fromMs <= tMs && (nodes.size > 0 || [...endedMs.values()].some((toMs) => toMs > tMs));

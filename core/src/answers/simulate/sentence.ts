@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { printBytes, printDuration } from '../../model/results/amounts';
@@ -21,112 +21,47 @@ import { repairSoFar } from './repair-result';
 import { periodsHurtByRestart, restartCause } from './restart-overlap';
 
 const messages = {
-  fails: { en: '{failure} fails.', 'zh-cn': '{failure} 故障。' },
-  failTogether: { en: '{failure} fail together.', 'zh-cn': '{failure} 同时故障。' },
-  inTurn: { en: '{failure} fail one after another.', 'zh-cn': '{failure} 先后故障。' },
-  repeated: { en: '{subject} ({count} times)', 'zh-cn': '{subject}（{count} 次）' },
-  nothing: {
-    en: 'No store is lost.',
-    'zh-cn': '没有 store 随之丢失。',
-  },
-  serves: {
-    en: 'Every Region keeps a quorum.',
-    'zh-cn': '所有 Region 均保有多数派。',
-  },
-  outage: {
-    en: '{share} of the Regions have no quorum and stay unavailable until the stores return.',
-    'zh-cn': '{share} 的 Region 失去多数派，在 store 恢复前不可用。',
-  },
-  meanwhile: {
-    en: 'Meanwhile up to {share} of the Regions have no quorum.',
-    'zh-cn': '其间最多 {share} 的 Region 失去多数派。',
-  },
-  noCompute: {
-    en: 'No Compute Node is left, so queries cannot use TiFlash.',
-    'zh-cn': '没有剩余的 Compute Node：查询无法使用 TiFlash。',
-  },
-  noColumns: {
-    en: '{share} of the Regions in TiFlash have no copy there, so queries on their tables cannot use TiFlash.',
-    'zh-cn': 'TiFlash 中 {share} 的 Region 没有可用副本：其间相关表的查询无法使用 TiFlash。',
-  },
-  limit: { en: 'It is limited by {limit}.', 'zh-cn': '补副本的瓶颈是{limit}。' },
-  lost: {
-    en: '{share} of the Regions have no copy left to restore them from.',
-    'zh-cn': '{share} 的 Region 已没有可用于恢复的副本。',
-  },
-  leads: {
-    en: '{share} of the Regions lose their leader, and are without one for up to {max}.',
-    'zh-cn': '{share} 的 Region 失去 leader，无 leader 的时间最长为 {max}。',
-  },
-  pd: {
-    en: 'PD has no majority. Without its timestamps the whole cluster stops.',
-    'zh-cn': 'PD 失去多数派：无法分配时间戳也无法调度，整个集群停止服务。',
-  },
-  pdBack: {
-    en: 'PD loses its majority, and the whole cluster stops until PD has it again after {time}.',
-    'zh-cn': 'PD 一度失去多数派，整个集群停止服务，{time}后 PD 恢复多数派。',
-  },
-  tidbBack: {
-    en: 'No TiDB server runs queries until one is back after {time}.',
-    'zh-cn': '一度没有可用的 TiDB server 处理查询，{time}后恢复。',
-  },
-  pdUnknown: {
-    en: 'Whether PD keeps a majority is not known: {why}.',
-    'zh-cn': '无法判断 PD 能否保有多数派：{why}。',
-  },
-  tidbUnknown: {
-    en: 'Whether a TiDB server is left is not known: {why}.',
-    'zh-cn': '无法判断是否还有可用的 TiDB server：{why}。',
-  },
-  tidb: { en: 'No TiDB server is left to run queries.', 'zh-cn': '没有剩余的 TiDB server 处理查询。' },
-  tiflash: {
-    en: '{share} of TiFlash is left. TiKV does not depend on it.',
-    'zh-cn': 'TiFlash 剩余 {share}，不影响 TiKV。',
-  },
-  tiflashStays: {
-    en: '{share} of the Regions stay one TiFlash replica short. {why}',
-    'zh-cn': '{share} 的 Region 缺少的 TiFlash 副本不会补齐。{why}',
-  },
-  back: {
-    en: 'The stores are back after {time}. PD has not marked them Down, so it moves no data.',
-    'zh-cn': 'store 在 {time}后恢复。PD 未将其标记为 Down，因此没有数据迁移。',
-  },
-  backLater: {
-    en: 'The stores are back after {time}, with the copies that PD has not rebuilt by then.',
-    'zh-cn': 'store 在 {time}后恢复，尚未重建的副本随之恢复。',
-  },
-  rebuilt: {
-    en: 'The repair starts after {start}, copies {bytes} and is done after {end}.',
-    'zh-cn': '{start}后开始补副本，共复制 {bytes}，{end}后完成。',
-  },
-  rebuiltInPart: {
-    en: 'The repair starts after {start}, copies {bytes} and is blocked after {end}.',
-    'zh-cn': '{start}后开始补副本，共复制 {bytes}，{end}后受阻。',
-  },
-  rebuilding: {
-    en: 'The repair starts after {start} and copies {bytes}. It is not done within the simulated time.',
-    'zh-cn': '{start}后开始补副本，已复制 {bytes}，在模拟时间内未完成。',
-  },
-  full: {
-    en: 'The disk of {address} is {ratio} full after {time}.',
-    'zh-cn': '{address} 的磁盘使用率在 {time}后达到 {ratio}。',
-  },
-} satisfies Record<string, Template>;
+  fails: tr('{failure} fails.'),
+  failTogether: tr('{failure} fail together.'),
+  inTurn: tr('{failure} fail one after another.'),
+  repeated: tr('{subject} ({count} times)'),
+  nothing: tr('No store is lost.'),
+  serves: tr('Every Region keeps a quorum.'),
+  outage: tr('{share} of the Regions have no quorum and stay unavailable until the stores return.'),
+  meanwhile: tr('Meanwhile up to {share} of the Regions have no quorum.'),
+  noCompute: tr('No Compute Node is left, so queries cannot use TiFlash.'),
+  noColumns: tr(
+    '{share} of the Regions in TiFlash have no copy there, so queries on their tables cannot use TiFlash.',
+  ),
+  limit: tr('It is limited by {limit}.'),
+  lost: tr('{share} of the Regions have no copy left to restore them from.'),
+  leads: tr('{share} of the Regions lose their leader, and are without one for up to {max}.'),
+  pd: tr('PD has no majority. Without its timestamps the whole cluster stops.'),
+  pdBack: tr('PD loses its majority, and the whole cluster stops until PD has it again after {time}.'),
+  tidbBack: tr('No TiDB server runs queries until one is back after {time}.'),
+  pdUnknown: tr('Whether PD keeps a majority is not known: {why}.'),
+  tidbUnknown: tr('Whether a TiDB server is left is not known: {why}.'),
+  tidb: tr('No TiDB server is left to run queries.'),
+  tiflash: tr('{share} of TiFlash is left. TiKV does not depend on it.'),
+  tiflashStays: tr('{share} of the Regions stay one TiFlash replica short. {why}'),
+  back: tr('The stores are back after {time}. PD has not marked them Down, so it moves no data.'),
+  backLater: tr('The stores are back after {time}, with the copies that PD has not rebuilt by then.'),
+  rebuilt: tr('The repair starts after {start}, copies {bytes} and is done after {end}.'),
+  rebuiltInPart: tr('The repair starts after {start}, copies {bytes} and is blocked after {end}.'),
+  rebuilding: tr(
+    'The repair starts after {start} and copies {bytes}. It is not done within the simulated time.',
+  ),
+  full: tr('The disk of {address} is {ratio} full after {time}.'),
+};
 
 const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
-  leader: {
-    en: 'PD loses its leader, so all requests wait about {time} for timestamps.',
-    'zh-cn': 'PD 失去 leader，所有请求等待时间戳约 {time}。',
-  },
-  assumed: {
-    en: 'PD’s leader is not known and is assumed to fail, so all requests wait about {time} for timestamps. The loss of a follower delays none.',
-    'zh-cn':
-      'PD leader 未知，按 leader 故障模拟：所有请求等待时间戳约 {time}。若故障的是 follower，则不影响请求。',
-  },
-  follower: {
-    en: 'PD’s leader {leader} is not affected. If another member leads by then, all requests may wait about {time}.',
-    'zh-cn': 'PD leader {leader} 不受影响。若届时 leader 已切换，所有请求可能等待约 {time}。',
-  },
+  leader: tr('PD loses its leader, so all requests wait about {time} for timestamps.'),
+  assumed: tr(
+    'PD’s leader is not known and is assumed to fail, so all requests wait about {time} for timestamps. The loss of a follower delays none.',
+  ),
+  follower: tr(
+    'PD’s leader {leader} is not affected. If another member leads by then, all requests may wait about {time}.',
+  ),
 };
 
 /** `roomUpTo`: how full the disks may be for all copies to find room, where the amount of data is not known. */

@@ -1,6 +1,6 @@
 /** A failure or a scenario, played from beginning to end. */
 
-import { type Language, message } from '../../base/messages/message';
+import { type Language, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview, toEnd } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
@@ -25,18 +25,11 @@ export interface SimulationRequest {
 export interface FailureRequest extends SimulationRequest, OneFailure {}
 
 const messages = {
-  noStores: {
-    en: 'This cluster has no TiKV: there is nothing to simulate.',
-    'zh-cn': '此集群没有 TiKV，无可模拟内容。',
-  },
-  tooFar: {
-    en: 'Cannot simulate {until} after the failure. The limit is {max} days.',
-    'zh-cn': '故障后 {until} 过长：最多模拟 {max} 天。',
-  },
-  broken: {
-    en: 'The simulation failed its own checks ({names}), so it gives no answer. Please report this with your files.',
-    'zh-cn': '模拟未通过自检（{names}），因此不给出结果。请附上所用文件反馈此问题。',
-  },
+  noStores: tr('This cluster has no TiKV: there is nothing to simulate.'),
+  tooFar: tr('Cannot simulate {until} after the failure. The limit is {max} days.'),
+  broken: tr(
+    'The simulation failed its own checks ({names}), so it gives no answer. Please report this with your files.',
+  ),
 } as const;
 
 /** The shares of the time that pass until the Regions are laid out, and until the play is over: measured on 1,000 stores. */

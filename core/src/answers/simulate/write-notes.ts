@@ -1,21 +1,18 @@
 /** What the first screen of a simulation with writes must say beside its figures. */
 
 import { sum } from '../../base/collections/sum';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes, printLongDuration } from '../../model/results/amounts';
 import type { Ending } from './ending';
 
 const messages = {
-  oldVersions: {
-    en: 'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
-    'zh-cn': 'tidb_gc_life_time 为 {time}，被覆盖行的旧版本最多占用 {bytes} 磁盘空间。',
-  },
-  profile: {
-    en: 'The simulation counts compressed bytes, as the profile physical does. `size` uses the plan’s profile textbook, whose disks are fuller.',
-    'zh-cn':
-      '模拟按 physical 口径计算压缩后的字节数。`size` 使用规划文件的 textbook 口径，其磁盘使用率更高。',
-  },
-} satisfies Record<string, Template>;
+  oldVersions: tr(
+    'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
+  ),
+  profile: tr(
+    'The simulation counts compressed bytes, as the profile physical does. `size` uses the plan’s profile textbook, whose disks are fuller.',
+  ),
+};
 
 /** Old versions that take this share of all disks are a cause of their lack of space. */
 const notableShare = 0.1;

@@ -1,6 +1,6 @@
 /** What came of the writes: the keys of the result, and its sentences. */
 
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { knowsFill } from '../../model/description/fill';
 import { printBytes, printLongDuration } from '../../model/results/amounts';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -13,91 +13,55 @@ import { growthHeadline, growthLimit } from './growth';
 import { writeNotes } from './write-notes';
 
 const limits: Readonly<Record<Cause, Template>> = {
-  'hot-region': { en: 'one hot Region', 'zh-cn': '单个热点 Region' },
-  'disk-bandwidth': { en: 'disk bandwidth', 'zh-cn': '磁盘带宽' },
-  cpu: { en: 'TiKV’s CPU', 'zh-cn': 'TiKV 的 CPU' },
-  'tidb-cpu': { en: 'TiDB’s CPU', 'zh-cn': 'TiDB 的 CPU' },
-  network: { en: 'the network', 'zh-cn': '网络带宽' },
-  timestamps: { en: 'PD’s timestamps', 'zh-cn': 'PD 的时间戳分配' },
-  'disk-space': { en: 'full disks', 'zh-cn': '磁盘空间' },
-  unavailable: { en: 'the outage', 'zh-cn': '服务中断' },
+  'hot-region': tr('one hot Region'),
+  'disk-bandwidth': tr('disk bandwidth'),
+  cpu: tr('TiKV’s CPU'),
+  'tidb-cpu': tr('TiDB’s CPU'),
+  network: tr('the network'),
+  timestamps: tr('PD’s timestamps'),
+  'disk-space': tr('full disks'),
+  unavailable: tr('the outage'),
 };
 
 const messages = {
-  all: { en: 'All {offered} of writes are accepted.', 'zh-cn': '{offered} 的写入全部被接受。' },
-  some: {
-    en: '{accepted} of {offered} of writes are accepted, limited by {limit}.',
-    'zh-cn': '{offered} 的写入中有 {accepted} 被接受，瓶颈是{limit}。',
-  },
-  rising: {
-    en: 'The keys of {table} rise, so its last Region takes their inserts. PD can move that Region, but more stores do not share it.',
-    'zh-cn':
-      '{table} 的 key 递增，插入都落在最后一个 Region。PD 可以迁移该 Region，但增加 store 无法分担它的写入。',
-  },
-  few: {
-    en: '{table} has too few Regions to spread its writes over the stores.',
-    'zh-cn': '{table} 的 Region 太少，写入无法分散到各 store。',
-  },
-  full: {
-    en: '{address} reaches storage.reserve-space after {time}, and refuses writes.',
-    'zh-cn': '{address} 在 {time}后达到 storage.reserve-space，开始拒绝写入。',
-  },
-  catchUp: {
-    en: '{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.',
-    'zh-cn': '{address} 在 {time}后追平：{byLog} 个 Region 通过日志，{bySnapshot} 个通过快照。',
-  },
-  freed: { en: 'The space of {table} is free after {time}.', 'zh-cn': '{table} 的空间在 {time}后释放。' },
-  held: {
-    en: '{bytes} of deleted or dropped data are still on the disks at the end.',
-    'zh-cn': '模拟结束时，磁盘上仍有 {bytes} 已删除的数据。',
-  },
-} satisfies Record<string, Template>;
+  all: tr('All {offered} of writes are accepted.'),
+  some: tr('{accepted} of {offered} of writes are accepted, limited by {limit}.'),
+  rising: tr(
+    'The keys of {table} rise, so its last Region takes their inserts. PD can move that Region, but more stores do not share it.',
+  ),
+  few: tr('{table} has too few Regions to spread its writes over the stores.'),
+  full: tr('{address} reaches storage.reserve-space after {time}, and refuses writes.'),
+  catchUp: tr('{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.'),
+  freed: tr('The space of {table} is free after {time}.'),
+  held: tr('{bytes} of deleted or dropped data are still on the disks at the end.'),
+};
 
 const headlines = {
-  full: {
-    en: 'A disk is full and refuses writes after {time}',
-    'zh-cn': '{time}后磁盘写满，拒绝写入',
-    short: { en: 'A disk is full after {time}', 'zh-cn': '{time}后磁盘写满' },
-  },
+  full: { ...tr('A disk is full and refuses writes after {time}'), short: tr('A disk is full after {time}') },
   limited: {
-    en: 'Only {share} of the writes are accepted, limited by {limit}',
-    'zh-cn': '仅 {share} 的写入被接受，瓶颈是{limit}',
-    short: { en: 'Only {share} of the writes are accepted', 'zh-cn': '仅 {share} 的写入被接受' },
+    ...tr('Only {share} of the writes are accepted, limited by {limit}'),
+    short: tr('Only {share} of the writes are accepted'),
   },
   room: {
-    en: 'Cannot tell whether the writes fit: the data or the disks are unknown',
-    'zh-cn': '无法判断写入能否容纳：数据量或磁盘容量未知',
-    short: { en: 'Cannot tell whether the writes fit', 'zh-cn': '无法判断写入能否容纳' },
+    ...tr('Cannot tell whether the writes fit: the data or the disks are unknown'),
+    short: tr('Cannot tell whether the writes fit'),
   },
-  low: {
-    en: 'A disk is low on space after {time}',
-    'zh-cn': '{time}后磁盘空间不足',
-    short: { en: 'Low on space after {time}', 'zh-cn': '{time}后空间不足' },
-  },
-  lowNow: { en: 'A disk is low on space from the start', 'zh-cn': '磁盘空间从一开始就不足' },
+  low: { ...tr('A disk is low on space after {time}'), short: tr('Low on space after {time}') },
+  lowNow: tr('A disk is low on space from the start'),
   backlog: {
-    en: 'The writes outrun the disks: compaction falls behind',
-    'zh-cn': '写入超过磁盘能力：compaction 持续积压',
-    short: { en: 'Compaction falls behind', 'zh-cn': 'compaction 持续积压' },
+    ...tr('The writes outrun the disks: compaction falls behind'),
+    short: tr('Compaction falls behind'),
   },
-  hot: {
-    en: 'All writes are accepted, but one Region of {table} is hot',
-    'zh-cn': '写入全部被接受，但 {table} 存在热点 Region',
-    short: { en: 'One Region is hot', 'zh-cn': '存在热点 Region' },
-  },
-  hotShort: {
-    en: 'All writes are accepted, but one Region is hot',
-    'zh-cn': '写入全部被接受，但存在热点 Region',
-  },
+  hot: { ...tr('All writes are accepted, but one Region of {table} is hot'), short: tr('One Region is hot') },
+  hotShort: tr('All writes are accepted, but one Region is hot'),
   speed: {
-    en: 'Cannot tell whether the stores keep up with the writes',
-    'zh-cn': '无法判断 store 能否承载这些写入',
-    short: { en: 'Cannot tell whether the stores keep up', 'zh-cn': '无法判断 store 能否承载写入' },
+    ...tr('Cannot tell whether the stores keep up with the writes'),
+    short: tr('Cannot tell whether the stores keep up'),
   },
-  all: { en: 'All writes are accepted', 'zh-cn': '写入全部被接受' },
-  freed: { en: 'The space is free after {time}', 'zh-cn': '空间在 {time}后释放' },
-  held: { en: 'The space is not free yet after {time}', 'zh-cn': '{time}后空间仍未释放' },
-} satisfies Record<string, Template>;
+  all: tr('All writes are accepted'),
+  freed: tr('The space is free after {time}'),
+  held: tr('The space is not free yet after {time}'),
+};
 
 /** Undefined where nothing is written. */
 export function writtenOf(ending: Ending): WrittenResult | undefined {

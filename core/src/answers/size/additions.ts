@@ -1,7 +1,7 @@
 /** The machines to add, and by when. */
 
 import { fewest } from '../../base/collections/fewest';
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import type { Addition, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
@@ -9,15 +9,9 @@ import type { Order } from './order';
 import type { Step } from './verdict/order-headline';
 
 const messages = {
-  now: {
-    en: 'Now: {more} {component}, {count} in all',
-    'zh-cn': '现在：增加 {more} 个 {component}，共 {count} 个',
-  },
-  later: {
-    en: 'Before month {month}{date}: {more} {component}, {count} in all',
-    'zh-cn': '第 {month} 个月{date}之前：增加 {more} 个 {component}，共 {count} 个',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  now: tr('Now: {more} {component}, {count} in all'),
+  later: tr('Before month {month}{date}: {more} {component}, {count} in all'),
+};
 
 /** Nobody orders every month: an addition lasts for at least so many. */
 const monthsApart = 3;

@@ -1,7 +1,7 @@
 /** What was assumed for one cluster. */
 
 import { queryFactors } from '../../base/facts/query-costs';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
 import type { Profile } from '../../engines/formula/catalogue';
 import { printFigureInterval } from '../../engines/formula/derivation';
@@ -18,10 +18,9 @@ import { unpricedMachines } from './machines';
 /** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
 const regionsPublished = 5e7;
 
-const shownDown: Template = {
-  en: 'These nodes are down: {names}. The needed counts and the use are those of the cluster once they are back or replaced.',
-  'zh-cn': '以下节点已宕机：{names}。所需节点数量与使用率按这些节点恢复或替换后计算。',
-};
+const shownDown = tr(
+  'These nodes are down: {names}. The needed counts and the use are those of the cluster once they are back or replaced.',
+);
 
 export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
   const { subject } = described.demand;

@@ -1,6 +1,6 @@
 /** What reaches its limit first, in words. */
 
-import { type Language, message, type Template } from '../../base/messages/message';
+import { type Language, message, tr } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { resourceNames } from '../../model/results/resource';
@@ -10,23 +10,11 @@ import { dateAfter, dateRemark } from './dates';
 import { type Order, reasons } from './order';
 
 const messages = {
-  never: {
-    en: 'Nearest to its limit: {resource} of {scope}, with {use} used.',
-    'zh-cn': '{scope} 的 {resource} 最接近上限，已用 {use}。',
-  },
-  later: {
-    en: '{scope} is limited by {resource} from month {month}{date}. It uses {use} now.',
-    'zh-cn': '{scope} 的 {resource} 已用 {use}，将在第 {month} 个月{date}最先达到上限。',
-  },
-  now: {
-    en: '{scope} is already over its limit for {resource}, with {use} used.',
-    'zh-cn': '{scope} 的 {resource} 现已超过上限，已用 {use}。',
-  },
-  beforeFailure: {
-    en: 'With all nodes up, {scope} uses {use} of its {resource}.',
-    'zh-cn': '所有节点正常时，{scope} 的{resource}使用率为 {use}。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  never: tr('Nearest to its limit: {resource} of {scope}, with {use} used.'),
+  later: tr('{scope} is limited by {resource} from month {month}{date}. It uses {use} now.'),
+  now: tr('{scope} is already over its limit for {resource}, with {use} used.'),
+  beforeFailure: tr('With all nodes up, {scope} uses {use} of its {resource}.'),
+};
 
 /** The figure that `--explain` derives. */
 const figures: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 /** Months from now as months of the calendar. */
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 
 /** `2027-03` for three months after `2026-12-25`. Null without a day or a month, and after the year 9999. */
@@ -13,15 +13,15 @@ export function dateAfter(today: string | undefined, months: number | null): str
 
 /** The date in brackets, to follow a number of months in a sentence. */
 export function dateRemark(date: string | null, language: Language): string {
-  return date === null ? '' : punctuation[language].remark(date);
+  return date === null ? '' : punctuation(language).remark(date);
 }
 
 const monthNames = 'January February March April May June July August September October November December';
 
 const messages = {
-  counted: { en: 'month {month}', 'zh-cn': '第 {month} 个月' },
-  dated: { en: '{name} {year}', 'zh-cn': '{year} 年 {number} 月' },
-} satisfies Record<string, Template>;
+  counted: tr('month {month}'),
+  dated: tr('{name} {year}'),
+};
 
 /** `November 2027`, or `month 11` without a date. */
 export function monthName({

@@ -1,6 +1,6 @@
 /** When the data outgrows the cluster. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -14,19 +14,13 @@ import { dateAfter, dateRemark } from './dates';
 import { usableBytes } from './usable';
 
 const messages = {
-  already: { en: '{limit}: reached already', 'zh-cn': '{limit}：已达到' },
-  month: { en: '{limit}: in {month} months{date}', 'zh-cn': '{limit}：{month} 个月后{date}' },
-  range: {
-    en: '{limit}: in {month} months{date}, at the earliest in {earliest}',
-    'zh-cn': '{limit}：{month} 个月后{date}，最早 {earliest} 个月后',
-  },
-  lowSpace: {
-    en: 'Disks reach {share} (low-space-ratio)',
-    'zh-cn': '磁盘使用率达到 {share}（low-space-ratio）',
-  },
-  headroom: { en: 'The headroom of {share} is used up', 'zh-cn': '用尽 {share} 的预留空间' },
-  regions: { en: 'A store reaches {count} peers', 'zh-cn': '单节点 {count} 个 peer' },
-} as const satisfies Readonly<Record<string, Template>>;
+  already: tr('{limit}: reached already'),
+  month: tr('{limit}: in {month} months{date}'),
+  range: tr('{limit}: in {month} months{date}, at the earliest in {earliest}'),
+  lowSpace: tr('Disks reach {share} (low-space-ratio)'),
+  headroom: tr('The headroom of {share} is used up'),
+  regions: tr('A store reaches {count} peers'),
+};
 
 export interface GrowthRow extends Omit<GrowthLimit, 'sentence' | 'date'> {
   readonly reached: boolean;

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
@@ -29,10 +29,9 @@ const settledBy: Readonly<Record<string, string>> = {
   'formulas.cold_share': 'cold_share',
 };
 
-const narrowsCounts: Template = {
-  en: 'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
-  'zh-cn': '实测 {key} 并写入规划文件，可将 {component} 的范围从 {before} 缩小到约 {after}。',
-};
+const narrowsCounts = tr(
+  'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
+);
 
 interface Asked {
   /** Those of the cluster's own demand. */

@@ -2,7 +2,7 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import type { Description } from '../../model/description/describe';
@@ -12,41 +12,24 @@ import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
 import type { MemoryBudget } from '../../model/sizing/memory/machines';
 
-const tooLittle = { en: 'Too little memory on {scope}', 'zh-cn': '{scope} 内存不足' };
-const overcommitted = { en: 'Memory is overcommitted on {scope}', 'zh-cn': '{scope} 内存超配' };
+const tooLittle = tr('Too little memory on {scope}');
+const overcommitted = tr('Memory is overcommitted on {scope}');
 
 const messages = {
-  because: {
-    en: '{scope} needs {needed} of memory and has {total}: {cause}',
-    'zh-cn': '{scope} 需要 {needed} 内存，只有 {total}：{cause}',
-  },
-  failed: {
-    en: '{scope} needs {needed} of memory and has {total}',
-    'zh-cn': '{scope} 需要 {needed} 内存，只有 {total}',
-    short: tooLittle,
-  },
-  killed: {
-    en: '{scope} needs {needed} of memory, and its limit is {total}',
-    'zh-cn': '{scope} 需要 {needed} 内存，限额只有 {total}',
-    short: tooLittle,
-  },
-  later: {
-    en: '{scope} runs out of memory in month {month}',
-    'zh-cn': '{scope} 将在第 {month} 个月内存不足',
-  },
-  overcommitted: {
-    en: 'Memory is overcommitted: {scope} has {total}, and its limits allow {limit}',
-    'zh-cn': '内存超配：{scope} 只有 {total}，而各进程的内存上限合计 {limit}',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  because: tr('{scope} needs {needed} of memory and has {total}: {cause}'),
+  failed: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
+  killed: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
+  later: tr('{scope} runs out of memory in month {month}'),
+  overcommitted: tr('Memory is overcommitted: {scope} has {total}, and its limits allow {limit}'),
+};
 
 /** The parts that a setting or the workload makes large. */
 const causes: Readonly<Record<string, Template>> = {
-  'block-cache': { en: 'block caches take {bytes}', 'zh-cn': 'block cache 占 {bytes}' },
-  connections: { en: 'connections take {bytes}', 'zh-cn': '连接占 {bytes}' },
-  memtables: { en: 'memtables take {bytes}', 'zh-cn': 'memtable 占 {bytes}' },
-  raft: { en: 'Raft peers take {bytes}', 'zh-cn': 'Raft peer 占 {bytes}' },
-  regions: { en: 'Regions take {bytes}', 'zh-cn': 'Region 元数据占 {bytes}' },
+  'block-cache': tr('block caches take {bytes}'),
+  connections: tr('connections take {bytes}'),
+  memtables: tr('memtables take {bytes}'),
+  raft: tr('Raft peers take {bytes}'),
+  regions: tr('Regions take {bytes}'),
 };
 
 /**

@@ -2,14 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import {
-  formatIn,
-  type Language,
-  type Message,
-  message,
-  render,
-  type Template,
-} from '../../base/messages/message';
+import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
@@ -25,68 +18,36 @@ import { replacement } from './verdict/out-of-service';
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;
 
 const messages = {
-  more: {
-    en: 'Order {more} more {name} with {machine} each, for a total of {total}.',
-    'zh-cn': '需增购 {more} 个 {name}，每个 {machine}，共需 {total}。',
-  },
-  first: { en: 'Order {total} with {machine} each.', 'zh-cn': '需采购 {total}，每个 {machine}。' },
-  nothing: {
-    en: 'Nothing to order for {months} months: {nodes} are enough.',
-    'zh-cn': '{months} 个月内无需采购：{nodes} 已足够。',
-  },
-  nothingToday: {
-    en: 'Nothing to order: {nodes} are enough for today’s workload. Give workload.growth to look ahead.',
-    'zh-cn': '无需采购：{nodes} 可满足当前负载。填写 workload.growth 后可预测未来需求。',
-  },
-  sentence: { en: '{order}.', 'zh-cn': '{order}。' },
-  atLimit: {
-    en: 'No machines to order. {limited} It uses {use} now.',
-    'zh-cn': '无需采购机器。{limited}当前已用 {use}。',
-  },
-  unknown: {
-    en: 'Fill in data and qps in the plan to see how many machines are needed.',
-    'zh-cn': '在规划文件中填写 data 与 qps 后，可得出所需机器数量。',
-  },
-  all: { en: '{mid} {name}', 'zh-cn': '{mid} 个 {name}' },
-  range: { en: '{mid} {name} ({low} to {high})', 'zh-cn': '{mid} 个 {name}（{low} 至 {high} 个）' },
-  some: { en: '{mid} of {present} {name}', 'zh-cn': '{present} 个 {name} 中的 {mid} 个' },
-  needs: { en: 'Needs {nodes}.', 'zh-cn': '需要 {nodes}。' },
-  lacks: { en: 'Needs {total}, has {present}.', 'zh-cn': '需要 {total}，现有 {present} 个。' },
-  where: { en: 'Add {places}.', 'zh-cn': '扩容位置：{places}。' },
-  place: { en: '{count} in {labels}', 'zh-cn': '{labels} {count} 个' },
-  larger: {
-    en: 'Order larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
-    'zh-cn': '需为 PD 更换更大的机器，{cores} 核而非 {own} 核，因为全部工作由单个 leader 承担。',
-  },
-  now: {
-    en: '{name} is already limited by {resource}.',
-    'zh-cn': '{name} 现已达到上限（瓶颈：{resource}）。',
-  },
-  later: {
-    en: '{name} is limited by {resource} from {when}.',
-    'zh-cn': '{name} 从{when}起达到上限（瓶颈：{resource}）。',
-  },
-  failedNow: {
-    en: 'After a failure, {name} would already be limited by {resource}.',
-    'zh-cn': '若发生故障，{name} 现在就会达到上限（瓶颈：{resource}）。',
-  },
-  failedLater: {
-    en: 'After a failure, {name} would be limited by {resource} from {when}.',
-    'zh-cn': '若发生故障，{name} 从{when}起会达到上限（瓶颈：{resource}）。',
-  },
-  repairNow: {
-    en: 'A lost {lost} could not be repaired within the usable disk space.',
-    'zh-cn': '若有 {lost} 故障，可用磁盘空间不足以补齐其副本。',
-  },
-  repairLater: {
-    en: 'From {when}, a lost {lost} could not be repaired within the usable disk space.',
-    'zh-cn': '{when}起，若有 {lost} 故障，可用磁盘空间不足以补齐其副本。',
-  },
-  faster: { en: 'Faster disks would also help.', 'zh-cn': '也可更换更快的磁盘。' },
-  failures: { en: 'Fewer would not survive a failure.', 'zh-cn': '更少的节点无法承受一次故障。' },
-  own: { en: 'The count comes from a formula in the plan.', 'zh-cn': '该数量来自规划文件中的公式。' },
-  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
-} as const satisfies Readonly<Record<string, Template>>;
+  more: tr('Order {more} more {name} with {machine} each, for a total of {total}.'),
+  first: tr('Order {total} with {machine} each.'),
+  nothing: tr('Nothing to order for {months} months: {nodes} are enough.'),
+  nothingToday: tr(
+    'Nothing to order: {nodes} are enough for today’s workload. Give workload.growth to look ahead.',
+  ),
+  sentence: tr('{order}.'),
+  atLimit: tr('No machines to order. {limited} It uses {use} now.'),
+  unknown: tr('Fill in data and qps in the plan to see how many machines are needed.'),
+  all: tr('{mid} {name}'),
+  range: tr('{mid} {name} ({low} to {high})'),
+  some: tr('{mid} of {present} {name}'),
+  needs: tr('Needs {nodes}.'),
+  lacks: tr('Needs {total}, has {present}.'),
+  where: tr('Add {places}.'),
+  place: tr('{count} in {labels}'),
+  larger: tr(
+    'Order larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
+  ),
+  now: tr('{name} is already limited by {resource}.'),
+  later: tr('{name} is limited by {resource} from {when}.'),
+  failedNow: tr('After a failure, {name} would already be limited by {resource}.'),
+  failedLater: tr('After a failure, {name} would be limited by {resource} from {when}.'),
+  repairNow: tr('A lost {lost} could not be repaired within the usable disk space.'),
+  repairLater: tr('From {when}, a lost {lost} could not be repaired within the usable disk space.'),
+  faster: tr('Faster disks would also help.'),
+  failures: tr('Fewer would not survive a failure.'),
+  own: tr('The count comes from a formula in the plan.'),
+  cores: tr('{cores} cores'),
+};
 
 /** Whether nothing is to be ordered; undefined where nobody says what the load is. */
 export function isEnough(needs: readonly Order[]): boolean | undefined {

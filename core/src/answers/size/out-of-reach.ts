@@ -1,6 +1,6 @@
 /** Plans that no number of machines can meet. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
@@ -9,20 +9,14 @@ import type { Counter } from './count-nodes';
 import { machinesMost } from './search';
 
 const messages = {
-  resource: {
-    en: 'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan.',
-    'zh-cn':
-      '此规格的 {component} 节点再多也不够：即使达到 Regionwise 的上限 {most} 台机器，{resource}的使用率仍为 {use}。请检查规划文件中的硬件和负载。',
-  },
-  replicas: {
-    en: 'The replicas need more than {most} machines with {component}, the limit of Regionwise. Check their number.',
-    'zh-cn': '副本数要求超过 {most} 台 {component} 机器，已超出 Regionwise 的上限。请检查副本数。',
-  },
-  high: {
-    en: 'The range of {component} ends at {most} machines, the limit of Regionwise. More may be needed.',
-    'zh-cn': '{component} 的范围上限取 {most} 台机器（Regionwise 的上限），实际可能需要更多。',
-  },
-} satisfies Record<string, Template>;
+  resource: tr(
+    'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan.',
+  ),
+  replicas: tr(
+    'The replicas need more than {most} machines with {component}, the limit of Regionwise. Check their number.',
+  ),
+  high: tr('The range of {component} ends at {most} machines, the limit of Regionwise. More may be needed.'),
+};
 
 /** Why the counts of this outlook are not enough. Undefined where they are. */
 export function outOfReach(

@@ -1,6 +1,6 @@
 /** The conditions of `size`'s verdict. */
 
-import { type Language, message, type Template } from '../../base/messages/message';
+import { type Language, message, tr } from '../../base/messages/message';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
@@ -22,47 +22,30 @@ import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline'
 import { stateChecks } from './verdict/out-of-service';
 
 const messages = {
-  guessed: {
-    en: '{headline} (assumed)',
-    'zh-cn': '{headline}（基于假设）',
-    short: { en: '{headline} (assumed)', 'zh-cn': '{headline}（基于假设）' },
-  },
-  larger: { en: 'PD needs larger machines, with {cores} cores', 'zh-cn': 'PD 需要更大的机器（{cores} 核）' },
+  guessed: { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') },
+  larger: tr('PD needs larger machines, with {cores} cores'),
   limited: {
-    en: 'More nodes do not help: {scope} is limited by {resource}',
-    'zh-cn': '扩容无济于事：{scope} 的瓶颈是{resource}',
-    short: { en: '{scope} is limited by {resource}', 'zh-cn': '{scope} 的瓶颈是{resource}' },
+    ...tr('More nodes do not help: {scope} is limited by {resource}'),
+    short: tr('{scope} is limited by {resource}'),
   },
   missed: {
-    en: 'The cluster misses objectives.{objective}, whatever its capacity',
-    'zh-cn': '与容量无关，集群未达到 objectives.{objective}',
-    short: { en: 'Misses objectives.{objective}', 'zh-cn': '未达到 objectives.{objective}' },
+    ...tr('The cluster misses objectives.{objective}, whatever its capacity'),
+    short: tr('Misses objectives.{objective}'),
   },
-  noLoad: { en: 'Cannot tell what it needs: the workload is unknown', 'zh-cn': '无法判断所需资源：负载未知' },
-  hardware: {
-    en: 'Cannot tell whether it is enough: disks or cores are unknown',
-    'zh-cn': '无法判断是否够用：磁盘容量或 CPU 核数未知',
-  },
+  noLoad: tr('Cannot tell what it needs: the workload is unknown'),
+  hardware: tr('Cannot tell whether it is enough: disks or cores are unknown'),
   places: {
-    en: 'Cannot tell whether it is enough: the location of some nodes is unknown',
-    'zh-cn': '无法判断是否够用：部分节点的位置未知',
-    short: {
-      en: 'Cannot tell: the location of some nodes is unknown',
-      'zh-cn': '无法判断：部分节点的位置未知',
-    },
+    ...tr('Cannot tell whether it is enough: the location of some nodes is unknown'),
+    short: tr('Cannot tell: the location of some nodes is unknown'),
   },
   workload: {
-    en: 'Cannot tell whether it is enough: a part of the workload is unknown',
-    'zh-cn': '无法判断是否够用：部分负载未知',
-    short: { en: 'Cannot tell: a part of the workload is unknown', 'zh-cn': '无法判断：部分负载未知' },
+    ...tr('Cannot tell whether it is enough: a part of the workload is unknown'),
+    short: tr('Cannot tell: a part of the workload is unknown'),
   },
-  measurement: {
-    en: 'Cannot tell whether it is fast enough: measure the latency',
-    'zh-cn': '无法判断延迟是否达标：请实测',
-  },
-  enough: { en: 'The nodes are enough for {months} months', 'zh-cn': '现有节点可满足未来 {months} 个月' },
-  enoughToday: { en: 'The nodes are enough for today’s workload', 'zh-cn': '现有节点可满足当前负载' },
-} satisfies Record<string, Template>;
+  measurement: tr('Cannot tell whether it is fast enough: measure the latency'),
+  enough: tr('The nodes are enough for {months} months'),
+  enoughToday: tr('The nodes are enough for today’s workload'),
+};
 
 /** `objectives`: those of the plan, judged on the nodes that are there. */
 export function sizeOutcome(

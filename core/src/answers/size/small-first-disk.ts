@@ -1,14 +1,12 @@
 /** A TiFlash node counts with less than its disks if the first of them is small. Another order helps, not more nodes. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 
-const note: Template = {
-  en: 'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
-  'zh-cn':
-    'TiFlash {id} 的 {all} 磁盘中只有 {usable} 可用：第一块磁盘 {path} 仅有 {size}。扩容之前，请先将容量不少于总量 10% 的磁盘放在第一个。',
-};
+const note = tr(
+  'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
+);
 
 /** Names the first such node, if there is one. */
 export function smallFirstDiskNotes({ instances }: Cluster): Message[] {

@@ -1,4 +1,4 @@
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
 import { domainOf, type Node } from '../../model/description/nodes';
@@ -8,87 +8,43 @@ import type { SurvivalModel, SurvivalModels } from './model';
 import { noteClasses, notePlacement } from './placement-assumptions';
 
 const messages = {
-  missing: {
-    en: 'The cluster is incomplete. It has no {missing}.',
-    'zh-cn': '集群不完整：缺少 {missing}。',
-  },
-  state: {
-    en: 'No state of a running cluster was given, so PD uses the settings of this file and its default placement rules.',
-    'zh-cn': '假设 PD 使用此文件中的配置，且除默认规则外没有其他放置规则：未提供运行中集群的状态。',
-  },
-  stateBesideRules: {
-    en: 'No state of a running cluster was given, so PD uses the settings of this file.',
-    'zh-cn': '假设 PD 使用此文件中的配置：未提供运行中集群的状态。',
-  },
-  running: {
-    en: 'PD’s stores and settings come from the dumps ({what}).',
-    'zh-cn': 'PD 的 store 与配置取自转储（{what}）。',
-  },
-  isolationIgnored: {
-    en: 'isolation-level {level} is not one of the location-labels. PD refuses it, and it is ignored here.',
-    'zh-cn': 'isolation-level {level} 不在 location-labels 中：PD 会拒绝该配置，此处不予考虑。',
-  },
-  labelsIgnored: {
-    en: 'The labels {labels} are not among PD’s location-labels, so PD ignores them when it places copies. Regionwise uses them to tell what fails together.',
-    'zh-cn':
-      '标签 {labels} 不在 PD 的 location-labels 中：PD 放置副本时不考虑它们；此处仅用来说明哪些实例会同时故障。',
-  },
-  labelMissing: {
-    en: '{stores} has no label {level}. PD treats it as in the same {level} as every other store. Since it \
-may be in any, it counts as failed with each.',
-    'zh-cn':
-      '{stores} 没有标签 {level}：PD 视其与任何 store 处于同一 {level}；由于它可能位于任何 {level}，此处将其计入每个 {level} 的故障。',
-  },
-  levelMissing: {
-    en: 'No store has a label {level}. PD cannot tell stores apart on that level, and its failures cannot be calculated.',
-    'zh-cn': '没有 store 带有标签 {level}：PD 在该级别上无法区分任何 store，也无法回答该级别的故障。',
-  },
-  podsUnknown: {
-    en: 'The labels {levels} come from the Kubernetes nodes and are not known here. Shares are those of a \
-placement without them, the range covers any placement, and the loss of a whole {level} is not calculated.',
-    'zh-cn':
-      '标签 {levels} 来自 Kubernetes 节点，此处未知：比例按不含这些标签的放置计算，范围为任意放置可能的结果，整个 {level} 故障的后果无法回答。',
-  },
-  pods: {
-    en: 'Every Pod is assumed to run on its own machine. Kubernetes chooses the machines later.',
-    'zh-cn': '假设每个 Pod 运行在独立的机器上：实际由 Kubernetes 稍后决定。',
-  },
-  torn: {
-    en: 'The stores of {machine} have different location labels. PD treats them as several places, but one \
-failure takes them all down.',
-    'zh-cn': '{machine} 上的 store 的位置标签不同：PD 视其为多个位置，但一次故障会使它们全部失效。',
-  },
-  caseDrift: {
-    en: 'Values of {level} differ only in case. PD treats them as one place when it spreads copies, and as \
-several for isolation-level. Here they fail together.',
-    'zh-cn':
-      '{level} 的取值仅大小写不同：PD 分散副本时视其为同一位置，而 isolation-level 视其为不同位置。此处假设它们同时故障。',
-  },
-  placeUnknown: {
-    en: 'The {level} of {role} {names} is unknown, so it is not assumed to survive.',
-    'zh-cn': '{role} {names} 所在的 {level} 未知，因此不假设其存活。',
-  },
-  noPd: {
-    en: 'The file has no PD, so it is not known whether PD serves.',
-    'zh-cn': '文件未列出 PD：无法判断 PD 能否服务。',
-  },
-  noTidb: {
-    en: 'The file has no TiDB. It is assumed to serve.',
-    'zh-cn': '文件未列出 TiDB：假设其可以服务。',
-  },
-  balancer: {
-    en: 'Clients reach TiDB through a load balancer that skips failed servers and does not fail itself.',
-    'zh-cn': '假设客户端通过负载均衡访问 TiDB，负载均衡会剔除故障的 TiDB 且自身不会故障。',
-  },
-  room: {
-    en: 'The disk usage is unknown. The disks are assumed to have room for the rebuilt copies.',
-    'zh-cn': '假设磁盘有空间容纳重建的副本：未对磁盘用量进行推演。',
-  },
-  microservices: {
-    en: 'PD’s separate {roles} services are not counted.',
-    'zh-cn': '未计入 PD 独立部署的 {roles} 服务。',
-  },
-} satisfies Record<string, Template>;
+  missing: tr('The cluster is incomplete. It has no {missing}.'),
+  state: tr(
+    'No state of a running cluster was given, so PD uses the settings of this file and its default placement rules.',
+  ),
+  stateBesideRules: tr('No state of a running cluster was given, so PD uses the settings of this file.'),
+  running: tr('PD’s stores and settings come from the dumps ({what}).'),
+  isolationIgnored: tr(
+    'isolation-level {level} is not one of the location-labels. PD refuses it, and it is ignored here.',
+  ),
+  labelsIgnored: tr(
+    'The labels {labels} are not among PD’s location-labels, so PD ignores them when it places copies. Regionwise uses them to tell what fails together.',
+  ),
+  labelMissing: tr(
+    '{stores} has no label {level}. PD treats it as in the same {level} as every other store. Since it may be in any, it counts as failed with each.',
+  ),
+  levelMissing: tr(
+    'No store has a label {level}. PD cannot tell stores apart on that level, and its failures cannot be calculated.',
+  ),
+  podsUnknown: tr(
+    'The labels {levels} come from the Kubernetes nodes and are not known here. Shares are those of a placement without them, the range covers any placement, and the loss of a whole {level} is not calculated.',
+  ),
+  pods: tr('Every Pod is assumed to run on its own machine. Kubernetes chooses the machines later.'),
+  torn: tr(
+    'The stores of {machine} have different location labels. PD treats them as several places, but one failure takes them all down.',
+  ),
+  caseDrift: tr(
+    'Values of {level} differ only in case. PD treats them as one place when it spreads copies, and as several for isolation-level. Here they fail together.',
+  ),
+  placeUnknown: tr('The {level} of {role} {names} is unknown, so it is not assumed to survive.'),
+  noPd: tr('The file has no PD, so it is not known whether PD serves.'),
+  noTidb: tr('The file has no TiDB. It is assumed to serve.'),
+  balancer: tr(
+    'Clients reach TiDB through a load balancer that skips failed servers and does not fail itself.',
+  ),
+  room: tr('The disk usage is unknown. The disks are assumed to have room for the rebuilt copies.'),
+  microservices: tr('PD’s separate {roles} services are not counted.'),
+};
 
 /** Everything that the answer takes for granted, a sentence each. */
 export function assumptionsOf(models: SurvivalModels, language: Language): string[] {

@@ -1,4 +1,5 @@
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { Rule } from '../../engines/placement/model/rule';
 import { patienceMs } from '../../model/description/patience';
 import { openIsolationMessage } from '../../model/description/unknown-labels';
@@ -26,69 +27,37 @@ export interface JudgedFailure {
 }
 
 const messages = {
-  none: { en: 'No copy is lost.', 'zh-cn': '没有副本丢失。' },
-  full: {
-    en: 'After {after}, PD rebuilds the missing copies, each on its own machine and as far apart as \
-before.',
-    'zh-cn': '{after}后 PD 开始重建缺失的副本，每个副本位于不同的机器，隔离程度与之前相同。',
-  },
-  fullUnlabelled: {
-    en: 'After {after}, PD rebuilds the missing copies; how far apart depends on the labels of the Kubernetes nodes, which are not known here.',
-    'zh-cn': '{after}后 PD 开始重建缺失的副本；隔离程度取决于 Kubernetes 节点的标签，此处未知。',
-  },
-  lowered: {
-    en: 'After {after}, PD rebuilds the missing copies, each on its own machine but closer together than \
-before: {left} × {level} are left for {replicas} copies.',
-    'zh-cn':
-      '{after}后 PD 开始重建缺失的副本，每个副本位于不同的机器，但比之前更集中：{replicas} 个副本只剩 {left} 个 {level}。',
-  },
-  noSpare: {
-    en: 'There is no spare machine. After {after}, PD rebuilds the missing copies on machines that \
-already have a copy of the Region, so that the loss of one more machine takes two copies.',
-    'zh-cn':
-      '没有备用机器：{after}后 PD 会把缺失的副本重建在同一 Region 其他副本所在的机器上，此后再失去一台机器就会同时失去两个副本。',
-  },
-  untold: {
-    en: 'After {after}, PD rebuilds the missing copies. No location label tells it which stores share a \
-machine, so two copies of a Region can end up on one.',
-    'zh-cn':
-      '{after}后 PD 开始重建缺失的副本，但没有位置标签说明哪些 store 在同一台机器上，同一 Region 的两个副本可能落在同一台机器。',
-  },
-  isolation: {
-    en: 'isolation-level {level} allows one copy in each {level}, and only {left} are left for {replicas} copies. PD cannot rebuild the rest, so {copies} of {replicas} copies remain.',
-    'zh-cn':
-      'isolation-level 为 {level}，每个 {level} 至多一个副本，而 {replicas} 个副本只剩 {left} 个 {level}：PD 不再重建，保留 {copies}/{replicas} 个副本。',
-  },
-  stores: {
-    en: '{copies} of {replicas} copies remain: there is no store for the others.',
-    'zh-cn': '保留 {copies}/{replicas} 个副本：其余副本已没有可用的 store。',
-  },
-  noQuorum: {
-    en: 'Regions without a quorum wait until their stores are back: PD cannot change them.',
-    'zh-cn': '失去多数派的 Region 在其 store 恢复之前保持原状：PD 无法变更它们。',
-  },
-  noPd: {
-    en: 'PD has lost its majority. Nothing is rebuilt until its members are back.',
-    'zh-cn': 'PD 失去多数派：在其成员恢复之前不会重建任何副本。',
-  },
-  perhapsPd: {
-    en: 'This needs PD, and it is not known whether PD keeps its majority.',
-    'zh-cn': '前提是 PD 仍有多数派，而这一点未知。',
-  },
-  acrossRules: {
-    en: 'After {after}, PD rebuilds the missing copies. When it adds one, it looks only at copies of the \
-same placement rule, so two copies of a Region can end up on one machine.',
-    'zh-cn':
-      '{after}后 PD 开始重建缺失的副本，但补副本时只与同一条放置规则的副本隔离：同一 Region 的两个副本可能落在同一台机器。',
-  },
-  ofRule: { en: 'For {rule}: {why}', 'zh-cn': '对于“{rule}”：{why}' },
-  failover: {
-    en: '{why} But TiDB Operator adds a Pod for a store that stays Down for 5 minutes. If a Node has room \
-for it, PD fills it.',
-    'zh-cn':
-      '{why}但 store 持续 Down 5 分钟后 TiDB Operator 会新建 Pod（故障转移）：若有 Node 可容纳，PD 会在其上补齐副本。',
-  },
-} satisfies Record<string, Template>;
+  none: tr('No copy is lost.'),
+  full: tr(
+    'After {after}, PD rebuilds the missing copies, each on its own machine and as far apart as before.',
+  ),
+  fullUnlabelled: tr(
+    'After {after}, PD rebuilds the missing copies; how far apart depends on the labels of the Kubernetes nodes, which are not known here.',
+  ),
+  lowered: tr(
+    'After {after}, PD rebuilds the missing copies, each on its own machine but closer together than before: {left} × {level} are left for {replicas} copies.',
+  ),
+  noSpare: tr(
+    'There is no spare machine. After {after}, PD rebuilds the missing copies on machines that already have a copy of the Region, so that the loss of one more machine takes two copies.',
+  ),
+  untold: tr(
+    'After {after}, PD rebuilds the missing copies. No location label tells it which stores share a machine, so two copies of a Region can end up on one.',
+  ),
+  isolation: tr(
+    'isolation-level {level} allows one copy in each {level}, and only {left} are left for {replicas} copies. PD cannot rebuild the rest, so {copies} of {replicas} copies remain.',
+  ),
+  stores: tr('{copies} of {replicas} copies remain: there is no store for the others.'),
+  noQuorum: tr('Regions without a quorum wait until their stores are back: PD cannot change them.'),
+  noPd: tr('PD has lost its majority. Nothing is rebuilt until its members are back.'),
+  perhapsPd: tr('This needs PD, and it is not known whether PD keeps its majority.'),
+  acrossRules: tr(
+    'After {after}, PD rebuilds the missing copies. When it adds one, it looks only at copies of the same placement rule, so two copies of a Region can end up on one machine.',
+  ),
+  ofRule: tr('For {rule}: {why}'),
+  failover: tr(
+    '{why} But TiDB Operator adds a Pod for a store that stays Down for 5 minutes. If a Node has room for it, PD fills it.',
+  ),
+};
 
 type Repair = Omit<Healing, 'reason'> & Omit<HeldUp, 'outcome'>;
 
@@ -105,7 +74,7 @@ export function healingOf(
   const { placed } = model;
   const { hit, shares, most, pd } = failure;
   const format = (parts: readonly Message[]) =>
-    parts.map((part) => render(part, language)).join(language === 'en' ? ' ' : '');
+    parts.map((part) => render(part, language)).join(punctuation(language).sentence);
   if (most === 0) return { outcome: 'not-needed', copies: placed, reason: format([message(messages.none)]) };
   const fewest = Math.max(0, placed - most);
   const quorum = placed - breaking(placed) + 1;

@@ -1,6 +1,13 @@
 /** Names and sentences of the assumptions of an answer. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  trAs,
+} from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import type { Node } from '../../model/description/nodes';
 
@@ -8,7 +15,7 @@ export type AddAssumption = (template: Template, args?: Message['args']) => unkn
 
 /** Names that a sentence lists before it counts the rest. */
 const namesMax = 5;
-const andMore: Template = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all} 个' };
+const andMore = trAs('with the total', '{names} and {count} more');
 
 export function nameOf(node: Node | undefined): string[] {
   return node === undefined ? [] : [node.name];
@@ -16,7 +23,7 @@ export function nameOf(node: Node | undefined): string[] {
 
 export function listed(names: readonly string[], language: Language): string {
   if (names.length <= namesMax) return joinList(names, language);
-  const shown = names.slice(0, namesMax).join(punctuation[language].comma);
+  const shown = names.slice(0, namesMax).join(punctuation(language).comma);
   const args = { names: shown, count: names.length - namesMax, all: names.length };
   return render(message(andMore, args), language);
 }

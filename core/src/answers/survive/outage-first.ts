@@ -1,13 +1,6 @@
 /** An outage that is there already comes first in every answer, with its recovery. */
 
-import {
-  type Language,
-  localized,
-  type Message,
-  message,
-  render,
-  type Template,
-} from '../../base/messages/message';
+import { type Language, localized, type Message, message, render, tr } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
 import type { Description } from '../../model/description/describe';
 import { headlineOf, nowCondition } from '../../model/results/outcome';
@@ -19,48 +12,31 @@ import { listed } from './messages';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {
-  pd: {
-    en: 'All data is offline now: PD has no majority',
-    'zh-cn': '当前全部数据不可用：PD 失去多数派',
-    short: { en: 'Offline now: PD has no majority', 'zh-cn': '当前不可用：PD 失去多数派' },
-  },
+  pd: { ...tr('All data is offline now: PD has no majority'), short: tr('Offline now: PD has no majority') },
   exact: {
-    en: '{share} of the data is offline now: its Regions have no quorum',
-    'zh-cn': '当前 {share} 的数据不可用：Region 失去多数派',
-    short: { en: '{share} of the data offline now', 'zh-cn': '当前 {share} 的数据不可用' },
+    ...tr('{share} of the data is offline now: its Regions have no quorum'),
+    short: tr('{share} of the data offline now'),
   },
   about: {
-    en: 'About {share} of the data is offline now: its Regions have no quorum',
-    'zh-cn': '当前约 {share} 的数据不可用：Region 失去多数派',
-    short: { en: 'About {share} offline now', 'zh-cn': '当前约 {share} 的数据不可用' },
+    ...tr('About {share} of the data is offline now: its Regions have no quorum'),
+    short: tr('About {share} offline now'),
   },
   possible: {
-    en: 'About {share} of the data may be offline now, without a quorum',
-    'zh-cn': '当前约 {share} 的数据可能因失去多数派而不可用',
-    short: { en: '{share} may be offline now', 'zh-cn': '当前 {share} 的数据可能不可用' },
+    ...tr('About {share} of the data may be offline now, without a quorum'),
+    short: tr('{share} may be offline now'),
   },
-} satisfies Record<string, Template>;
+};
 
 const causes = {
-  pd: {
-    en: 'Without {members}, PD has no majority. It gives out no timestamps and makes no operators.',
-    'zh-cn': '失去 {members} 后，PD 没有多数派，无法分配时间戳，也不会产生 operator。',
-  },
-  exact: {
-    en: 'Without {stores}, {share} of the Regions have no quorum. PD cannot repair them.',
-    'zh-cn': '失去 {stores} 后，{share} 的 Region 没有多数派，PD 无法修复。',
-  },
-  about: {
-    en: 'Without {stores}, about {share} of the Regions have no quorum. PD cannot repair them. A dump of all Regions gives the exact share.',
-    'zh-cn':
-      '失去 {stores} 后，约 {share} 的 Region 没有多数派，PD 无法修复。准确比例需要全部 Region 的转储。',
-  },
-  possible: {
-    en: 'Without {stores}, about {share} of the Regions have no quorum, unless labels or rules that were not seen keep their copies elsewhere. Dumps of the stores and Regions show it.',
-    'zh-cn':
-      '失去 {stores} 后，约 {share} 的 Region 没有多数派，除非未知的标签或规则已将副本分散到别处。可用 store 和 Region 的转储确认。',
-  },
-} satisfies Record<string, Template>;
+  pd: tr('Without {members}, PD has no majority. It gives out no timestamps and makes no operators.'),
+  exact: tr('Without {stores}, {share} of the Regions have no quorum. PD cannot repair them.'),
+  about: tr(
+    'Without {stores}, about {share} of the Regions have no quorum. PD cannot repair them. A dump of all Regions gives the exact share.',
+  ),
+  possible: tr(
+    'Without {stores}, about {share} of the Regions have no quorum, unless labels or rules that were not seen keep their copies elsewhere. Dumps of the stores and Regions show it.',
+  ),
+};
 
 /** The outage for people, in no language yet. */
 export interface OutageWords {

@@ -1,6 +1,6 @@
 /** The conditions of `survive`'s verdict. */
 
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-objective';
 import { mayBeOverloaded, overfullDisks } from '../../model/capacity/serving-load';
@@ -28,69 +28,40 @@ import { type TiflashFailure, tiflashChecks } from '../conditions/tiflash';
 import type { SurvivalModel } from './model';
 
 const messages = {
-  survives: {
-    en: 'Survives the loss of any one {level}',
-    'zh-cn': '可承受任意 1 个 {level} 故障',
-    short: { en: 'Survives any one {level}', 'zh-cn': '可承受任一 {level} 故障' },
-  },
-  outage: {
-    en: 'Losing one {level} can stop the cluster',
-    'zh-cn': '1 个 {level} 故障即可导致集群不可用',
-    short: { en: '{level} loss stops service', 'zh-cn': '{level} 故障会中断服务' },
-  },
+  survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
+  outage: { ...tr('Losing one {level} can stop the cluster'), short: tr('{level} loss stops service') },
   partial: {
-    en: 'Losing one {level} can take {share} of the data offline',
-    'zh-cn': '1 个 {level} 故障即可导致 {share} 的数据不可用',
-    short: { en: '{level} loss: {share} offline', 'zh-cn': '{level} 故障：{share} 不可用' },
+    ...tr('Losing one {level} can take {share} of the data offline'),
+    short: tr('{level} loss: {share} offline'),
   },
   loss: {
-    en: 'Losing one {level} can destroy {share} of the data',
-    'zh-cn': '1 个 {level} 故障即可导致 {share} 的数据丢失',
-    short: { en: '{level} loss destroys data', 'zh-cn': '{level} 故障会丢失数据' },
+    ...tr('Losing one {level} can destroy {share} of the data'),
+    short: tr('{level} loss destroys data'),
   },
-  overload: {
-    en: 'Losing one {level} can overload {scope}',
-    'zh-cn': '1 个 {level} 故障即可导致 {scope} 过载',
-    short: { en: '{level} loss overloads {scope}', 'zh-cn': '{level} 故障致 {scope} 过载' },
-  },
-  overfull: {
-    en: 'The data does not fit on the disks',
-    'zh-cn': '磁盘容纳不下数据',
-    short: { en: 'The data does not fit', 'zh-cn': '磁盘容纳不下数据' },
-  },
-  unsafe: {
-    en: 'Does not survive the loss of one {level}',
-    'zh-cn': '无法承受 1 个 {level} 故障',
-    short: { en: 'Cannot lose one {level}', 'zh-cn': '无法承受 {level} 故障' },
-  },
+  overload: { ...tr('Losing one {level} can overload {scope}'), short: tr('{level} loss overloads {scope}') },
+  overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
+  unsafe: { ...tr('Does not survive the loss of one {level}'), short: tr('Cannot lose one {level}') },
   unknown: {
-    en: 'Cannot tell whether it survives the loss of one {level}',
-    'zh-cn': '无法判断能否承受 1 个 {level} 故障',
-    short: { en: '{level} loss: cannot tell', 'zh-cn': '{level} 故障：无法判断' },
+    ...tr('Cannot tell whether it survives the loss of one {level}'),
+    short: tr('{level} loss: cannot tell'),
   },
-  noAnswer: { en: 'Cannot tell what it survives', 'zh-cn': '无法判断可承受哪些故障' },
-  aDomain: { en: 'Survives a {level}', 'zh-cn': '可承受 1 个 {level} 故障' },
-  likely: {
-    en: 'Survives a {level}, if {condition}',
-    'zh-cn': '可承受 1 个 {level} 故障，前提是 {condition}',
-    short: { en: '{level} loss: likely survives', 'zh-cn': '{level} 故障：大概率可承受' },
-  },
-  both: { en: '{pd} and {tidb}', 'zh-cn': '{pd}，且 {tidb}' },
-  threePd: { en: 'the 3 PD are in 3 {level}s', 'zh-cn': '3 个 PD 分布在 3 个 {level}' },
-  manyPd: { en: 'no {level} has more than {most} of the PD', 'zh-cn': '每个 {level} 的 PD 不超过 {most} 个' },
-  fewPd: { en: 'PD is in none of the stores’ {level}s', 'zh-cn': 'PD 不在任何 store 所在的 {level}' },
+  noAnswer: tr('Cannot tell what it survives'),
+  aDomain: tr('Survives a {level}'),
+  likely: { ...tr('Survives a {level}, if {condition}'), short: tr('{level} loss: likely survives') },
+  both: tr('{pd} and {tidb}'),
+  threePd: tr('the 3 PD are in 3 {level}s'),
+  manyPd: tr('no {level} has more than {most} of the PD'),
+  fewPd: tr('PD is in none of the stores’ {level}s'),
   noPd: {
-    en: 'The stores survive a {level}; the files list no PD',
-    'zh-cn': 'store 可承受 1 个 {level} 故障；文件中没有 PD',
-    short: { en: 'Stores survive a {level}', 'zh-cn': 'store 可承受 {level} 故障' },
+    ...tr('The stores survive a {level}; the files list no PD'),
+    short: tr('Stores survive a {level}'),
   },
-  tidb: { en: 'TiDB is in 2 {level}s', 'zh-cn': 'TiDB 至少分布在 2 个 {level}' },
+  tidb: tr('TiDB is in 2 {level}s'),
   noRoom: {
-    en: 'Survives a {level}, but the disks have no room for the repair',
-    'zh-cn': '可承受 1 个 {level} 故障，但磁盘没有空间补齐副本',
-    short: { en: 'Survives, no room to repair', 'zh-cn': '可承受，但无空间补副本' },
+    ...tr('Survives a {level}, but the disks have no room for the repair'),
+    short: tr('Survives, no room to repair'),
   },
-} satisfies Record<string, Template>;
+};
 
 /** A level that the verdict covers, with the single failures of all classes of data. */
 interface Level {

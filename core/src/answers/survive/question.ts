@@ -1,6 +1,6 @@
 /** "Is it safe now?": what is gone already and what else may fail, read against a cluster. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
@@ -24,10 +24,7 @@ export interface SafetyQuestion {
   readonly isUnknown: boolean;
 }
 
-const noLevel: Template = {
-  en: 'This cluster has no level “{level}”. Available: {known}.',
-  'zh-cn': '此集群没有“{level}”这一级。可用：{known}。',
-};
+const noLevel = tr('This cluster has no level “{level}”. Available: {known}.');
 
 /** Refuses a domain or a level that the cluster does not have, and names those that it has. */
 export function safetyQuestion(

@@ -1,20 +1,14 @@
 /** The data for which no survival is worked out. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { RulePart } from './copies/rule-parts';
 import type { SurvivalClass } from './data-classes';
 import { levelsMax, replicasMax, type SurvivalModel } from './model';
 
 const messages = {
-  replicas: {
-    en: 'A Region has {count} copies. Survival can be calculated only for 1 to {max}.',
-    'zh-cn': '每个 Region 有 {count} 个副本，仅支持对 1 至 {max} 个副本进行推算。',
-  },
-  levels: {
-    en: 'There are {count} location-labels. Survival can be calculated only for up to {max}.',
-    'zh-cn': 'location-labels 有 {count} 个，仅支持对至多 {max} 个进行推算。',
-  },
-} satisfies Record<string, Template>;
+  replicas: tr('A Region has {count} copies. Survival can be calculated only for 1 to {max}.'),
+  levels: tr('There are {count} location-labels. Survival can be calculated only for up to {max}.'),
+};
 
 /** A rule without any store that it may use. */
 export function refusedPart({ where, parts }: SurvivalModel): RulePart | undefined {

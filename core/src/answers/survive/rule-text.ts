@@ -1,15 +1,15 @@
 /** A placement rule in words. */
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 
 const messages = {
-  one: { en: '1 {role} on {stores}{apart}', 'zh-cn': '1 个 {role}，位于{stores}{apart}' },
-  several: { en: '{count} {role}s on {stores}{apart}', 'zh-cn': '{count} 个 {role}，位于{stores}{apart}' },
-  anywhere: { en: 'any TiKV store', 'zh-cn': '任意 TiKV store' },
-  matching: { en: 'stores with {constraints}', 'zh-cn': '满足 {constraints} 的 store' },
-  apart: { en: ', spread by {labels}', 'zh-cn': '，按 {labels} 隔离' },
-  none: { en: '', 'zh-cn': '' },
-} as const satisfies Readonly<Record<string, Template>>;
+  one: tr('1 {role} on {stores}{apart}'),
+  several: tr('{count} {role}s on {stores}{apart}'),
+  anywhere: tr('any TiKV store'),
+  matching: tr('stores with {constraints}'),
+  apart: tr(', spread by {labels}'),
+  none: tr(''),
+};
 
 /** `2 followers on stores with zone=z2|z3, kept apart by host`. */
 export function ruleWords({ role, count, labelConstraints, locationLabels }: Rule): Message {

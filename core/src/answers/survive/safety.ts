@@ -7,6 +7,7 @@ import {
   message,
   render,
   type Template,
+  tr,
 } from '../../base/messages/message';
 import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { processDomain } from '../../input/cluster/location';
@@ -25,36 +26,21 @@ import type { SafetyQuestion } from './question';
 import { unknownLocation } from './unknown-location';
 
 const messages = {
-  safe: {
-    en: 'Safe: the cluster survives the loss of any one {level}.',
-    'zh-cn': '安全：可承受任意 1 个 {level} 故障。',
-  },
-  unsafe: { en: 'Not safe: if {domain} fails, {why}.', 'zh-cn': '不安全：若 {domain} 故障，{why}。' },
-  already: {
-    en: 'Not safe: even if nothing else fails, {why}.',
-    'zh-cn': '不安全：即使不再发生故障，{why}。',
-  },
-  unknown: {
-    en: 'It is not known whether the cluster survives the loss of one {level}: {why}.',
-    'zh-cn': '无法判断能否承受任意 1 个 {level} 故障：{why}。',
-  },
-  down: { en: 'Already down: {names}.', 'zh-cn': '已故障：{names}。' },
-  lost: { en: '{share} of the Regions have no copy left', 'zh-cn': '{share} 的 Region 失去全部副本' },
-  unavailable: { en: '{share} of the Regions are unavailable', 'zh-cn': '{share} 的 Region 不可用' },
-  pd: { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' },
-  tidb: { en: 'no TiDB is left', 'zh-cn': '没有剩余的 TiDB' },
-  upTo: {
-    en: 'up to {share} of the Regions can be unavailable, depending on where their copies are',
-    'zh-cn': '至多 {share} 的 Region 可能不可用，取决于副本的位置',
-  },
-  ofClass: { en: '{why} (data under {names})', 'zh-cn': '{why}（{names} 下的数据）' },
-  onlyIf: { en: 'it does if {condition}', 'zh-cn': '取决于是否满足：{condition}' },
-  unknownLevel: {
-    en: 'the {level} of the stores is unknown',
-    'zh-cn': '各 store 所在的 {level} 未知',
-  },
-  missing: { en: 'the files lack {missing}', 'zh-cn': '文件中缺少 {missing}' },
-} satisfies Record<string, Template>;
+  safe: tr('Safe: the cluster survives the loss of any one {level}.'),
+  unsafe: tr('Not safe: if {domain} fails, {why}.'),
+  already: tr('Not safe: even if nothing else fails, {why}.'),
+  unknown: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
+  down: tr('Already down: {names}.'),
+  lost: tr('{share} of the Regions have no copy left'),
+  unavailable: tr('{share} of the Regions are unavailable'),
+  pd: tr('PD has no majority'),
+  tidb: tr('no TiDB is left'),
+  upTo: tr('up to {share} of the Regions can be unavailable, depending on where their copies are'),
+  ofClass: tr('{why} (data under {names})'),
+  onlyIf: tr('it does if {condition}'),
+  unknownLevel: tr('the {level} of the stores is unknown'),
+  missing: tr('the files lack {missing}'),
+};
 
 /** Why a failure is not survived for certain. */
 interface Trouble {

@@ -1,4 +1,4 @@
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import { joinSentences, punctuation } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
 import { voterCount } from '../../model/description/classes';
@@ -30,12 +30,11 @@ export interface SurviveOptions extends MatrixOptions {
 }
 
 const messages = {
-  nowhere: { en: 'No store matches the rule “{rule}”.', 'zh-cn': '没有 store 满足规则“{rule}”。' },
-  refused: {
-    en: 'No store matches the rule “{rule}”. PD refuses such a rule, and the data stays where other rules put it.',
-    'zh-cn': '没有 store 满足规则“{rule}”。PD 会拒绝该规则，数据仍按其他规则放置。',
-  },
-} satisfies Record<string, Template>;
+  nowhere: tr('No store matches the rule “{rule}”.'),
+  refused: tr(
+    'No store matches the rule “{rule}”. PD refuses such a rule, and the data stays where other rules put it.',
+  ),
+};
 
 /** Cuts that are told where no other number is asked for: the worst of each kind come first. */
 const cutsMax = 20;
@@ -59,7 +58,7 @@ export function* surviving(
   const result = withOutageFirst(yield* judgingFailures(cluster, options, question), cluster, language);
   const { now, verdict } = result;
   if (now === undefined) return result;
-  return { ...result, verdict: now.sentence + punctuation[language].sentence + verdict, next: now.next };
+  return { ...result, verdict: now.sentence + punctuation(language).sentence + verdict, next: now.next };
 }
 
 /** The outcome of `surviving`, which single failures decide. It takes a fraction of the time. */

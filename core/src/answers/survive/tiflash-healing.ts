@@ -2,7 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { isForTiflash } from '../../model/description/classes';
 import { copyBytesOn } from '../../model/description/data';
@@ -15,31 +15,13 @@ import { standing } from '../diagnosis/messages/reasons';
 import type { SurvivalModel } from './model';
 
 const messages = {
-  full: {
-    en: 'PD rebuilds the missing TiFlash replicas on the other TiFlash nodes.',
-    'zh-cn': 'PD 会在其余 TiFlash 节点上重建缺失的 TiFlash 副本。',
-  },
-  noNode: {
-    en: 'No TiFlash node is left for the TiFlash replicas.',
-    'zh-cn': '已没有可放置 TiFlash 副本的 TiFlash 节点。',
-  },
-  fewNodes: {
-    en: 'TiFlash keeps {left} of {wanted} replicas: no TiFlash node is left for the others.',
-    'zh-cn': 'TiFlash 保留 {left}/{wanted} 个副本：其余副本已没有可用的 TiFlash 节点。',
-  },
-  noRoom: {
-    en: 'The TiFlash disks that are left have no room for all TiFlash replicas.',
-    'zh-cn': '剩余的 TiFlash 磁盘放不下全部 TiFlash 副本。',
-  },
-  noPd: {
-    en: 'PD rebuilds no TiFlash replica without its majority.',
-    'zh-cn': 'PD 失去多数派时不会重建 TiFlash 副本。',
-  },
-  unplaced: {
-    en: 'The location of TiFlash is unknown. If the failure hits it: {why}',
-    'zh-cn': 'TiFlash 的位置未知。若其位于故障范围内：{why}',
-  },
-} satisfies Record<string, Template>;
+  full: tr('PD rebuilds the missing TiFlash replicas on the other TiFlash nodes.'),
+  noNode: tr('No TiFlash node is left for the TiFlash replicas.'),
+  fewNodes: tr('TiFlash keeps {left} of {wanted} replicas: no TiFlash node is left for the others.'),
+  noRoom: tr('The TiFlash disks that are left have no room for all TiFlash replicas.'),
+  noPd: tr('PD rebuilds no TiFlash replica without its majority.'),
+  unplaced: tr('The location of TiFlash is unknown. If the failure hits it: {why}'),
+};
 
 /** The TiFlash replicas of one class of data. */
 interface Replicas {

@@ -1,7 +1,7 @@
 /** The answer of `survive` in a few sentences. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelName, partName } from '../../model/results/names';
@@ -19,56 +19,20 @@ export interface JudgedLevel {
 }
 
 const messages = {
-  repairs: {
-    en: 'Survives the loss of any one {levels} and repairs itself.',
-    'zh-cn': '可承受任意 1 个 {levels} 故障，并能自动补齐副本。',
-  },
-  notTiflash: {
-    en: 'Survives the loss of any one {levels} and repairs itself, except for TiFlash’s replicas.',
-    'zh-cn': '可承受任意 1 个 {levels} 故障，并能自动补齐副本，但 TiFlash 副本除外。',
-  },
-  blocked: {
-    en: 'Survives the loss of any one {levels}, but cannot repair itself.',
-    'zh-cn': '可承受任意 1 个 {levels} 故障，但无法自动补齐副本。',
-  },
-  partly: {
-    en: 'Survives the loss of any one {levels}, but cannot always repair itself.',
-    'zh-cn': '可承受任意 1 个 {levels} 故障，但部分情况下无法自动补齐副本。',
-  },
-  together: {
-    en: 'Survives the loss of any one {levels}, but the repair can put two copies on one machine.',
-    'zh-cn': '可承受任意 1 个 {levels} 故障，但补齐后两个副本可能位于同一台机器。',
-  },
-  perhaps: {
-    en: 'Survives the loss of any one {levels}. Whether it repairs itself is unknown.',
-    'zh-cn': '可承受任意 1 个 {levels} 故障，能否自动补齐副本未知。',
-  },
-  unavailable: {
-    en: 'Losing {failure} makes {share} of the Regions unavailable.',
-    'zh-cn': '若 {failure} 故障，{share} 的 Region 不可用。',
-  },
-  upTo: {
-    en: 'Losing {failure} makes up to {share} of the Regions unavailable.',
-    'zh-cn': '若 {failure} 故障，至多 {share} 的 Region 不可用。',
-  },
-  pdLost: {
-    en: 'Losing {failure} stops the service, because PD loses its majority.',
-    'zh-cn': '若 {failure} 故障，PD 失去多数派，服务中断。',
-  },
-  tidbLost: {
-    en: 'Losing {failure} stops the service, because no TiDB is left.',
-    'zh-cn': '若 {failure} 故障，没有剩余的 TiDB，服务中断。',
-  },
-  overloaded: {
-    en: 'Losing {failure} overloads the rest: {load}.',
-    'zh-cn': '若 {failure} 故障，剩余节点过载：{load}。',
-  },
-  unknown: {
-    en: 'Regions keep a quorum without {failure}. Whether PD and TiDB survive is not known: {why}.',
-    'zh-cn': '若 {failure} 故障，Region 仍保有多数派。无法判断 PD 和 TiDB 能否继续服务：{why}。',
-  },
-  noStores: { en: 'The cluster has no TiKV store.', 'zh-cn': '集群中没有 TiKV store。' },
-} satisfies Record<string, Template>;
+  repairs: tr('Survives the loss of any one {levels} and repairs itself.'),
+  notTiflash: tr('Survives the loss of any one {levels} and repairs itself, except for TiFlash’s replicas.'),
+  blocked: tr('Survives the loss of any one {levels}, but cannot repair itself.'),
+  partly: tr('Survives the loss of any one {levels}, but cannot always repair itself.'),
+  together: tr('Survives the loss of any one {levels}, but the repair can put two copies on one machine.'),
+  perhaps: tr('Survives the loss of any one {levels}. Whether it repairs itself is unknown.'),
+  unavailable: tr('Losing {failure} makes {share} of the Regions unavailable.'),
+  upTo: tr('Losing {failure} makes up to {share} of the Regions unavailable.'),
+  pdLost: tr('Losing {failure} stops the service, because PD loses its majority.'),
+  tidbLost: tr('Losing {failure} stops the service, because no TiDB is left.'),
+  overloaded: tr('Losing {failure} overloads the rest: {load}.'),
+  unknown: tr('Regions keep a quorum without {failure}. Whether PD and TiDB survive is not known: {why}.'),
+  noStores: tr('The cluster has no TiKV store.'),
+};
 
 /** Which single failures the cluster survives, and what the others do. If it survives all, what two failures do. */
 export function verdictMessages(

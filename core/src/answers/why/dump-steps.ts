@@ -1,5 +1,5 @@
 /** Next steps for states that only a dump shows. */
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr, translate } from '../../base/messages/message';
 import type { Region } from '../../engines/placement/model/region';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { isDisconnected } from '../../engines/placement/store/state';
@@ -12,22 +12,14 @@ import { withOwnSetup } from '../diagnosis/advice/next-steps';
 import { subjectOf } from '../diagnosis/advice/subject';
 
 const messages = {
-  resume: {
-    en: 'Resume {name}, unless a restore or an import has paused it.',
-    'zh-cn': '恢复 {name}；若它是被恢复或导入任务暂停的，请勿执行。',
-  },
-  leaderless: {
-    en: 'Region {id} has no leader although its stores answer. Inspect each peer. \
-If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl recreate-region` there.',
-    'zh-cn':
-      'Region {id} 所在的 store 均有响应，但它没有 leader。请检查各 peer。\
-若它不属于任何表，可停止一个要保留的 TiKV，并在其上执行 `tikv-ctl recreate-region`。',
-  },
-  dataLoss: {
-    en: 'Do not recreate a Region that has data, because the new one is empty. If PD has just restarted, take the dump again first.',
-    'zh-cn': '不要重建仍有数据的 Region：重建后为空。若 PD 刚刚重启，请先重新获取转储。',
-  },
-} satisfies Record<string, Template>;
+  resume: tr('Resume {name}, unless a restore or an import has paused it.'),
+  leaderless: tr(
+    'Region {id} has no leader although its stores answer. Inspect each peer. If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl recreate-region` there.',
+  ),
+  dataLoss: tr(
+    'Do not recreate a Region that has data, because the new one is empty. If PD has just restarted, take the dump again first.',
+  ),
+};
 
 /** `leaderless` is an example of the dump's Regions without a leader. */
 export function dumpSteps(
@@ -63,7 +55,7 @@ export function dumpSteps(
         access,
         language,
       ),
-      unless: messages.dataLoss[language],
+      unless: translate(messages.dataLoss, language),
     });
   }
   return steps;

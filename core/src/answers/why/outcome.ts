@@ -1,6 +1,6 @@
 /** The conditions of `why`'s verdict. */
 
-import { type Language, message, type Template } from '../../base/messages/message';
+import { type Language, message, type Template, tr } from '../../base/messages/message';
 import { areRulesOpen } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -16,29 +16,17 @@ import {
 import type { Supposed } from './supposed';
 
 const messages = {
-  noPd: { en: 'PD has no majority and schedules nothing', 'zh-cn': 'PD 失去多数派，无法调度' },
-  noQuorum: { en: 'PD cannot repair Regions that have no quorum', 'zh-cn': 'PD 无法修复失去多数派的 Region' },
-  stuck: {
-    en: 'PD cannot place {share} of the Regions as the rules ask',
-    'zh-cn': 'PD 无法按规则放置 {share} 的 Region',
-  },
-  blocked: { en: 'Something blocks PD’s scheduling', 'zh-cn': 'PD 的调度受阻' },
-  unknown: {
-    en: 'Cannot tell: the location of some nodes is unknown',
-    'zh-cn': '无法判断：部分节点的位置未知',
-  },
-  room: {
-    en: 'Cannot tell whether the repair fits: the data or the disks are unknown',
-    'zh-cn': '无法判断是否有空间补齐副本：数据量或磁盘容量未知',
-  },
-  rules: { en: 'Cannot tell: PD’s placement rules are unknown', 'zh-cn': '无法判断：PD 的放置规则未知' },
-  refused: {
-    en: 'PD would refuse some rules, and goes on without them',
-    'zh-cn': 'PD 会拒绝部分规则，仍按其余规则调度',
-  },
-  free: { en: 'Nothing blocks PD’s scheduling', 'zh-cn': 'PD 的调度未受阻' },
-  repairs: { en: 'Nothing blocks the repair', 'zh-cn': '副本修复未受阻' },
-} satisfies Record<string, Template>;
+  noPd: tr('PD has no majority and schedules nothing'),
+  noQuorum: tr('PD cannot repair Regions that have no quorum'),
+  stuck: tr('PD cannot place {share} of the Regions as the rules ask'),
+  blocked: tr('Something blocks PD’s scheduling'),
+  unknown: tr('Cannot tell: the location of some nodes is unknown'),
+  room: tr('Cannot tell whether the repair fits: the data or the disks are unknown'),
+  rules: tr('Cannot tell: PD’s placement rules are unknown'),
+  refused: tr('PD would refuse some rules, and goes on without them'),
+  free: tr('Nothing blocks PD’s scheduling'),
+  repairs: tr('Nothing blocks the repair'),
+};
 
 export function whyOutcome(
   { service, whole, failed }: Supposed,

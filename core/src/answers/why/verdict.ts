@@ -1,6 +1,6 @@
 /** The answer in a few sentences where something is supposed to fail. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
@@ -13,35 +13,16 @@ import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Supposed } from './supposed';
 
 const messages = {
-  noPd: {
-    en: 'Without {members}, PD has no majority. It gives out no timestamps and makes no operators, however much room there is.',
-    'zh-cn': '失去 {members} 后，PD 没有多数派：无法分配时间戳；无论空间是否充足，都不会产生 operator。',
-  },
-  perhapsPd: {
-    en: 'This needs PD, and whether PD keeps its majority is not known: {why}.',
-    'zh-cn': '以上以 PD 仍有多数派为前提，而这一点无法判断：{why}。',
-  },
-  noQuorum: {
-    en: '{share} of the Regions have no quorum. {why}',
-    'zh-cn': '{share} 的 Region 失去多数派。{why}',
-  },
-  stays: {
-    en: '{share} of the Regions keep fewer copies than they need. {why}',
-    'zh-cn': '{share} 的 Region 仍缺少所需的副本。{why}',
-  },
-  helped: {
-    en: 'PD rebuilds all copies that are lost with {failed}. This affects {share} of the Regions.',
-    'zh-cn': 'PD 会补齐随 {failed} 丢失的全部副本，涉及 {share} 的 Region。',
-  },
-  nothingMore: {
-    en: 'No Region loses a copy with {failed}, so it adds nothing to PD’s work.',
-    'zh-cn': '没有 Region 因 {failed} 失去副本，PD 不会因此增加修复任务。',
-  },
-  nothing: {
-    en: 'No Region loses a copy with {failed}, so PD has nothing to repair.',
-    'zh-cn': '失去 {failed} 不会使任何 Region 缺少副本：PD 无需修复。',
-  },
-} satisfies Record<string, Template>;
+  noPd: tr(
+    'Without {members}, PD has no majority. It gives out no timestamps and makes no operators, however much room there is.',
+  ),
+  perhapsPd: tr('This needs PD, and whether PD keeps its majority is not known: {why}.'),
+  noQuorum: tr('{share} of the Regions have no quorum. {why}'),
+  stays: tr('{share} of the Regions keep fewer copies than they need. {why}'),
+  helped: tr('PD rebuilds all copies that are lost with {failed}. This affects {share} of the Regions.'),
+  nothingMore: tr('No Region loses a copy with {failed}, so it adds nothing to PD’s work.'),
+  nothing: tr('No Region loses a copy with {failed}, so PD has nothing to repair.'),
+};
 
 /** What came of a failure. */
 export interface Outcome {
@@ -116,5 +97,5 @@ function repaired(
 }
 
 function inRow(sentences: readonly string[], language: Language): string {
-  return sentences.filter((sentence) => sentence !== '').join(punctuation[language].sentence);
+  return sentences.filter((sentence) => sentence !== '').join(punctuation(language).sentence);
 }

@@ -1,6 +1,6 @@
 /** `why`: a question about PD's decisions on one cluster, answered with the engine. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
@@ -37,31 +37,17 @@ export interface WhyRequest {
 }
 
 const messages = {
-  store: { en: 'How does PD use store {store}, and why?', 'zh-cn': 'PD 为何这样使用 store {store}？' },
-  region: {
-    en: 'What does PD do with Region {region}, and why?',
-    'zh-cn': 'PD 对 Region {region} 做什么，为什么？',
-  },
-  choice: {
-    en: 'Does PD choose store {store} for Region {region}, and why?',
-    'zh-cn': 'PD 会为 Region {region} 选择 store {store} 吗，为什么？',
-  },
-  overall: { en: 'Which operators does PD make, and why?', 'zh-cn': 'PD 为何产生或不产生 operator？' },
-  further: { en: 'After the further failure: {answer}', 'zh-cn': '若再发生该故障：{answer}' },
-  made: {
-    en: 'No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
-    'zh-cn': '没有列出全部 Region 的转储：假设其分布与 PD 按规则均衡后的结果一致。',
-  },
-  manyRegions: {
-    en: 'Schedulers are explained by the stores’ scores: the dump has too many Regions ({count}) to look \
-at each.',
-    'zh-cn': '调度器仅按 store 得分判断：转储中的 Region（{count} 个）过多，未逐一考察。',
-  },
-  noStores: {
-    en: 'The cluster has no store that holds Regions.',
-    'zh-cn': '此集群没有存放 Region 的 store。',
-  },
-} satisfies Record<string, Template>;
+  store: tr('How does PD use store {store}, and why?'),
+  region: tr('What does PD do with Region {region}, and why?'),
+  choice: tr('Does PD choose store {store} for Region {region}, and why?'),
+  overall: tr('Which operators does PD make, and why?'),
+  further: tr('After the further failure: {answer}'),
+  made: tr('No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.'),
+  manyRegions: tr(
+    'Schedulers are explained by the stores’ scores: the dump has too many Regions ({count}) to look at each.',
+  ),
+  noStores: tr('The cluster has no store that holds Regions.'),
+};
 
 /** Beyond it the schedulers' search through Regions would take minutes. */
 const indexedMost = 100_000;
@@ -238,7 +224,7 @@ class Question {
     const sentences = isCovered ? [now.sentence] : [now.sentence, own];
     return {
       ...result,
-      verdict: { ok: false, sentence: sentences.join(punctuation[language].sentence) },
+      verdict: { ok: false, sentence: sentences.join(punctuation(language).sentence) },
       next: isSupposed ? next : now.next,
     };
   }

@@ -1,5 +1,5 @@
 /** Machines as the texts advise them, for what neither plan nor topology says. Bytes are decimal, as printed there. */
-import type { Template } from '../messages/message';
+import { type Template, tr } from '../messages/message';
 
 /** The components that run the queries and hold the data. */
 export const databaseRoles = ['tidb', 'tikv', 'pd', 'tiflash'] as const;
@@ -85,9 +85,6 @@ export const advisedPdBytes = 20 * gb;
 export const advisedShapes = { textbook, physical } as const;
 
 export const shapeSource: Readonly<Record<keyof typeof advisedShapes, Template>> = {
-  textbook: { en: 'TiDB capacity-planning text', 'zh-cn': 'TiDB 容量规划文' },
-  physical: {
-    en: 'TiDB documentation: hardware-and-software-requirements',
-    'zh-cn': 'TiDB 文档：hardware-and-software-requirements',
-  },
+  textbook: tr('TiDB capacity-planning text'),
+  physical: tr('TiDB documentation: hardware-and-software-requirements'),
 };

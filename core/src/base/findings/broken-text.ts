@@ -1,6 +1,6 @@
 /** Files whose text is the reason why there is no answer. What they seem to lack only follows from that. */
 
-import { type Message, message, type Template } from '../messages/message';
+import { type Message, message, tr } from '../messages/message';
 import { LineIndex } from '../text/tree/lines';
 import type { ParsedFile } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
@@ -13,15 +13,9 @@ interface ReadFile {
 }
 
 const messages = {
-  syntax: {
-    en: '{path}, line {line}: {problem} Correct this first.',
-    'zh-cn': '{path} 第 {line} 行：{problem}请先修正此错误。',
-  },
-  empty: {
-    en: '{path} is empty. Write a topology into it, or make one with `regionwise new`.',
-    'zh-cn': '{path} 是空文件。请写入拓扑，或运行 `regionwise new` 生成。',
-  },
-} satisfies Record<string, Template>;
+  syntax: tr('{path}, line {line}: {problem} Correct this first.'),
+  empty: tr('{path} is empty. Write a topology into it, or make one with `regionwise new`.'),
+};
 
 /** Slips of typing after which all of the text is still read. */
 const respelled = ['yaml/tab', 'yaml/full-width'];

@@ -1,14 +1,68 @@
+/** Texts for people. The code has them in English, and `core/locales` has their translations. */
+
 import { coverAddresses } from '../secrets/patterns/addresses';
+import { catalogueKey, type Language, translationOf } from './catalogues';
 import { sanitizeLine } from './sanitize';
 
-/** The languages that every sentence is written in. */
-export type Language = 'en' | 'zh-cn';
+export type { Language };
 
-/** A sentence with holes: `{store} has no label {level}`. */
-export type Template = Readonly<Record<Language, string>> & {
+/** A sentence with holes, such as `{store} has no label {level}`. `tr` makes one. */
+export interface Template {
+  /** The English text. */
+  readonly en: string;
+  /** Tells equal English texts apart that need different translations. */
+  readonly context?: string;
+  /** Builds the text in another language, for a template that has no catalogue entry of its own. */
+  readonly compose?: (language: Language) => string;
   /** The same in a few words, where a headline must also fit a lens. It may leave holes out. */
-  readonly short?: Readonly<Record<Language, string>>;
-};
+  readonly short?: Template;
+}
+
+/** What becomes part of a template's own text. A template among them may have holes of its own. */
+type Parts = Readonly<Record<string, string | number | Template>>;
+
+/**
+ * Marks an English text for translation. It must be a string literal, so that the catalogues can be checked against the code.
+ * `parts` fills some holes at once, with constants or other templates. Text from a user's file belongs in a message's arguments.
+ */
+export function tr(en: string, parts?: Parts): Template {
+  return parts === undefined ? { en } : withParts({ en }, parts);
+}
+
+/** Does the same for an English text that has another translation elsewhere. `context` says what the text means here. */
+export function trAs(context: string, en: string, parts?: Parts): Template {
+  return parts === undefined ? { en, context } : withParts({ en, context }, parts);
+}
+
+/** Returns a template with some of its holes filled. The others stay for the arguments of a message. */
+export function withParts(template: Template, parts: Parts): Template {
+  return composed((language) =>
+    translate(template, language).replace(/\{(\w+)\}/g, (hole, name: string) => {
+      const part = parts[name] ?? hole;
+      return typeof part === 'object' ? translate(part, language) : String(part);
+    }),
+  );
+}
+
+/** Returns a template whose text is built anew for each language. */
+export function composed(compose: (language: Language) => string): Template {
+  return { en: compose('en'), compose };
+}
+
+/** Returns a template for a text that is the same in every language, such as a name or a formula. */
+export function verbatim(text: string): Template {
+  return composed(() => text);
+}
+
+/** Returns the text of a template in a language, with its holes. English stands in for a missing translation. */
+export function translate(template: Template, language: Language): string;
+export function translate(template: Template | undefined, language: Language): string | undefined;
+export function translate(template: Template | undefined, language: Language): string | undefined {
+  if (template === undefined) return undefined;
+  const { en, context, compose } = template;
+  if (language === 'en') return en;
+  return compose?.(language) ?? translationOf(catalogueKey(en, context), language) ?? en;
+}
 
 /** What fills the holes; a message fills one in the reader's language (`{found}` is “a list”). */
 export type Arguments = { readonly [hole: string]: string | number | Message };
@@ -28,7 +82,7 @@ export function message(template: Template, args: Arguments = {}): Message {
  * file stays text in the sentence: it ends no line and commands no terminal. The password of an address is covered.
  */
 export function render(message: Message, language: Language): string {
-  return message.template[language].replace(/\{(\w+)\}/g, (hole, name: string) => {
+  return translate(message.template, language).replace(/\{(\w+)\}/g, (hole, name: string) => {
     const value = message.args[name];
     if (value === undefined) return hole;
     if (typeof value === 'object') return render(value, language);
@@ -45,5 +99,10 @@ export function formatIn(language: Language): Format {
 
 /** A message from text that is printed differently in each language, such as a duration. */
 export function localized(print: (language: Language) => string): Message {
-  return message({ en: print('en'), 'zh-cn': print('zh-cn') });
+  return message(composed(print));
+}
+
+/** Returns a template with its arguments filled in, for a place that takes no message. */
+export function filled(template: Template, args: Arguments): Template {
+  return composed((language) => render({ template, args }, language));
 }

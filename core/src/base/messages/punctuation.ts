@@ -1,33 +1,56 @@
-import { type Language, type Message, render } from './message';
+/** The signs between texts that are put together from parts. Each comes with the spaces that its language has around it. */
 
-interface Punctuation {
-  readonly colon: string;
-  readonly semicolon: string;
-  /** Between the names of a list. */
-  readonly comma: string;
-  /** Between sentences. */
-  readonly sentence: string;
-  /** A remark behind a word, with the blank that the language has before it. */
-  readonly remark: (text: string) => string;
-}
+import { cached } from '../collections/maps';
+import { composed, type Language, type Message, render, type Template, trAs, translate } from './message';
 
-/** Signs between texts that are put together from parts; each with the blanks that belong to it. */
-export const punctuation: Readonly<Record<Language, Punctuation>> = {
-  en: { colon: ': ', semicolon: '; ', comma: ', ', sentence: ' ', remark: (text) => ` (${text})` },
-  'zh-cn': { colon: '：', semicolon: '；', comma: '、', sentence: '', remark: (text) => `（${text}）` },
+const signs = {
+  colon: trAs('colon', ': '),
+  semicolon: trAs('semicolon', '; '),
+  comma: trAs('between the names of a list', ', '),
+  clause: trAs('between clauses', ', '),
+  stop: trAs('full stop', '.'),
+  sentence: trAs('between sentences', ' '),
 };
 
-/** `PD, TiKV and TiDB`. Chinese has a space only between its “and” and a Latin word or a number. */
-export function joinList(items: readonly string[], language: Language, word: 'and' | 'or' = 'and'): string {
-  const some = items.slice(0, -1).join(punctuation[language].comma);
-  const last = items.at(-1) ?? '';
-  if (some === '') return last;
-  if (language === 'en') return `${some} ${word} ${last}`;
-  const space = (letter = '') => (letter < '\u2e80' ? ' ' : '');
-  return `${some}${space(some.at(-1))}${word === 'and' ? '和' : '或'}${space(last[0])}${last}`;
+const remark = trAs('remark behind a word', ' ({text})');
+
+const conjunctions = { and: trAs('in a list', 'and'), or: trAs('in a list', 'or') };
+
+type Punctuation = Readonly<Record<keyof typeof signs, string>> & {
+  readonly remark: (text: string) => string;
+};
+
+const known = new Map<Language, Punctuation>();
+
+/** Returns the signs of a language. */
+export function punctuation(language: Language): Punctuation {
+  return cached(known, language, () => ({
+    colon: translate(signs.colon, language),
+    semicolon: translate(signs.semicolon, language),
+    comma: translate(signs.comma, language),
+    clause: translate(signs.clause, language),
+    stop: translate(signs.stop, language),
+    sentence: translate(signs.sentence, language),
+    remark: (text) => translate(remark, language).replace('{text}', () => text),
+  }));
 }
 
-/** Whole sentences as one paragraph. */
+/** Returns a list such as `PD, TiKV and TiDB`. There is no space between two Chinese characters. */
+export function joinList(items: readonly string[], language: Language, word: 'and' | 'or' = 'and'): string {
+  const some = items.slice(0, -1).join(punctuation(language).comma);
+  const last = items.at(-1) ?? '';
+  if (some === '') return last;
+  const conjunction = translate(conjunctions[word], language);
+  const space = (letter = '') => (letter < '\u2e80' || conjunction < '\u2e80' ? ' ' : '');
+  return `${some}${space(some.at(-1))}${conjunction}${space(last[0])}${last}`;
+}
+
+/** Returns whole sentences as one paragraph. */
 export function joinSentences(sentences: readonly Message[], language: Language): string {
-  return sentences.map((sentence) => render(sentence, language)).join(punctuation[language].sentence);
+  return sentences.map((sentence) => render(sentence, language)).join(punctuation(language).sentence);
+}
+
+/** Returns a template that lists words which are the same in every language, with commas only. */
+export function commaList(words: readonly unknown[]): Template {
+  return composed((language) => words.join(punctuation(language).comma));
 }

@@ -1,3 +1,4 @@
+import { languages } from '../../base/messages/catalogues';
 import { type Language, render } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { CommonOptions, Outcome } from './types';
@@ -15,7 +16,7 @@ export function call<Options extends CommonOptions, T>(
   options: Options,
   run: (options: Given<Options>) => Result<T>,
 ): Outcome<T> {
-  const language = options?.language === 'zh-cn' ? 'zh-cn' : 'en';
+  const language = languages.find((known) => known === options?.language) ?? 'en';
   const problem = validate(name, fileLists, { ...options });
   if (problem !== undefined) return { ok: false, problem: render(problem, language) };
   const clusterVersion = options?.clusterVersion?.replace(/^(?=\d)/, 'v');

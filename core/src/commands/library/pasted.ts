@@ -1,7 +1,7 @@
 /** Pasted output in place of a topology: it is imported in memory, and the answer names the files that were given. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { OnStep } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
@@ -24,26 +24,16 @@ import { linkFiles } from './link-files';
 import { type Origin, withOrigins } from './origins';
 
 const messages = {
-  missing: { en: '{what}: not in the pasted output. {how}', 'zh-cn': '粘贴的输出中没有：{what}。{how}' },
-  noNodes: {
-    en: '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
-    'zh-cn':
-      '{paths} 中没有 TiKV 或 PD。请同时给出 `tiup cluster display` 的输出；如需新建集群，请先运行 `regionwise import`，再运行 `regionwise design`。',
-  },
-  severalPlans: {
-    en: 'Pasted output takes one plan. Choose one of {paths}.',
-    'zh-cn': '粘贴的输出只能搭配一个规划文件。请从 {paths} 中选择一个。',
-  },
-  ownSection: {
-    en: '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan that it writes.',
-    'zh-cn':
-      '`{key}` 仅取自 {path}。如需与粘贴的输出合并，请运行 `regionwise import` 并编辑其生成的规划文件。',
-  },
-  leftOut: {
-    en: '{path} was not understood, and this answer leaves it out.',
-    'zh-cn': '无法识别 {path}，本结果未包含它。',
-  },
-} satisfies Record<string, Template>;
+  missing: tr('{what}: not in the pasted output. {how}'),
+  noNodes: tr(
+    '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
+  ),
+  severalPlans: tr('Pasted output takes one plan. Choose one of {paths}.'),
+  ownSection: tr(
+    '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan that it writes.',
+  ),
+  leftOut: tr('{path} was not understood, and this answer leaves it out.'),
+};
 
 interface Options {
   readonly language: Language;

@@ -1,21 +1,18 @@
 /** How long the nodes of a cluster are enough. */
 
 import { dateAfter, monthName } from '../../answers/size/dates';
-import { formatIn, type Language, render, type Template } from '../../base/messages/message';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { monthsMost } from '../../model/capacity/limit/deciding';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { Capacity } from './prospects';
 
 const messages = {
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  short: { en: 'not enough now', 'zh-cn': '当前已不足' },
-  today: { en: 'enough today', 'zh-cn': '当前够用' },
-  far: { en: 'over {years} years', 'zh-cn': '{years} 年以上' },
-  noGrowth: {
-    en: 'The plan gives no growth, so nothing is known of later months.',
-    'zh-cn': '规划文件未给出增长，无法判断以后的情况。',
-  },
-} satisfies Record<string, Template>;
+  unknown: tr('unknown'),
+  short: tr('not enough now'),
+  today: tr('enough today'),
+  far: tr('over {years} years'),
+  noGrowth: tr('The plan gives no growth, so nothing is known of later months.'),
+};
 
 /** The conditions of `size` that are about the nodes being enough. */
 const ofCapacity = ['nodes', 'machines', 'memory', 'disks'];

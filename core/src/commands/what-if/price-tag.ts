@@ -1,6 +1,6 @@
 /** What a change costs and what it buys, in a few words for its lens. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import { type Lasting, lastingOf } from './lasting';
@@ -8,18 +8,18 @@ import { capacityOf } from './prospects';
 import { signed } from './tiles';
 
 const messages = {
-  cost: { en: '{usd} USD a month', 'zh-cn': '每月 {usd} 美元' },
-  longer: { en: 'lasts {months} months longer', 'zh-cn': '可多用 {months} 个月' },
-  monthLonger: { en: 'lasts 1 month longer', 'zh-cn': '可多用 1 个月' },
-  shorter: { en: 'lasts {months} months less', 'zh-cn': '少用 {months} 个月' },
-  monthShorter: { en: 'lasts 1 month less', 'zh-cn': '少用 1 个月' },
-  few: { en: 'too few nodes', 'zh-cn': '节点不足' },
-  tight: { en: 'not enough capacity', 'zh-cn': '容量不足' },
-  enough: { en: 'enough capacity', 'zh-cn': '容量足够' },
-  lasts: { en: 'lasts {text}', 'zh-cn': '可用 {text}' },
-  months: { en: 'lasts {months} months', 'zh-cn': '可用 {months} 个月' },
-  month: { en: 'lasts 1 month', 'zh-cn': '可用 1 个月' },
-} satisfies Record<string, Template>;
+  cost: tr('{usd} USD a month'),
+  longer: tr('lasts {months} months longer'),
+  monthLonger: tr('lasts 1 month longer'),
+  shorter: tr('lasts {months} months less'),
+  monthShorter: tr('lasts 1 month less'),
+  few: tr('too few nodes'),
+  tight: tr('not enough capacity'),
+  enough: tr('enough capacity'),
+  lasts: tr('lasts {text}'),
+  months: tr('lasts {months} months'),
+  month: tr('lasts 1 month'),
+};
 
 /** `+1,900 USD a month` and `lasts 9 months longer`. What stays the same, or is unknown, is left out. */
 export function* priceTag(before: Description, after: Description, language: Language): Steps<string[]> {

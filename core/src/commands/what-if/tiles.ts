@@ -1,6 +1,6 @@
 /** Before and after, in words. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, trAs, translate } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { formatShortOutcome, type OutcomeStatus } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
@@ -8,16 +8,16 @@ import { type Lasting, lastingOf } from './lasting';
 import type { Prospects } from './prospects';
 
 const messages = {
-  survival: { en: 'Survival', 'zh-cn': '容灾' },
-  limit: { en: 'Enough until', 'zh-cn': '容量可用至' },
-  cost: { en: 'USD a month', 'zh-cn': '每月费用（美元）' },
-  same: { en: 'as before', 'zh-cn': '不变' },
-  was: { en: 'was {before}', 'zh-cn': '原为 {before}' },
-  wasVerdict: { en: 'was: {before}', 'zh-cn': '原为：{before}' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  noPrices: { en: 'The plan lacks some prices.', 'zh-cn': '规划文件缺少部分价格。' },
-  oldPrice: { en: 'at the price of the old hardware', 'zh-cn': '按原硬件的单价' },
-} satisfies Record<string, Template>;
+  survival: tr('Survival'),
+  limit: tr('Enough until'),
+  cost: trAs('heading', 'USD a month'),
+  same: tr('as before'),
+  was: tr('was {before}'),
+  wasVerdict: tr('was: {before}'),
+  unknown: tr('unknown'),
+  noPrices: tr('The plan lacks some prices.'),
+  oldPrice: tr('at the price of the old hardware'),
+};
 
 /** One figure of a cluster after a change. */
 export interface WhatIfTile {
@@ -43,7 +43,11 @@ export function tilesOf(
   isPriceOld: boolean,
 ): WhatIfTile[] {
   const cost = costTile(before, after, language);
-  const doubt = { status: 'unknown', change: messages.oldPrice[language], trend: 'other' } as const;
+  const doubt = {
+    status: 'unknown',
+    change: translate(messages.oldPrice, language),
+    trend: 'other',
+  } as const;
   return [
     survivalTile(before, after, language),
     limitTile(before, after, language),

@@ -1,7 +1,7 @@
 /** *What if*: other values for a cluster, tried on copies of its files. */
 
 import { once } from '../../base/collections/remembered';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import { composeChanges, type FileChange } from '../../base/text/edit/checked-edits';
@@ -18,10 +18,7 @@ import { newFindings, type WhatIfFinding } from './findings';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { tilesOf, type WhatIfTile } from './tiles';
 
-const partial: Template = {
-  en: 'This file describes only a part of a cluster. Try other values in its whole topology.',
-  'zh-cn': '该文件只描述了集群的一部分。请在完整的拓扑中尝试其他值。',
-};
+const partial = tr('This file describes only a part of a cluster. Try other values in its whole topology.');
 
 export interface WhatIfResult {
   /** False where every wanted value is the present one. `after` is then `before`. */

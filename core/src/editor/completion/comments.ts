@@ -1,7 +1,7 @@
 /** What may stand in a comment that speaks to Regionwise. */
 
 import { ltsReleases } from '../../base/facts/versions';
-import type { Language } from '../../base/messages/message';
+import { type Language, tr, translate } from '../../base/messages/message';
 import { absolute } from '../../base/text/tree/place';
 import { lineEnd, lineStart } from '../../base/text/yaml/lexical';
 import type { Analysis } from '../../check/analyse';
@@ -16,14 +16,11 @@ const setting = /^regionwise:[ \t]*(?:\S+[ \t]+)*([\w-]*)$/;
 const version = /^regionwise:.*\bversion=([\w.]*)$/;
 
 const about = {
-  'regionwise: version=': { en: 'The version of the cluster', 'zh-cn': '集群的版本' },
-  'regionwise: name=': { en: 'What TiUP calls the cluster', 'zh-cn': '集群在 TiUP 中的名称' },
-  'regionwise: base=': {
-    en: 'The file that this one adds to, or replaces',
-    'zh-cn': '本文件所扩展或替换的文件',
-  },
-  'regionwise-disable-next-line': { en: 'Silences findings of the next line', 'zh-cn': '忽略下一行的问题' },
-  'regionwise-disable-file': { en: 'Silences findings of the whole file', 'zh-cn': '忽略整个文件的问题' },
+  'regionwise: version=': tr('The version of the cluster'),
+  'regionwise: name=': tr('What TiUP calls the cluster'),
+  'regionwise: base=': tr('The file that this one adds to, or replaces'),
+  'regionwise-disable-next-line': tr('Silences findings of the next line'),
+  'regionwise-disable-file': tr('Silences findings of the whole file'),
 } as const;
 
 interface Word {
@@ -60,7 +57,7 @@ function wordsFor(
     return { typed: typedVersion, words: ltsReleases.map((label) => ({ label, detail: '' })) };
   }
   const [, typedName] = setting.exec(text) ?? [];
-  const all = Object.entries(about).map(([label, row]) => ({ label, detail: row[language] }));
+  const all = Object.entries(about).map(([label, row]) => ({ label, detail: translate(row, language) }));
   if (typedName === undefined) return { typed: text, words: all };
   const names = all.filter(({ label }) => label.startsWith('regionwise: '));
   return {
@@ -70,7 +67,7 @@ function wordsFor(
 }
 
 function codes(texts: readonly string[], language: Language): Word[] {
-  const known = new Map(documented.map(({ code, title }) => [code, title[language]]));
+  const known = new Map(documented.map(({ code, title }) => [code, translate(title, language)]));
   return [...new Set([...texts, ...known.keys()])].map((label) => ({
     label,
     detail: known.get(label) ?? '',

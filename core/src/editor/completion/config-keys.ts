@@ -1,6 +1,7 @@
 /** Keys of a component's configuration, for its version, and not those that are set already. */
 
 import { newestLts } from '../../base/facts/versions';
+import { translate } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type ConfigHelp, configCandidates } from '../../input/config/help';
@@ -96,10 +97,10 @@ function withLabels(offer: Offer, context: CursorContext): Offer {
 }
 
 function detailOf(help: ConfigHelp, { language }: Pick<CursorContext, 'language'>): string {
-  const fallback = help.fallback ?? help.derived?.[language];
+  const fallback = help.fallback ?? translate(help.derived, language);
   const isSaid = fallback !== undefined && fallback !== '' && typeof fallback !== 'object';
   const value = isSaid ? formatMessage('byDefault', language, { value: String(fallback) }) : undefined;
-  return [help.type, value, help.unit?.[language]].filter((part) => part !== undefined).join(' · ');
+  return [help.type, value, translate(help.unit, language)].filter((part) => part !== undefined).join(' · ');
 }
 
 /** Tables that hold several keys: for those who nest them. */

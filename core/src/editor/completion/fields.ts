@@ -1,4 +1,5 @@
 /** Keys that TiUP types and that are not there yet. */
+import { translate } from '../../base/messages/message';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
@@ -50,7 +51,7 @@ function fieldOffer(field: Field, section: string, { language, cursor }: CursorC
     kind: 'key',
     text: opens ? `${name}:\n  ` : name,
     detail: detail.filter((part) => part !== undefined).join(' · '),
-    ...(meaning === undefined ? {} : { documentation: meaning[language] }),
+    ...(meaning === undefined ? {} : { documentation: translate(meaning, language) }),
     ...(deprecated === true ? { deprecated } : {}),
   };
 }
@@ -111,6 +112,6 @@ function sectionOffer(name: string, { language }: CursorContext): Offer {
     kind: 'key',
     text: isServers ? `${name}:\n  - host: ` : `${name}:\n  `,
     detail: formatMessage('section', language),
-    ...(meaning === undefined ? {} : { documentation: meaning[language] }),
+    ...(meaning === undefined ? {} : { documentation: translate(meaning, language) }),
   };
 }

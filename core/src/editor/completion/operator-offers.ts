@@ -1,5 +1,6 @@
 /** Keys and values of objects of TiDB Operator, by the API server's schema. */
 
+import { translate } from '../../base/messages/message';
 import { kinds } from '../../input/schemas/operator/generated/schemas';
 import { operatorMeaning } from '../../input/schemas/operator/meanings';
 import { type Schema, schemaRow } from '../../input/schemas/operator/schema';
@@ -71,7 +72,7 @@ export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[]
       kind: 'key',
       text: cursor.isFlow ? name : opening(name, field),
       detail: detail.filter((part) => part !== undefined).join(' · '),
-      ...(meaning === undefined ? {} : { documentation: meaning[language] }),
+      ...(meaning === undefined ? {} : { documentation: translate(meaning, language) }),
     };
   });
 }

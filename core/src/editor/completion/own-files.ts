@@ -1,6 +1,6 @@
 /** Completion in our own files, from the rows. */
 
-import type { Language } from '../../base/messages/message';
+import { type Language, translate } from '../../base/messages/message';
 import { dimensions } from '../../base/units/dimension';
 import { childOf, type KeyNode, type ValueType } from '../../input/formats/schema/key-spec';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
@@ -42,7 +42,7 @@ export function completionsAt(text: string, offset: number, tree: KeyNode, langu
         kind: 'key',
         newText: `${key}: `,
         detail: child.spec?.example ?? '',
-        documentation: child.spec?.description[language] ?? '',
+        documentation: translate(child.spec?.description, language) ?? '',
       }));
   }
   const { spec } = node;
@@ -53,7 +53,7 @@ export function completionsAt(text: string, offset: number, tree: KeyNode, langu
     kind: 'value',
     newText: value,
     detail: '',
-    documentation: spec.description[language],
+    documentation: translate(spec.description, language),
   }));
 }
 

@@ -1,5 +1,5 @@
 /** Whole sections and special instances to begin with. Written by us after TiDB's deployment guides. */
-import type { Template } from '../../base/messages/message';
+import { type Template, tr, translate } from '../../base/messages/message';
 import type { CursorContext } from '../context/context';
 import { choice, type Offer } from './offer';
 
@@ -14,9 +14,9 @@ interface Snippet {
 
 const sections: readonly Snippet[] = [
   {
-    label: { en: 'global … (user and directories)', 'zh-cn': 'global …（用户与目录）' },
+    label: tr('global … (user and directories)'),
     section: 'global',
-    detail: { en: 'user, SSH port and directories', 'zh-cn': '用户、SSH 端口与目录' },
+    detail: tr('user, SSH port and directories'),
     text: [
       'global:',
       `  user: ${choice(1, ['tidb'])}`,
@@ -26,9 +26,9 @@ const sections: readonly Snippet[] = [
     ].join('\n'),
   },
   {
-    label: { en: 'server_configs … (location labels)', 'zh-cn': 'server_configs …（位置标签）' },
+    label: tr('server_configs … (location labels)'),
     section: 'server_configs',
-    detail: { en: 'three copies, spread over the zones', 'zh-cn': '3 副本，按 zone 分布' },
+    detail: tr('three copies, spread over the zones'),
     text: [
       'server_configs:',
       '  pd:',
@@ -38,9 +38,9 @@ const sections: readonly Snippet[] = [
     ].join('\n'),
   },
   {
-    label: { en: 'pd_servers … (three members)', 'zh-cn': 'pd_servers …（三个成员）' },
+    label: tr('pd_servers … (three members)'),
     section: 'pd_servers',
-    detail: { en: 'a quorum that survives the loss of one', 'zh-cn': '可承受 1 个成员失效' },
+    detail: tr('a quorum that survives the loss of one'),
     text: [
       'pd_servers:',
       `  - host: ${choice(1, ['HOST1'])}`,
@@ -49,17 +49,17 @@ const sections: readonly Snippet[] = [
     ].join('\n'),
   },
   {
-    label: { en: 'tidb_servers … (two)', 'zh-cn': 'tidb_servers …（两个）' },
+    label: tr('tidb_servers … (two)'),
     section: 'tidb_servers',
-    detail: { en: 'SQL on two machines', 'zh-cn': '两台机器提供 SQL 服务' },
+    detail: tr('SQL on two machines'),
     text: ['tidb_servers:', `  - host: ${choice(1, ['HOST1'])}`, `  - host: ${choice(2, ['HOST2'])}`].join(
       '\n',
     ),
   },
   {
-    label: { en: 'tikv_servers … (three zones)', 'zh-cn': 'tikv_servers …（三个可用区）' },
+    label: tr('tikv_servers … (three zones)'),
     section: 'tikv_servers',
-    detail: { en: 'a store in each of three zones', 'zh-cn': '三个 zone 各一个 store' },
+    detail: tr('a store in each of three zones'),
     text: [
       'tikv_servers:',
       ...[1, 2, 3].flatMap((zone) => [
@@ -70,20 +70,17 @@ const sections: readonly Snippet[] = [
     ].join('\n'),
   },
   {
-    label: { en: 'tiflash_servers … (two)', 'zh-cn': 'tiflash_servers …（两个）' },
+    label: tr('tiflash_servers … (two)'),
     section: 'tiflash_servers',
-    detail: { en: 'columnar copies on two machines', 'zh-cn': '两台机器存放列存副本' },
+    detail: tr('columnar copies on two machines'),
     text: ['tiflash_servers:', `  - host: ${choice(1, ['HOST1'])}`, `  - host: ${choice(2, ['HOST2'])}`].join(
       '\n',
     ),
   },
   {
-    label: {
-      en: 'monitoring_servers … (with Grafana and Alertmanager)',
-      'zh-cn': 'monitoring_servers …（含 Grafana 与 Alertmanager）',
-    },
+    label: tr('monitoring_servers … (with Grafana and Alertmanager)'),
     section: 'monitoring_servers',
-    detail: { en: 'monitoring on one machine', 'zh-cn': '一台机器部署全部监控' },
+    detail: tr('monitoring on one machine'),
     text: [
       'monitoring_servers:',
       `  - host: ${choice(1, ['HOST'])}`,
@@ -97,12 +94,9 @@ const sections: readonly Snippet[] = [
 
 const instances: readonly Snippet[] = [
   {
-    label: { en: 'TiFlash Write Node', 'zh-cn': 'TiFlash Write Node' },
+    label: tr('TiFlash Write Node'),
     section: 'tiflash_servers',
-    detail: {
-      en: 'writes to S3; needs storage.s3 for all of TiFlash',
-      'zh-cn': '写入 S3；需为 TiFlash 设置 storage.s3',
-    },
+    detail: tr('writes to S3; needs storage.s3 for all of TiFlash'),
     text: [
       `host: ${choice(1, ['HOST'])}`,
       'config:',
@@ -111,12 +105,9 @@ const instances: readonly Snippet[] = [
     ].join('\n'),
   },
   {
-    label: { en: 'TiFlash Compute Node', 'zh-cn': 'TiFlash Compute Node' },
+    label: tr('TiFlash Compute Node'),
     section: 'tiflash_servers',
-    detail: {
-      en: 'reads from S3 through a cache on its disk; needs storage.s3 for all of TiFlash',
-      'zh-cn': '经本地磁盘缓存读取 S3；需为 TiFlash 设置 storage.s3',
-    },
+    detail: tr('reads from S3 through a cache on its disk; needs storage.s3 for all of TiFlash'),
     text: [
       `host: ${choice(1, ['HOST'])}`,
       'config:',
@@ -148,5 +139,11 @@ export function specialInstances({ language }: CursorContext, section: string, d
 }
 
 function offer({ label, detail }: Snippet, text: string, language: CursorContext['language']): Offer {
-  return { label: label[language], kind: 'snippet', isSnippet: true, text, detail: detail[language] };
+  return {
+    label: translate(label, language),
+    kind: 'snippet',
+    isSnippet: true,
+    text,
+    detail: translate(detail, language),
+  };
 }

@@ -1,6 +1,6 @@
 /** Whole topologies for a file in which nothing stands yet. */
 
-import type { Language, Template } from '../../base/messages/message';
+import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import { starterTopology } from '../../generate/new/files';
 import type { Wishes } from '../../generate/new/wishes';
 import { isTopologyToBe } from '../context/context-at';
@@ -19,26 +19,23 @@ interface Row {
 
 const rows: readonly Row[] = [
   {
-    label: { en: 'topology: three machines', 'zh-cn': 'topology：三台机器' },
-    detail: { en: 'any one machine may fail', 'zh-cn': '可承受任意 1 台机器故障' },
+    label: tr('topology: three machines'),
+    detail: tr('any one machine may fail'),
     wishes: { platform: 'tiup', machines: 3, zones: 1, survive: 'machine' },
   },
   {
-    label: { en: 'topology: three zones, three machines', 'zh-cn': 'topology：三个可用区，三台机器' },
-    detail: { en: 'any one zone may fail', 'zh-cn': '可承受任意 1 个可用区故障' },
+    label: tr('topology: three zones, three machines'),
+    detail: tr('any one zone may fail'),
     wishes: { platform: 'tiup', machines: 3, zones: 3, survive: 'zone' },
   },
   {
-    label: { en: 'topology: three zones, nine machines', 'zh-cn': 'topology：三个可用区，九台机器' },
-    detail: {
-      en: 'any one zone may fail; data apart from SQL',
-      'zh-cn': '可承受任意 1 个可用区故障；数据与 SQL 分开部署',
-    },
+    label: tr('topology: three zones, nine machines'),
+    detail: tr('any one zone may fail; data apart from SQL'),
     wishes: { platform: 'tiup', machines: 9, zones: 3, survive: 'zone' },
   },
   {
-    label: { en: 'topology: Kubernetes, three zones', 'zh-cn': 'topology：Kubernetes，三个可用区' },
-    detail: { en: 'a TidbCluster; any one zone may fail', 'zh-cn': 'TidbCluster；可承受任意 1 个可用区故障' },
+    label: tr('topology: Kubernetes, three zones'),
+    detail: tr('a TidbCluster; any one zone may fail'),
     wishes: { platform: 'kubernetes', machines: 9, zones: 3, survive: 'zone' },
   },
 ];
@@ -61,13 +58,13 @@ export function wholeTopologies(
     const wishes = { ...others, machines: { count: machines }, zones: { count: zones }, data: '500 GB' };
     const whole = starterTopology(wishes, name, language);
     return {
-      label: label[language],
+      label: translate(label, language),
       kind: 'snippet',
       isSnippet: true,
       newText: withTabStops(whole),
       from: cursor.from,
       to: offset,
-      detail: detail[language],
+      detail: translate(detail, language),
       documentation: `\`\`\`yaml\n${whole}\`\`\``,
     };
   });

@@ -1,7 +1,15 @@
 /** A configuration key in words, for completion and hover. */
 
 import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
-import { type Arguments, type Language, render, type Template } from '../../base/messages/message';
+import {
+  type Arguments,
+  type Language,
+  render,
+  type Template,
+  tr,
+  translate,
+} from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { ConfigHelp } from '../../input/config/help';
 import {
   dependenceWords,
@@ -12,32 +20,24 @@ import {
 import type { ConfigComponent, ConfigDefault } from '../../input/schemas/config/catalogue';
 
 const words = {
-  fallback: { en: 'Default: {value}', 'zh-cn': '默认值：{value}' },
-  derived: { en: 'Default, set at the start: {value}', 'zh-cn': '默认值：启动时确定：{value}' },
-  allowed: { en: 'Allowed: {value}', 'zh-cn': '可取：{value}' },
-  bounds: { en: 'Bounds: {value}', 'zh-cn': '范围：{value}' },
-  since: { en: 'since {version}', 'zh-cn': '自 {version} 起' },
-  deprecated: { en: 'deprecated since {version}', 'zh-cn': '自 {version} 起弃用' },
-  removed: { en: 'removed in {version}', 'zh-cn': '自 {version} 起移除' },
-  replacedBy: { en: 'now: {value}', 'zh-cn': '现为：{value}' },
-  notYet: { en: '**{version} does not have this key yet.**', 'zh-cn': '**{version} 尚无此项。**' },
-  gone: { en: '**{version} no longer has this key.**', 'zh-cn': '**{version} 已无此项。**' },
-  online: {
-    en: 'A change can be made online, without a restart.',
-    'zh-cn': '可在线修改，无需重启。',
-  },
-  restart: { en: 'A change needs a restart of {component}.', 'zh-cn': '修改后需重启 {component}。' },
-  bootstrap: {
-    en: 'Used only when the cluster starts for the first time. Later PD keeps its own value; change it \
-with `pd-ctl` or `SET CONFIG`.',
-    'zh-cn': '仅在集群初始化时生效：之后以 PD 保存的值为准，用 `pd-ctl` 或 `SET CONFIG` 修改。',
-  },
-  hidden: { en: 'Undocumented, for developers.', 'zh-cn': '未公开，供开发者使用。' },
-  source: {
-    en: 'Source: the configuration of {component} as its releases read it (v5.0 to v8.5)',
-    'zh-cn': '依据：{component} 各发布版本读取的配置（v5.0 至 v8.5）',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  fallback: tr('Default: {value}'),
+  derived: tr('Default, set at the start: {value}'),
+  allowed: tr('Allowed: {value}'),
+  bounds: tr('Bounds: {value}'),
+  since: tr('since {version}'),
+  deprecated: tr('deprecated since {version}'),
+  removed: tr('removed in {version}'),
+  replacedBy: tr('now: {value}'),
+  notYet: tr('**{version} does not have this key yet.**'),
+  gone: tr('**{version} no longer has this key.**'),
+  online: tr('A change can be made online, without a restart.'),
+  restart: tr('A change needs a restart of {component}.'),
+  bootstrap: tr(
+    'Used only when the cluster starts for the first time. Later PD keeps its own value; change it with `pd-ctl` or `SET CONFIG`.',
+  ),
+  hidden: tr('Undocumented, for developers.'),
+  source: tr('Source: the configuration of {component} as its releases read it (v5.0 to v8.5)'),
+};
 
 const names: Readonly<Record<ConfigComponent, string>> = {
   pd: 'PD',
@@ -95,15 +95,15 @@ function factsOf(
   const fallback = literalOf(help.fallback);
   const isDerived = fallback === undefined && derived !== undefined;
   return [
-    [help.type, unit?.[language]].filter((part) => part !== undefined).join(', '),
+    [help.type, translate(unit, language)].filter((part) => part !== undefined).join(', '),
     ...(fallback === undefined ? [] : [format('fallback', { value: codeSpan(fallback) })]),
-    ...(isDerived ? [format('derived', { value: derived[language] })] : []),
+    ...(isDerived ? [format('derived', { value: translate(derived, language) })] : []),
     ...(allowed === undefined ? [] : [format('allowed', { value: allowed.map(codeSpan).join(', ') })]),
-    ...(bounds === undefined ? [] : [format('bounds', { value: codeSpan(bounds[language]) })]),
+    ...(bounds === undefined ? [] : [format('bounds', { value: codeSpan(translate(bounds, language)) })]),
     ...(since === undefined ? [] : [format('since', { version: since })]),
     ...(deprecated === undefined ? [] : [format('deprecated', { version: deprecated })]),
     ...(removed === undefined ? [] : [format('removed', { version: removed })]),
-    ...(replacedBy === undefined ? [] : [format('replacedBy', { value: replacedBy[language] })]),
+    ...(replacedBy === undefined ? [] : [format('replacedBy', { value: translate(replacedBy, language) })]),
   ];
 }
 
@@ -115,7 +115,8 @@ function literalOf(fallback: ConfigDefault): string | undefined {
 }
 
 function meaningIn(meaning: Template, language: Language): string {
-  return language === 'zh-cn' ? `${meaning[language]}。` : sentence(meaning[language]);
+  const text = translate(meaning, language);
+  return language === 'en' ? sentence(text) : text + punctuation(language).stop;
 }
 
 function sentence(text: string): string {

@@ -1,7 +1,7 @@
 /** Beside each memory or disk setting, its share of the machine or Pod: `44 % of 64 GiB`. */
 
 import { append } from '../../base/collections/maps';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
 import type { Place, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
@@ -21,9 +21,9 @@ export interface ShareHint {
 }
 
 const messages = {
-  share: { en: '{part} of {whole}', 'zh-cn': '{whole} 的 {part}' },
-  bytes: { en: '{part} of {whole}', 'zh-cn': '{part}，共 {whole}' },
-} satisfies Readonly<Record<string, Template>>;
+  share: tr('{part} of {whole}'),
+  bytes: trAs('amount', '{part} of {whole}'),
+};
 
 /** A setting as one instance has it. Bytes; undefined where no file says them. */
 interface Use {

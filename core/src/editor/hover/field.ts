@@ -1,6 +1,7 @@
 /** Hover on what TiUP types: sections and fields. */
 
 import { codeSpan } from '../../base/messages/markdown';
+import { translate } from '../../base/messages/message';
 import { holdsSecret } from '../../base/secrets/in-tree';
 import type { MapNode } from '../../base/text/tree/node';
 import { topologyOf } from '../../input/formats/tiup/of-cluster';
@@ -34,13 +35,13 @@ function meaningIn(section: string, name: string, { language }: HoverContext): s
     case 'server_configs':
       return format('componentConfig', { component: name });
     default:
-      return meaningOf(section, name)?.[language];
+      return translate(meaningOf(section, name), language);
   }
 }
 
 /** A section at the top of a topology, with how much stands in it. */
 export function sectionHover({ cluster, language }: HoverContext, section: string): string[] {
-  const meaning = sectionMeaning(section)?.[language];
+  const meaning = translate(sectionMeaning(section), language);
   if (meaning === undefined) return [];
   const here = (cluster?.instances ?? []).filter((instance) => instance.section === section);
   const hosts = new Set(here.map(({ host }) => host?.value));
@@ -56,8 +57,8 @@ function factsOf(field: Field, { language }: HoverContext): string[] {
     ...(deprecated ? [format('deprecated')] : []),
     ...(managed ? [format('managed')] : []),
     ...(fallback === undefined ? [] : [format('fallback', { value: String(fallback) })]),
-    mutabilities[mutability][language],
-    ...(derived === undefined ? [] : [derivations[derived][language]]),
+    translate(mutabilities[mutability], language),
+    ...(derived === undefined ? [] : [translate(derivations[derived], language)]),
     ...(since === undefined ? [] : [format('since', { version: since })]),
   ];
 }

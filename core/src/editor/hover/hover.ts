@@ -1,5 +1,6 @@
 /** What stands at an offset of a topology or of an object of TiDB Operator means. */
 
+import { translate } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
@@ -97,7 +98,7 @@ function operatorHover(context: HoverContext, at: PathAt, { head, depth }: Objec
   const name = path.at(-1) ?? '';
   if (name === 'version' && at.scalar !== undefined) return versionHover(context, at.scalar.text);
   if (!at.onKey && at.scalar === undefined) return [];
-  const meaning = operatorMeaning(path)?.[language];
+  const meaning = translate(operatorMeaning(path), language);
   const format = formatIn(language);
   const above = operatorSpot(path.slice(0, -1), head);
   const row = above?.kind === 'schema' ? above.schema.fields?.[name] : undefined;

@@ -1,5 +1,5 @@
 /** Hover in our own files: what a key means, and what its value is in every unit. */
-import type { Language, Template } from '../../base/messages/message';
+import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import type { MapNode, Pair, ParsedFile, Place, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap, resolve } from '../../base/text/tree/walk';
@@ -18,9 +18,9 @@ export interface Hover {
 }
 
 const words = {
-  fallback: { en: 'Without it: {text}', 'zh-cn': '缺省：{text}' },
-  example: { en: 'Example: {text}', 'zh-cn': '示例：{text}' },
-} as const satisfies Readonly<Record<string, Template>>;
+  fallback: tr('Without it: {text}'),
+  example: tr('Example: {text}'),
+};
 
 /** What the rows say on the key whose pair holds the offset; the innermost where several do. */
 export function hoverAt(
@@ -71,10 +71,10 @@ function linesOf(pair: Pair, spec: KeySpec, language: Language): string[] {
     spec.type.kind === 'quantity' ? readAmount(pair.value, spec.type, codesOf('plan')) : undefined;
   const lines = [
     value?.ok ? `**${pair.key.text}** = ${inEveryUnit(value.value)}` : `**${pair.key.text}**`,
-    spec.description[language],
+    translate(spec.description, language),
   ];
   const add = (template: Template, text: string | undefined) => {
-    if (text !== undefined) lines.push(template[language].replace('{text}', text));
+    if (text !== undefined) lines.push(translate(template, language).replace('{text}', text));
   };
   add(words.fallback, spec.fallback);
   add(words.example, spec.example);

@@ -20,7 +20,7 @@ const limitKey = /(?:resource_control\.memory_limit|(?:limits|requests|resources
 
 /** A paragraph of Markdown for each figure that has an explanation. The others join the title before them. */
 export function figureParagraphs(figures: readonly LensFigure[], language: Language): string[] {
-  const { sentence } = punctuation[language];
+  const { sentence } = punctuation(language);
   const paragraphs: { titles: string[]; text: string }[] = [];
   for (const { titles, explain } of figures) {
     const [title = ''] = titles;

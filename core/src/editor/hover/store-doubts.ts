@@ -1,7 +1,7 @@
 /** For a glance: what keeps PD from a store, where there is something. */
 
 import { Explainer } from '../../answers/diagnosis/explainer';
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { explainStore } from '../../engines/placement/explain/explain-store';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -9,16 +9,10 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
 const messages = {
-  noPeer: { en: 'PD places no peer on {store}: {why}.', 'zh-cn': 'PD 不会向 {store} 放置副本：{why}。' },
-  noLeader: {
-    en: 'PD sends no leader to {store}: {why}.',
-    'zh-cn': 'PD 不会向 {store} 调度 leader：{why}。',
-  },
-  noRule: {
-    en: 'PD places no peer on {store}: no rule may use it.',
-    'zh-cn': 'PD 不会向 {store} 放置副本：没有规则可以使用它。',
-  },
-} satisfies Record<string, Template>;
+  noPeer: tr('PD places no peer on {store}: {why}.'),
+  noLeader: tr('PD sends no leader to {store}: {why}.'),
+  noRule: tr('PD places no peer on {store}: no rule may use it.'),
+};
 
 /** Nothing where PD may place peers there, and leaders on TiKV. Regions of a dump are not looked at. */
 export function storeDoubts(

@@ -5,7 +5,8 @@ import { breaking } from '../../answers/survive/copies/shares';
 import { damageOf } from '../../answers/survive/judge';
 import { type SurvivalModel, survivalModel } from '../../answers/survive/model';
 import { ruleWords } from '../../answers/survive/rule-text';
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, type Template, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { partName } from '../../model/results/names';
@@ -26,57 +27,29 @@ export interface Example {
 }
 
 const messages = {
-  copies: {
-    en: '{replicas} copies of a Region on {stores} stores; a quorum is {quorum} of {placed}.',
-    'zh-cn':
-      '每个 Region 有 {replicas} 个副本，分布在 {stores} 个 store 上；多数派为 {placed} 个中的 {quorum} 个。',
-  },
-  unlabelled: {
-    en: 'There are no location labels: PD treats every store as its own place, and each set of {placed} \
-stores is equally likely.',
-    'zh-cn': '没有位置标签：PD 视每个 store 为独立的位置，任意 {placed} 个 store 的组合等可能。',
-  },
-  labelled: {
-    en: 'location-labels {labels}: copies are spread as evenly as possible over each level, coarse to fine.',
-    'zh-cn': 'location-labels 为 {labels}：副本由粗到细在每一级上尽可能均匀分布。',
-  },
-  isolation: {
-    en: 'isolation-level {level}: at most one copy in each {level}.',
-    'zh-cn': 'isolation-level 为 {level}：每个 {level} 至多一个副本。',
-  },
-  cluster: { en: 'the cluster', 'zh-cn': '集群' },
-  sampled: {
-    en: 'Counted over {count} sample Regions, placed by these rules and balanced by PD’s region scores.',
-    'zh-cn': '按 {count} 个样本 Region 统计：按上述规则放置，并按 PD 的 region score 均衡。',
-  },
-  settled: {
-    en: '{domain} holds {fixed} of the {copies} copies in {place}.',
-    'zh-cn': '{place} 的 {copies} 个副本中，有 {fixed} 个位于 {domain}。',
-  },
-  single: {
-    en: 'The copy in {place} is on {domain} with chance {chance}.',
-    'zh-cn': '{place} 中的副本位于 {domain} 的概率为 {chance}。',
-  },
-  chosen: {
-    en: '{domain} holds {fixed} of the {copies} copies in {place}, or one more with chance {chance}.',
-    'zh-cn': '{place} 的 {copies} 个副本中，有 {fixed} 个位于 {domain}，再多一个的概率为 {chance}。',
-  },
-  pool: {
-    en: '{failed} of the {stores} stores in {place} fail. They hold x of its copies with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
-    'zh-cn':
-      '{place} 的 {stores} 个 store 中有 {failed} 个故障，它们持有 x 个副本的概率为 C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies})。',
-  },
-  chances: { en: 'Failed copies of a Region: {chances}.', 'zh-cn': '一个 Region 的故障副本数：{chances}。' },
-  chance: { en: '{gone} with chance {chance}', 'zh-cn': '{gone} 个的概率为 {chance}' },
-  unavailable: {
-    en: 'Regions with {breaks} or more have no quorum: {share}.',
-    'zh-cn': '故障副本数不少于 {breaks} 的 Region 失去多数派：{share}。',
-  },
-  range: {
-    en: 'Other placements with equally full stores give between {low} and {high}.',
-    'zh-cn': '在各 store 使用量相同的其他放置下，介于 {low} 与 {high} 之间。',
-  },
-} satisfies Record<string, Template>;
+  copies: tr('{replicas} copies of a Region on {stores} stores; a quorum is {quorum} of {placed}.'),
+  unlabelled: tr(
+    'There are no location labels: PD treats every store as its own place, and each set of {placed} stores is equally likely.',
+  ),
+  labelled: tr(
+    'location-labels {labels}: copies are spread as evenly as possible over each level, coarse to fine.',
+  ),
+  isolation: tr('isolation-level {level}: at most one copy in each {level}.'),
+  cluster: tr('the cluster'),
+  sampled: tr(
+    'Counted over {count} sample Regions, placed by these rules and balanced by PD’s region scores.',
+  ),
+  settled: tr('{domain} holds {fixed} of the {copies} copies in {place}.'),
+  single: tr('The copy in {place} is on {domain} with chance {chance}.'),
+  chosen: tr('{domain} holds {fixed} of the {copies} copies in {place}, or one more with chance {chance}.'),
+  pool: tr(
+    '{failed} of the {stores} stores in {place} fail. They hold x of its copies with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
+  ),
+  chances: tr('Failed copies of a Region: {chances}.'),
+  chance: tr('{gone} with chance {chance}'),
+  unavailable: tr('Regions with {breaks} or more have no quorum: {share}.'),
+  range: tr('Other placements with equally full stores give between {low} and {high}.'),
+};
 
 /** Steps of an example that a hover shows. */
 const stepsMax = 12;
@@ -108,7 +81,7 @@ function ruleLines({ parts, placed }: SurvivalModel, language: Language): readon
   const format = formatIn(language);
   const [only, second] = parts;
   if (only === undefined || second !== undefined || only.rule.labelConstraints.length > 0) {
-    return parts.map(({ rule }) => `${render(ruleWords(rule), language)}${language === 'en' ? '.' : '。'}`);
+    return parts.map(({ rule }) => `${render(ruleWords(rule), language)}${punctuation(language).stop}`);
   }
   const { locationLabels, isolationLevel } = only.rule;
   return [
@@ -162,7 +135,7 @@ function stepsOf(
   );
   const share = percent(shares.unavailable, language);
   steps.push(
-    format(messages.chances, { chances: each.join(language === 'en' ? ', ' : '，') }),
+    format(messages.chances, { chances: each.join(punctuation(language).clause) }),
     format(messages.unavailable, { breaks: breaking(model.placed), share }),
   );
   if (range.low < range.high) {

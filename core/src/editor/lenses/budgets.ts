@@ -3,7 +3,7 @@
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { usableBytes } from '../../answers/size/usable';
 import { sum } from '../../base/collections/sum';
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import { printBytes, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import type { Instance } from '../../input/cluster/cluster';
@@ -20,48 +20,36 @@ import { printPart, printRoughly } from './amounts';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
-  disk: { en: 'Disk {part} of {total}', 'zh-cn': '磁盘 {part} / {total}' },
-  diskTight: { en: 'Disk {part}/{total}', 'zh-cn': '磁盘 {part}/{total}' },
-  diskShare: { en: 'Disk {percent} %', 'zh-cn': '磁盘 {percent} %' },
-  diskSize: { en: 'Disk {total}', 'zh-cn': '磁盘 {total}' },
-  diskNeeded: { en: 'Disk: needs {bytes}', 'zh-cn': '磁盘需 {bytes}' },
-  diskLeast: { en: 'Disk ≥ {bytes}', 'zh-cn': '磁盘 ≥ {bytes}' },
-  usable: { en: '{bytes} usable', 'zh-cn': '可用 {bytes}' },
-  memory: { en: 'Memory {part} of {total}', 'zh-cn': '内存 {part} / {total}' },
-  memoryTight: { en: 'Memory {part}/{total}', 'zh-cn': '内存 {part}/{total}' },
-  memoryShare: { en: 'Memory {percent} %', 'zh-cn': '内存 {percent} %' },
-  limits: { en: 'Memory limits {part} of {total}', 'zh-cn': '内存上限 {part} / {total}' },
-  limitsShare: { en: 'Memory limits {percent} %', 'zh-cn': '内存上限 {percent} %' },
-  memoryNeeded: { en: 'Memory: needs {bytes}', 'zh-cn': '内存需 {bytes}' },
-  memoryLeast: { en: 'Memory ≥ {bytes}', 'zh-cn': '内存 ≥ {bytes}' },
-  memoryUnknown: { en: 'Memory unknown', 'zh-cn': '内存未知' },
-} satisfies Record<string, Template>;
+  disk: tr('Disk {part} of {total}'),
+  diskTight: tr('Disk {part}/{total}'),
+  diskShare: tr('Disk {percent} %'),
+  diskSize: tr('Disk {total}'),
+  diskNeeded: tr('Disk: needs {bytes}'),
+  diskLeast: tr('Disk ≥ {bytes}'),
+  usable: tr('{bytes} usable'),
+  memory: tr('Memory {part} of {total}'),
+  memoryTight: tr('Memory {part}/{total}'),
+  memoryShare: tr('Memory {percent} %'),
+  limits: tr('Memory limits {part} of {total}'),
+  limitsShare: tr('Memory limits {percent} %'),
+  memoryNeeded: tr('Memory: needs {bytes}'),
+  memoryLeast: tr('Memory ≥ {bytes}'),
+  memoryUnknown: tr('Memory unknown'),
+};
 
 const sentences = {
-  parts: { en: 'Today on {scope}: {parts}.', 'zh-cn': '{scope} 当前：{parts}。' },
-  part: { en: '{name} {bytes}', 'zh-cn': '{name} {bytes}' },
-  least: {
-    en: 'For the next {months} months it needs a disk of at least {bytes}.',
-    'zh-cn': '未来 {months} 个月至少需要 {bytes} 的磁盘。',
-  },
-  usable: {
-    en: 'The disks hold {bytes} of data, counted as one copy before compression.',
-    'zh-cn': '现有磁盘可容纳 {bytes} 数据（按压缩前的单副本计）。',
-  },
-  machine: { en: 'The machine {scope} has {total} of memory.', 'zh-cn': '机器 {scope} 的内存为 {total}。' },
-  shared: {
-    en: 'The machine {scope} has {total} of memory for {count} processes.',
-    'zh-cn': '机器 {scope} 的内存为 {total}，由 {count} 个进程共用。',
-  },
-  cap: { en: '{scope} may use {total} of memory.', 'zh-cn': '{scope} 的内存限制为 {total}。' },
-  noMemory: { en: 'No file gives the memory of {scope}.', 'zh-cn': '没有文件给出 {scope} 的内存大小。' },
-  needs: { en: 'Needed today: {parts}.', 'zh-cn': '当前需要：{parts}。' },
-  limits: {
-    en: 'Its settings allow {bytes}, so the kernel may kill a process under load.',
-    'zh-cn': '按当前配置最多可占用 {bytes}，高负载时进程可能被 OOM kill。',
-  },
-  later: { en: 'In {months} months it needs {bytes}.', 'zh-cn': '{months} 个月后需要 {bytes}。' },
-} satisfies Record<string, Template>;
+  parts: tr('Today on {scope}: {parts}.'),
+  part: tr('{name} {bytes}'),
+  least: tr('For the next {months} months it needs a disk of at least {bytes}.'),
+  usable: tr('The disks hold {bytes} of data, counted as one copy before compression.'),
+  machine: tr('The machine {scope} has {total} of memory.'),
+  shared: tr('The machine {scope} has {total} of memory for {count} processes.'),
+  cap: tr('{scope} may use {total} of memory.'),
+  noMemory: tr('No file gives the memory of {scope}.'),
+  needs: tr('Needed today: {parts}.'),
+  limits: tr('Its settings allow {bytes}, so the kernel may kill a process under load.'),
+  later: tr('In {months} months it needs {bytes}.'),
+};
 
 interface Budgets {
   memory: MemoryBudget;

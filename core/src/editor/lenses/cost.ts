@@ -1,16 +1,16 @@
 /** The lens with the cost of the nodes that the files list. */
 
 import { listedCost } from '../../answers/size/listed';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
 const messages = {
-  cost: { en: '{usd} USD a month', 'zh-cn': '每月 {usd} 美元' },
-  short: { en: '{usd} USD/mo', 'zh-cn': '{usd} 美元/月' },
-} satisfies Record<string, Template>;
+  cost: tr('{usd} USD a month'),
+  short: tr('{usd} USD/mo'),
+};
 
 /** Machines, S3 and traffic in a month, in ever fewer words. Undefined where a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string[] | undefined {

@@ -4,7 +4,7 @@ import { dateAfter, monthName } from '../../answers/size/dates';
 import { countsOf } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
-import { message, render, type Template } from '../../base/messages/message';
+import { message, render, tr } from '../../base/messages/message';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
@@ -12,36 +12,24 @@ import { isWorse } from '../../model/results/verdict';
 import type { LensContext, LensFigure } from './figure';
 
 const messages = {
-  outOfService: { en: '{needs} (+{count} out)', 'zh-cn': '{needs}（另 {count} 个离线）' },
-  has: { en: 'Has {present}', 'zh-cn': '现有 {present}' },
-  noLoad: { en: 'Has {present}, load unknown', 'zh-cn': '现有 {present}，负载未知' },
-  noDisks: { en: 'Has {present}, disks unknown', 'zh-cn': '现有 {present}，磁盘容量未知' },
-  needs: { en: 'Needs {count}, has {present}', 'zh-cn': '需 {count}，现有 {present}' },
-  guessed: { en: 'May need {count}, has {present}', 'zh-cn': '或需 {count}，现有 {present}' },
-  later: { en: 'Needs {count} by {when}, has {present}', 'zh-cn': '{when}需 {count}，现有 {present}' },
-  inAll: { en: '{needs} in all', 'zh-cn': '合计{needs}' },
-  limited: { en: '{needs}: limited by {resource}', 'zh-cn': '{needs}；瓶颈：{resource}' },
-  larger: { en: 'Needs machines with {cores} cores', 'zh-cn': '需要 {cores} 核的机器' },
-  cores: { en: 'Needs {cores} cores', 'zh-cn': '需 {cores} 核' },
-  tooMany: { en: 'No count is enough', 'zh-cn': '扩容也无法满足' },
-  noHelp: {
-    en: 'One node is limited by {resource}, and more nodes do not help.',
-    'zh-cn': '单个节点的瓶颈是{resource}，扩容无济于事。',
-  },
-  fillIn: {
-    en: 'Give the data and the QPS in the plan to see how many are needed.',
-    'zh-cn': '在规划文件中填写数据量与 QPS 后，可得出所需数量。',
-  },
-  changes: {
-    en: 'Give the changed rows as workload.cdc in the plan to see how many are needed.',
-    'zh-cn': '在规划文件的 workload.cdc 中填写变更行数后，可得出所需数量。',
-  },
-  assumed: {
-    en: 'This count rests on an assumption: the hardware or the size of the tables is unknown.',
-    'zh-cn': '该数量基于假设：硬件规格或各表的数据量未知。',
-  },
-  cpu: { en: 'CPU {percent} %', 'zh-cn': 'CPU {percent} %' },
-} satisfies Record<string, Template>;
+  outOfService: tr('{needs} (+{count} out)'),
+  has: tr('Has {present}'),
+  noLoad: tr('Has {present}, load unknown'),
+  noDisks: tr('Has {present}, disks unknown'),
+  needs: tr('Needs {count}, has {present}'),
+  guessed: tr('May need {count}, has {present}'),
+  later: tr('Needs {count} by {when}, has {present}'),
+  inAll: tr('{needs} in all'),
+  limited: tr('{needs}: limited by {resource}'),
+  larger: tr('Needs machines with {cores} cores'),
+  cores: tr('Needs {cores} cores'),
+  tooMany: tr('No count is enough'),
+  noHelp: tr('One node is limited by {resource}, and more nodes do not help.'),
+  fillIn: tr('Give the data and the QPS in the plan to see how many are needed.'),
+  changes: tr('Give the changed rows as workload.cdc in the plan to see how many are needed.'),
+  assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
+  cpu: tr('CPU {percent} %'),
+};
 
 /** `here` nodes stand in the section. A component whose need is never counted is `undefined`. */
 export function countFigure(

@@ -2,7 +2,7 @@
 
 import { hotDataInputs } from '../../answers/size/figures/hot-data';
 import { pricedSheet } from '../../answers/size/listed';
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, roundFamily } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
@@ -13,36 +13,26 @@ import { worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';
 
 const messages = {
-  kind: { en: '{count} {name}', 'zh-cn': '{count} {name}' },
-  mark: {
-    en: 'The mark is for their disks and memory. The count of Compute Nodes is checked only with `observed.tiflashCpu`.',
-    'zh-cn': '该标记针对其磁盘和内存。只有给出 `observed.tiflashCpu` 时才会评估 Compute Node 的数量。',
-  },
-  bytes: { en: 'S3 {bytes}', 'zh-cn': 'S3 {bytes}' },
-  priced: { en: 'S3 {bytes}, {usd} USD/mo', 'zh-cn': 'S3 {bytes}，{usd} 美元/月' },
-  noBytes: { en: 'S3 size unknown', 'zh-cn': 'S3 数据量未知' },
-  bucket: {
-    en: 'The bucket {bucket} holds each replica of the tables, with their old versions.',
-    'zh-cn': '存储桶 {bucket} 保存各表的每个副本及其历史版本。',
-  },
-  requests: { en: 'The price leaves out requests.', 'zh-cn': '费用不含请求费。' },
-  noPrice: {
-    en: 'Set `prices.s3` in the plan to see its cost.',
-    'zh-cn': '在规划文件中设置 `prices.s3` 可查看费用。',
-  },
-  noTables: {
-    en: 'The plan lists no table with TiFlash replicas.',
-    'zh-cn': '规划文件中没有带 TiFlash 副本的表。',
-  },
-  noCache: { en: 'No cache', 'zh-cn': '无缓存' },
-  each: { en: 'Cache {bytes} each', 'zh-cn': '每节点缓存 {bytes}' },
-  all: { en: 'Cache {bytes} in all', 'zh-cn': '缓存共 {bytes}' },
-  size: { en: 'Cache {bytes}', 'zh-cn': '缓存 {bytes}' },
-  ofHot: { en: '{cache}, {percent} % of the hot data', 'zh-cn': '{cache}，占热数据的 {percent} %' },
-  ofAll: { en: '{cache}, {percent} % of the data', 'zh-cn': '{cache}，占数据的 {percent} %' },
-  hot: { en: 'Cache {percent} % of hot data', 'zh-cn': '缓存 {percent} % 热数据' },
-  rest: { en: 'Queries read from S3 what no cache holds.', 'zh-cn': '未缓存的数据需从 S3 读取。' },
-} satisfies Record<string, Template>;
+  kind: tr('{count} {name}'),
+  mark: tr(
+    'The mark is for their disks and memory. The count of Compute Nodes is checked only with `observed.tiflashCpu`.',
+  ),
+  bytes: tr('S3 {bytes}'),
+  priced: tr('S3 {bytes}, {usd} USD/mo'),
+  noBytes: tr('S3 size unknown'),
+  bucket: tr('The bucket {bucket} holds each replica of the tables, with their old versions.'),
+  requests: tr('The price leaves out requests.'),
+  noPrice: tr('Set `prices.s3` in the plan to see its cost.'),
+  noTables: tr('The plan lists no table with TiFlash replicas.'),
+  noCache: tr('No cache'),
+  each: tr('Cache {bytes} each'),
+  all: tr('Cache {bytes} in all'),
+  size: tr('Cache {bytes}'),
+  ofHot: tr('{cache}, {percent} % of the hot data'),
+  ofAll: tr('{cache}, {percent} % of the data'),
+  hot: tr('Cache {percent} % of hot data'),
+  rest: tr('Queries read from S3 what no cache holds.'),
+};
 
 /** As TiFlash's documentation calls them, in both languages. */
 export const kindNames = { write: 'Write', compute: 'Compute' } as const;
@@ -57,7 +47,7 @@ export function s3Figures(context: LensContext, kinds: Kinds): LensFigure[] {
     format(messages.kind, { count: length, name: kindNames[kind] }),
   );
   return [
-    { titles: [counts.join(punctuation[language].comma)], explain: () => [format(messages.mark)] },
+    { titles: [counts.join(punctuation(language).comma)], explain: () => [format(messages.mark)] },
     ...kinds.map(([kind, nodes]) => (kind === 'write' ? bucketFigure : cacheFigure)(context, nodes)),
   ];
 }

@@ -1,24 +1,24 @@
 /** What a node went through in a play, in a few words. */
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import type { Absence } from '../../model/results/absences';
 import { conditions } from '../../model/results/absences';
 import { printDuration } from '../../model/results/amounts';
 
 const messages = {
-  removed: { en: '✕ scaled in after {time}', 'zh-cn': '✕ {time}后完成缩容' },
-  leaving: { en: '↓ its scale-in does not end', 'zh-cn': '↓ 缩容未能完成' },
-  back: { en: '✕ down for {time}, then back', 'zh-cn': '✕ 宕机 {time}后恢复' },
-  restarted: { en: '↻ restarted after {time}', 'zh-cn': '↻ {time}后完成重启' },
-  joins: { en: '+ joins', 'zh-cn': '+ 加入集群' },
-  stays: { en: '✕ does not join', 'zh-cn': '✕ 未能加入集群' },
-  forSome: { en: '{what} for {time}', 'zh-cn': '{what}，持续 {time}' },
-} satisfies Record<string, Template>;
+  removed: tr('✕ scaled in after {time}'),
+  leaving: tr('↓ its scale-in does not end'),
+  back: tr('✕ down for {time}, then back'),
+  restarted: tr('↻ restarted after {time}'),
+  joins: tr('+ joins'),
+  stays: tr('✕ does not join'),
+  forSome: tr('{what} for {time}'),
+};
 
 const troubles: Readonly<Partial<Record<Absence['why'], Template>>> = {
-  slowDisk: { en: '! slow disk', 'zh-cn': '! 慢盘' },
-  fullDisk: { en: '! full disk', 'zh-cn': '! 磁盘写满' },
-  clock: { en: '! wrong clock', 'zh-cn': '! 时钟跳变' },
-  cut: { en: '! partly cut off', 'zh-cn': '! 网络部分中断' },
+  slowDisk: tr('! slow disk'),
+  fullDisk: tr('! full disk'),
+  clock: tr('! wrong clock'),
+  cut: tr('! partly cut off'),
 };
 
 /** The gravest of the absences of one node; nothing where it has none, or has failed for good. */

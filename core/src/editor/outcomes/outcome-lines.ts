@@ -1,4 +1,4 @@
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
@@ -18,11 +18,11 @@ export interface LineOutcome {
 }
 
 const messages = {
-  all: { en: '✕ all {count} Pods down', 'zh-cn': '✕ {count} 个 Pod 全部宕机' },
-  some: { en: '✕ {gone} of {count} Pods down', 'zh-cn': '✕ {count} 个 Pod 中 {gone} 个宕机' },
-  each: { en: 'each Pod {text}', 'zh-cn': '每个 Pod {text}' },
-  few: { en: 'some Pods {text}', 'zh-cn': '部分 Pod {text}' },
-} satisfies Record<string, Template>;
+  all: tr('✕ all {count} Pods down'),
+  some: tr('✕ {gone} of {count} Pods down'),
+  each: tr('each Pod {text}'),
+  few: tr('some Pods {text}'),
+};
 
 /** Columns that a mark may take behind its line. */
 const markColumns = 40;

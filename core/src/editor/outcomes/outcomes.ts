@@ -1,4 +1,4 @@
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
@@ -22,52 +22,29 @@ export interface Outcome {
 }
 
 const messages = {
-  down: { en: '✕ down', 'zh-cn': '✕ 宕机' },
-  allOffline: { en: '✕ down · its Regions have no quorum', 'zh-cn': '✕ 宕机 · 其 Region 失去多数派' },
-  someOffline: { en: '✕ down · some Regions have no quorum', 'zh-cn': '✕ 宕机 · 部分 Region 失去多数派' },
-  inState: { en: '✕ {state}', 'zh-cn': '✕ {state}' },
-  full: {
-    en: '▲ low space after {time} · {before} → {after}',
-    'zh-cn': '▲ {time}后空间不足 · {before} → {after}',
-  },
-  grows: {
-    en: '{mark} disk {before} → {after} · +{peers} peers',
-    'zh-cn': '{mark} 磁盘 {before} → {after} · +{peers} 个 peer',
-  },
-  growsAndLeads: {
-    en: '{mark} disk {before} → {after} · +{peers} peers · +{leaders} leaders',
-    'zh-cn': '{mark} 磁盘 {before} → {after} · +{peers} 个 peer · +{leaders} 个 leader',
-  },
-  leads: { en: '↑ {leaders} leaders', 'zh-cn': '↑ {leaders} 个 leader' },
-  same: { en: '', 'zh-cn': '' },
-  moreData: { en: '↑ {data} times the data', 'zh-cn': '↑ 数据量为原来的 {data} 倍' },
-  moreLeaders: { en: '↑ {leads} times the leaders', 'zh-cn': '↑ leader 数为原来的 {leads} 倍' },
-  store: {
-    en: 'leaders {leadersBefore} → {leadersAfter}, peers {peersBefore} → {peersAfter}, {usedBefore} → {usedAfter} of {capacity}',
-    'zh-cn':
-      'leader {leadersBefore} → {leadersAfter}，peer {peersBefore} → {peersAfter}，{usedBefore} → {usedAfter}，共 {capacity}',
-  },
-  shrinks: { en: '↓ disk {before} → {after}', 'zh-cn': '↓ 磁盘 {before} → {after}' },
-  lessData: { en: '↓ {data} times the data', 'zh-cn': '↓ 数据量为原来的 {data} 倍' },
-  noLeaders: { en: '↓ no leaders', 'zh-cn': '↓ 不再承载 leader' },
-  downOf: {
-    en: '✕ down · {left} of {count} {role} left',
-    'zh-cn': '✕ 宕机 · {count} 个 {role} 剩 {left} 个',
-  },
-  perhaps: {
-    en: '? may be down too · location unknown',
-    'zh-cn': '? 可能一并宕机 · 位置未知',
-  },
-  noMajority: {
-    en: '▲ PD has no majority · {left} of {count} left',
-    'zh-cn': '▲ PD 失去多数派 · {count} 个剩 {left} 个',
-  },
-  connections: {
-    en: '↑ connections {before} → {after}',
-    'zh-cn': '↑ 连接占比 {before} → {after}',
-  },
-  serves: { en: 'keeps serving', 'zh-cn': '继续服务' },
-} satisfies Record<string, Template>;
+  down: tr('✕ down'),
+  allOffline: tr('✕ down · its Regions have no quorum'),
+  someOffline: tr('✕ down · some Regions have no quorum'),
+  inState: tr('✕ {state}'),
+  full: tr('▲ low space after {time} · {before} → {after}'),
+  grows: tr('{mark} disk {before} → {after} · +{peers} peers'),
+  growsAndLeads: tr('{mark} disk {before} → {after} · +{peers} peers · +{leaders} leaders'),
+  leads: tr('↑ {leaders} leaders'),
+  same: tr(''),
+  moreData: tr('↑ {data} times the data'),
+  moreLeaders: tr('↑ {leads} times the leaders'),
+  store: tr(
+    'leaders {leadersBefore} → {leadersAfter}, peers {peersBefore} → {peersAfter}, {usedBefore} → {usedAfter} of {capacity}',
+  ),
+  shrinks: tr('↓ disk {before} → {after}'),
+  lessData: tr('↓ {data} times the data'),
+  noLeaders: tr('↓ no leaders'),
+  downOf: tr('✕ down · {left} of {count} {role} left'),
+  perhaps: tr('? may be down too · location unknown'),
+  noMajority: tr('▲ PD has no majority · {left} of {count} left'),
+  connections: tr('↑ connections {before} → {after}'),
+  serves: tr('keeps serving'),
+};
 
 /** A store that ends within this of the low-space line is drawn as filling. */
 const nearlyFull = 0.75;

@@ -1,15 +1,15 @@
 /** What a simulation leaves on the lines of its scenario. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { formatOutcome, formatShortOutcome, statusMarks } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { fitMark } from './outcome-lines';
 
 const messages = {
-  met: { en: 'met · got {got}', 'zh-cn': '满足 · 实际 {got}' },
-  missed: { en: 'not met · got {got}', 'zh-cn': '未满足 · 实际 {got}' },
-  detail: { en: 'Expected `{text}`, got {got}.', 'zh-cn': '期望 `{text}`，实际为 {got}。' },
-} satisfies Record<string, Template>;
+  met: tr('met · got {got}'),
+  missed: tr('not met · got {got}'),
+  detail: tr('Expected `{text}`, got {got}.'),
+};
 
 const states = { ok: 'met', warning: 'filling', unknown: 'filling', failed: 'full' } as const;
 

@@ -1,18 +1,18 @@
 /** What writes leave on the line of a store. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printLongDuration } from '../../model/results/amounts';
 import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/disk-fill';
 import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 
 const messages = {
-  full: { en: 'full in {time}', 'zh-cn': '{time}后写满' },
-  low: { en: 'low space in {time}', 'zh-cn': '{time}后空间不足' },
-  hot: { en: 'hot', 'zh-cn': '热点' },
-  leads: { en: 'up to {share} of the writes', 'zh-cn': '最多承担 {share} 的写入' },
-  disk: { en: 'disk {before} → {after}', 'zh-cn': '磁盘 {before} → {after}' },
-} satisfies Record<string, Template>;
+  full: tr('full in {time}'),
+  low: tr('low space in {time}'),
+  hot: tr('hot'),
+  leads: tr('up to {share} of the writes'),
+  disk: tr('disk {before} → {after}'),
+};
 
 /** A disk whose fill changes by less than this is as it was. */
 const noticedShare = 0.005;

@@ -1,6 +1,6 @@
 /** Completion and hover in a plan: the rows, and the formulas that it may override. */
 
-import type { Language } from '../../base/messages/message';
+import { type Language, translate } from '../../base/messages/message';
 import type { ParsedFile } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap, entries, find } from '../../base/text/tree/walk';
@@ -26,14 +26,14 @@ export function planCompletions(text: string, offset: number, language: Language
         kind: 'key',
         newText: `${formula.name}: `,
         detail: expressionText(formula),
-        documentation: `${formula.title[language]}. ${formula.explanation[language]}`,
+        documentation: `${translate(formula.title, language)}. ${translate(formula.explanation, language)}`,
       }));
   }
   const [, name] = cursor.path;
   const formula = everyFormula().find((known) => known.name === name);
   if (formula === undefined || cursor.side === 'key') return [];
   const newText = typeof formula.expression === 'string' ? formula.expression : formula.expression.mid;
-  const documentation = formula.explanation[language];
+  const documentation = translate(formula.explanation, language);
   return [{ ...range, label: newText, kind: 'value', newText, detail: formula.unit, documentation }];
 }
 
@@ -46,11 +46,11 @@ export function planHover(parsed: ParsedFile, offset: number, language: Language
   });
   const formula = everyFormula().find(({ name }) => name === pair?.key.text);
   if (pair === undefined || formula === undefined) return hoverAt(parsed, offset, planTree, language);
-  const source = typeof formula.source === 'string' ? formula.source : formula.source[language];
+  const source = typeof formula.source === 'string' ? formula.source : translate(formula.source, language);
   const lines = [
-    `**${formula.name}** (${formula.unit}): ${formula.title[language]}`,
+    `**${formula.name}** (${formula.unit}): ${translate(formula.title, language)}`,
     `\`${expressionText(formula)}\``,
-    formula.explanation[language],
+    translate(formula.explanation, language),
     source,
   ];
   return { at: pair.key, lines };

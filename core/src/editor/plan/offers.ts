@@ -3,7 +3,7 @@
 import { sortedNaturally } from '../../base/collections/natural';
 import { advisedShapes, databaseRoles, type SizedRole } from '../../base/facts/hardware';
 import { ltsReleases } from '../../base/facts/versions';
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, type Template, tr, translate } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -17,15 +17,15 @@ import { cursorAt } from '../cursor/find';
 import { planCompletions } from './formulas';
 
 const messages = {
-  workload: { en: 'data, its growth, queries', 'zh-cn': '数据量、增长与查询量' },
-  objectives: { en: 'what may fail, and for how long', 'zh-cn': '容忍的故障与中断时间' },
-  hardware: { en: 'one machine of each component', 'zh-cn': '各组件的单台机器' },
-  places: { en: 'where machines without labels are', 'zh-cn': '无标签机器的位置' },
-  prices: { en: 'what a node costs', 'zh-cn': '节点价格' },
-  count: { en: '{count} in the topology', 'zh-cn': '拓扑中有 {count} 个' },
-  advised: { en: 'recommended by TiDB’s documentation', 'zh-cn': 'TiDB 文档的推荐配置' },
-  domains: { en: '{count} in this cluster', 'zh-cn': '此集群有 {count} 个' },
-} satisfies Readonly<Record<string, Template>>;
+  workload: tr('data, its growth, queries'),
+  objectives: tr('what may fail, and for how long'),
+  hardware: tr('one machine of each component'),
+  places: tr('where machines without labels are'),
+  prices: tr('what a node costs'),
+  count: tr('{count} in the topology'),
+  advised: tr('recommended by TiDB’s documentation'),
+  domains: tr('{count} in this cluster'),
+};
 
 /** More machines than this are no list that anybody fills in. */
 const placesMost = 40;
@@ -99,7 +99,7 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
     kind: 'snippet',
     isSnippet: true,
     text: [`${section}:`, ...lines.map((line) => `  ${line}`)].join('\n'),
-    detail: messages[section][language],
+    detail: translate(messages[section], language),
   });
   return [
     snippet('workload', [
@@ -133,7 +133,15 @@ function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] 
       `  ${literal(stringText(host))}: { labels: { ${literal(stringText(level))}: ${choice(index + 1, values)} } }`,
   );
   const text = ['hosts:', ...lines].join('\n');
-  return [{ label: 'hosts …', kind: 'snippet', isSnippet: true, text, detail: messages.places[language] }];
+  return [
+    {
+      label: 'hosts …',
+      kind: 'snippet',
+      isSnippet: true,
+      text,
+      detail: translate(messages.places, language),
+    },
+  ];
 }
 
 /** Components that the topology has first; behind one, the machine that is recommended for it. */
@@ -161,7 +169,9 @@ function hardwareOffers(
     ...(diskBytes === 0 ? {} : { disk: printBytes(diskBytes) }),
   };
   const text = key === undefined ? advisedMachine(role) : texts[key];
-  return text === undefined ? [] : [{ label: text, kind: 'value', text, detail: messages.advised[language] }];
+  return text === undefined
+    ? []
+    : [{ label: text, kind: 'value', text, detail: translate(messages.advised, language) }];
 }
 
 /** The levels of which one domain can fail, coarse to fine. */

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { LineIndex, Position } from '../../base/text/tree/lines';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -48,22 +48,22 @@ export interface TreeScenario {
 }
 
 const messages = {
-  unplaced: { en: 'Location unknown', 'zh-cn': '位置未知' },
-  unscheduled: { en: 'Pods', 'zh-cn': 'Pod（节点待调度）' },
-  scenarios: { en: 'Scenarios', 'zh-cn': '场景' },
-  met: { en: 'Expectations met', 'zh-cn': '符合期望' },
-  unchecked: { en: 'No expectations', 'zh-cn': '未设期望' },
-  someMet: { en: '{count} as expected', 'zh-cn': '{count} 个符合期望' },
-  someUnchecked: { en: '{count} without expectations', 'zh-cn': '{count} 个未设期望' },
-  fails: { en: '1 of {count} fails', 'zh-cn': '{count} 个中 1 个未通过' },
-  fail: { en: '{failed} of {count} fail', 'zh-cn': '{count} 个中 {failed} 个未通过' },
-  down: { en: 'down', 'zh-cn': '宕机' },
-  oneDown: { en: '{name} is down', 'zh-cn': '{name} 宕机' },
-  someDown: { en: '{down} of {count} nodes are down', 'zh-cn': '{count} 个节点中 {down} 个宕机' },
-  leaving: { en: 'leaving', 'zh-cn': '下线中' },
-  gone: { en: 'removed', 'zh-cn': '已下线' },
-  disk: { en: 'disk {share}', 'zh-cn': '磁盘 {share}' },
-} satisfies Record<string, Template>;
+  unplaced: tr('Location unknown'),
+  unscheduled: tr('Pods'),
+  scenarios: tr('Scenarios'),
+  met: tr('Expectations met'),
+  unchecked: tr('No expectations'),
+  someMet: tr('{count} as expected'),
+  someUnchecked: tr('{count} without expectations'),
+  fails: tr('1 of {count} fails'),
+  fail: tr('{failed} of {count} fail'),
+  down: tr('down'),
+  oneDown: tr('{name} is down'),
+  someDown: tr('{down} of {count} nodes are down'),
+  leaving: tr('leaving'),
+  gone: tr('removed'),
+  disk: tr('disk {share}'),
+};
 
 interface Facts {
   readonly description: Description;
@@ -101,7 +101,7 @@ function domainRow(node: TopologyNode, facts: Facts): PartRow {
   const children = rowsBelow(node, facts);
   const row =
     kind === 'unplaced' || kind === 'unscheduled'
-      ? { kind: 'group' as const, label: messages[kind][facts.language], children }
+      ? { kind: 'group' as const, label: translate(messages[kind], facts.language), children }
       : { kind: 'domain' as const, label: name, children };
   return partRow(row, instances, domains, roleCounts(instances), facts);
 }
@@ -158,7 +158,7 @@ function contents(instances: readonly TopologyInstance[], { seen, language }: Fa
   const fullest = fills.length === 0 ? [] : [Math.round(Math.max(...fills) * 100) / 100];
   return [
     ...roleCounts(instances).map((text) => text.replace(/^1 /, '')),
-    ...states.map((state) => messages[state][language]),
+    ...states.map((state) => translate(messages[state], language)),
     ...fullest.map((fill) => formatIn(language)(messages.disk, { share: percent(fill, language) })),
   ];
 }
@@ -198,7 +198,7 @@ function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
 /** The tick is for the expectations, since the headline may name an outage. Without any, nothing was checked. */
 function scenarioRow(scenario: TreeScenario, language: Language): PartRow {
   const { path, detail, passes, hasExpectations, verdict } = scenario;
-  const standing = passes ? [(hasExpectations ? messages.met : messages.unchecked)[language]] : [];
+  const standing = passes ? [translate(hasExpectations ? messages.met : messages.unchecked, language)] : [];
   return {
     kind: 'scenario',
     label: sanitizeLine(path.replace(/^.*\/|\.scenario\.ya?ml$/gi, '')),

@@ -1,6 +1,6 @@
 /** How a figure came about: a tree of plain data, for hovers, reports and the JSON of `size`. */
 
-import { type Language, render } from '../../base/messages/message';
+import { type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
@@ -45,7 +45,7 @@ export function printFigureInterval(interval: Interval, unit: string, family?: B
 }
 
 const words = {
-  given: { en: 'given', 'zh-cn': '给定' },
+  given: tr('given'),
 } as const;
 
 /**
@@ -59,7 +59,7 @@ export function derivationLines(
   depthLimit = 6,
 ): string[] {
   const lines: string[] = [];
-  const signs = punctuation[language];
+  const signs = punctuation(language);
   const stated = new Set<string>();
   const report = (node: Derivation, depth: number): void => {
     const value = printFigureInterval(node, node.unit, family);

@@ -1,4 +1,4 @@
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import { dimensionless, type Exponents } from '../../base/units/dimension';
 import type { Interval } from '../../base/units/quantity';
 import { parseUnit } from '../../base/units/unit';
@@ -19,8 +19,8 @@ export interface Formula {
   readonly source: string | Template;
 }
 
-export const derived: Template = { en: 'follows from its parts', 'zh-cn': '由各部分推得' };
-export const assumed: Template = { en: 'assumption of Regionwise', 'zh-cn': 'Regionwise 的假设' };
+export const derived = tr('follows from its parts');
+export const assumed = tr('assumption of Regionwise');
 
 /** A constant that is known within bounds: three expressions without names. */
 export interface UncertainConstant {

@@ -1,5 +1,5 @@
 /** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
-import { type Language, render, type Template } from '../../base/messages/message';
+import { type Language, render, type Template, tr, verbatim } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, operators, sampleOf } from './columns';
 import type { Derivation } from './derivation';
@@ -46,7 +46,7 @@ export type Values = Pick<Sheet, 'value'>;
 /** Ours have at most a few dozen. */
 const derivationMax = 300;
 
-const silent: Template = { en: '', 'zh-cn': '' };
+const silent = tr('');
 
 /**
  * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` hold 80 % of the
@@ -142,7 +142,7 @@ export class Sheet {
       typeof messages === 'string' ? messages : render({ template: messages, args: {} }, language);
     const entry = this.entries.get(name);
     if (entry === undefined) {
-      const title = this.inputs.get(name)?.title ?? { en: name, 'zh-cn': name };
+      const title = this.inputs.get(name)?.title ?? verbatim(name);
       const { source = '', from = [] } = this.given.get(name) ?? {};
       const children = this.deriveAll(from, language, left);
       const expression = children.length === 0 ? '' : format(source);

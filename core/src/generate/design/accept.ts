@@ -12,7 +12,7 @@ import { outOfReach } from '../../answers/size/out-of-reach';
 import { judgeOrders } from '../../answers/size/size';
 import { safetyQuestion } from '../../answers/survive/question';
 import type { Finding } from '../../base/findings/finding';
-import { localized, type Message, message, type Template } from '../../base/messages/message';
+import { localized, type Message, message, tr } from '../../base/messages/message';
 import { mapProgress, type Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
@@ -38,13 +38,10 @@ export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
 }
 
 const messages = {
-  finding: { en: '`check` reports {code}: {problem}', 'zh-cn': '`check` 报告 {code}：{problem}' },
-  late: { en: '{late}. It usually takes {usual}', 'zh-cn': '{late}，通常需要 {usual}' },
-  slow: {
-    en: 'Its p99 is about {got}, and the goal is {wanted}',
-    'zh-cn': 'p99 约为 {got}，而目标为 {wanted}',
-  },
-} satisfies Record<string, Template>;
+  finding: tr('`check` reports {code}: {problem}'),
+  late: tr('{late}. It usually takes {usual}'),
+  slow: tr('Its p99 is about {got}, and the goal is {wanted}'),
+};
 
 /** Service is back long before. The repair would take most of the work, and `size` has judged the room for it. */
 const untilMs = 5 * 60_000;

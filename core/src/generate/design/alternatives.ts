@@ -1,6 +1,6 @@
 /** What `design` tries beside a design and does not choose: a lower isolation level, and sharing that the plan does not allow. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { costMessage, type Rejection } from './attempt';
 import type { Candidate } from './candidate';
@@ -10,23 +10,17 @@ import { mayShare, storesFor } from './sharing';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
-  loose: { en: 'Without `isolation-level: {level}`', 'zh-cn': '不设置 `isolation-level: {level}`' },
-  twoCopies: {
-    en: 'It takes {count} machines for TiKV, and the design has {own}. PD would replace the copies of a lost {level}, but may put two copies into one {level}',
-    'zh-cn':
-      'TiKV 需要 {count} 台机器，本方案为 {own} 台。PD 可补齐故障 {level} 的副本，但可能将两个副本放在同一个 {level}',
-  },
-  pd: { en: 'PD beside TiDB', 'zh-cn': 'PD 与 TiDB 混部' },
-  saves: {
-    en: 'It would save up to {cost}, but `sharing` in the plan does not list `pd`',
-    'zh-cn': '最多可节省{cost}，但规划文件的 `sharing` 未列出 `pd`',
-  },
-  stores: { en: '{stores} stores on each {machine}', 'zh-cn': '每台 {machine} 运行 {stores} 个 TiKV' },
-  smaller: {
-    en: 'A store would be nearer to the 4 TB that are advised, but `sharing` in the plan does not list `tikv`',
-    'zh-cn': '单个 store 将更接近建议的 4 TB，但规划文件的 `sharing` 未列出 `tikv`',
-  },
-} satisfies Record<string, Template>;
+  loose: tr('Without `isolation-level: {level}`'),
+  twoCopies: tr(
+    'It takes {count} machines for TiKV, and the design has {own}. PD would replace the copies of a lost {level}, but may put two copies into one {level}',
+  ),
+  pd: tr('PD beside TiDB'),
+  saves: tr('It would save up to {cost}, but `sharing` in the plan does not list `pd`'),
+  stores: tr('{stores} stores on each {machine}'),
+  smaller: tr(
+    'A store would be nearer to the 4 TB that are advised, but `sharing` in the plan does not list `tikv`',
+  ),
+};
 
 export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): Steps<Rejection[]> {
   if (candidate === undefined) return [];

@@ -8,6 +8,8 @@ import {
   message,
   render,
   type Template,
+  tr,
+  verbatim,
 } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
@@ -56,36 +58,30 @@ interface Row {
 }
 
 const messages = {
-  platform: { en: 'Platform', 'zh-cn': '部署方式' },
-  tiup: { en: 'TiUP', 'zh-cn': 'TiUP' },
-  kubernetes: { en: 'Kubernetes', 'zh-cn': 'Kubernetes' },
-  data: { en: 'Data', 'zh-cn': '数据量' },
-  oneCopy: { en: 'One copy with indexes', 'zh-cn': '单副本，含索引' },
-  otherSize: { en: 'Empty: estimated from the plan', 'zh-cn': '留空则按规划文件估算' },
-  noData: { en: 'Enter an amount, such as 500 GB.', 'zh-cn': '请输入数据量，例如 500 GB。' },
-  qps: { en: 'QPS at the peak', 'zh-cn': '峰值 QPS' },
-  growth: { en: 'Growth of the data', 'zh-cn': '数据量增长' },
-  qpsGrowth: { en: 'Growth of the QPS', 'zh-cn': 'QPS 增长' },
-  survive: { en: 'Survive the loss of', 'zh-cn': '需承受的故障' },
-  none: { en: 'Nothing', 'zh-cn': '无' },
-  host: { en: 'Any one machine', 'zh-cn': '任意 1 台机器' },
-  zone: { en: 'Any one zone', 'zh-cn': '任意 1 个可用区' },
-  region: { en: 'Any one region', 'zh-cn': '任意 1 个地域' },
-  flashData: { en: 'Data in TiFlash', 'zh-cn': 'TiFlash 中的数据量' },
-  flashHint: { en: 'For analytics, such as 500 GB', 'zh-cn': '用于分析查询，例如 500 GB' },
-  tooMuch: {
-    en: 'TiFlash copies a part of the data. Enter at most {data}.',
-    'zh-cn': 'TiFlash 复制的是部分数据，最多可填 {data}。',
-  },
-  flashTables: { en: 'Tables in TiFlash', 'zh-cn': 'TiFlash 中的表' },
-  tablesHint: { en: 'Names, separated by commas', 'zh-cn': '表名，用逗号分隔' },
-  noTable: {
-    en: 'The plan has no table {name}. It has {names}.',
-    'zh-cn': '规划文件中没有表 {name}，现有的表：{names}。',
-  },
-  prices: { en: 'Prices in USD', 'zh-cn': '按美元计价' },
-  pricesHint: { en: 'AWS machines at list prices', 'zh-cn': '使用 AWS 机型及其目录价' },
-} satisfies Record<string, Template>;
+  platform: tr('Platform'),
+  tiup: tr('TiUP'),
+  kubernetes: tr('Kubernetes'),
+  data: tr('Data'),
+  oneCopy: tr('One copy with indexes'),
+  otherSize: tr('Empty: estimated from the plan'),
+  noData: tr('Enter an amount, such as 500 GB.'),
+  qps: tr('QPS at the peak'),
+  growth: tr('Growth of the data'),
+  qpsGrowth: tr('Growth of the QPS'),
+  survive: tr('Survive the loss of'),
+  none: tr('Nothing'),
+  host: tr('Any one machine'),
+  zone: tr('Any one zone'),
+  region: tr('Any one region'),
+  flashData: tr('Data in TiFlash'),
+  flashHint: tr('For analytics, such as 500 GB'),
+  tooMuch: tr('TiFlash copies a part of the data. Enter at most {data}.'),
+  flashTables: tr('Tables in TiFlash'),
+  tablesHint: tr('Names, separated by commas'),
+  noTable: tr('The plan has no table {name}. It has {names}.'),
+  prices: tr('Prices in USD'),
+  pricesHint: tr('AWS machines at list prices'),
+};
 
 /** TiFlash keeps serving a table when a node fails only with a second replica. */
 const tiflashReplicas = 2;
@@ -179,7 +175,7 @@ function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string,
       value: level,
       choices: {
         ...levels,
-        ...(!Object.hasOwn(levels, level) && { [level]: { en: level, 'zh-cn': level } }),
+        ...(!Object.hasOwn(levels, level) && { [level]: verbatim(level) }),
       },
       changes: (answer) => sets({ 'objectives.survive': quantityText(answer) }),
     },

@@ -3,7 +3,7 @@
 import { hoursOfMonth } from '../../answers/size/machines';
 import type { Order } from '../../answers/size/order';
 import type { Finding } from '../../base/findings/finding';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { printNumber } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
@@ -62,10 +62,10 @@ export interface Attempt {
 export type Search = (wish: Wish) => Steps<Attempt>;
 
 const messages = {
-  USD: { en: '{cost} USD a month', 'zh-cn': '每月 {cost} 美元' },
-  relative: { en: '{cost} points', 'zh-cn': '{cost} 点' },
-  over: { en: 'It costs {cost}, and the budget is {budget}', 'zh-cn': '费用为{cost}，而预算为{budget}' },
-} satisfies Record<string, Template>;
+  USD: tr('{cost} USD a month'),
+  relative: tr('{cost} points'),
+  over: tr('It costs {cost}, and the budget is {budget}'),
+};
 
 export function costMessage(cost: number, unit: Design['costUnit']): Message {
   return message(messages[unit], { cost: printNumber(cost) });

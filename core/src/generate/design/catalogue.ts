@@ -2,7 +2,7 @@
 
 import { hoursOfMonth } from '../../answers/size/machines';
 import { advisedShapes, companionRoles, testShapes } from '../../base/facts/hardware';
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 
 export const roles = ['tikv', 'tidb', 'pd', 'tiflash', ...companionRoles] as const;
@@ -15,15 +15,11 @@ export type Hardware = Pick<
 
 const gib = 1024 ** 3;
 
-export const relativeCosts: Template = {
-  en: 'Costs are relative, not prices. For prices, use --catalogue aws or list your machines in a plan.',
-  'zh-cn': '成本为相对值，不是价格。如需价格，请使用 --catalogue aws，或在规划文件中列出机型。',
-};
+export const relativeCosts = tr(
+  'Costs are relative, not prices. For prices, use --catalogue aws or list your machines in a plan.',
+);
 
-export const costPoints: Template = {
-  en: 'A core, 8 GiB of memory and 250 GB of disk count 1 point each.',
-  'zh-cn': '1 核、8 GiB 内存、250 GB 磁盘各计 1 点。',
-};
+export const costPoints = tr('A core, 8 GiB of memory and 250 GB of disk count 1 point each.');
 
 /** USD a month, or the `costPoints` for a machine without a price. */
 export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMachine): number {

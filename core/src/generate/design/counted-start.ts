@@ -1,6 +1,6 @@
 /** `new` without a number of machines: the search of `design` counts them. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
 import { type Answers, machinesMost, readData, readPlatform, readSurvival, readZones } from '../new/answers';
@@ -13,17 +13,12 @@ import { designNewCluster } from './new-cluster';
 import { readWish } from './wish';
 
 const messages = {
-  machines: {
-    en: 'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan and run `regionwise size`.',
-    'zh-cn':
-      '机器数量将由 QPS 决定。请去掉 --machines，或在规划文件中填写 workload.qps 后运行 `regionwise size`。',
-  },
-  zones: {
-    en: 'On Kubernetes, the QPS decides the number of Pods only in three zones or more. Add --zones 3.',
-    'zh-cn': '在 Kubernetes 上，至少需要三个可用区才能按 QPS 计算 Pod 数量。请加上 --zones 3。',
-  },
-  nothing: { en: 'No cluster is enough. {what}: {reason}', 'zh-cn': '没有满足要求的集群。{what}：{reason}' },
-} satisfies Record<string, Template>;
+  machines: tr(
+    'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan and run `regionwise size`.',
+  ),
+  zones: tr('On Kubernetes, the QPS decides the number of Pods only in three zones or more. Add --zones 3.'),
+  nothing: tr('No cluster is enough. {what}: {reason}'),
+};
 
 /** The files, or what is wrong. Without `flag`, the problem names its flag itself. */
 export type CountedStart =

@@ -3,7 +3,7 @@
 import { speedNotes } from '../../answers/conditions/disk-speed';
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import { durationsOf } from '../../model/capacity/durations';
@@ -38,26 +38,16 @@ import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recomm
 import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
 
 const messages = {
-  noData: {
-    en: 'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, use --innodb-size.',
-    'zh-cn':
-      '数据量未知。请用 --data 500GB 给出，或在规划文件中填写 workload.data。MySQL 中的大小请用 --innodb-size 给出。',
-  },
-  measured: {
-    en: 'observed.storeUsed overrides --{flag}. Remove one of them.',
-    'zh-cn': 'observed.storeUsed 会覆盖 --{flag}，请去掉其中之一。',
-  },
-  nothing: { en: 'No design meets the plan', 'zh-cn': '没有满足规划的方案' },
-  because: {
-    en: 'No design meets the plan. {what}: {reason}.',
-    'zh-cn': '没有满足规划的方案。{what}：{reason}。',
-  },
-  futures: {
-    en: 'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design is the cheapest that reaches {share}.',
-    'zh-cn':
-      '方案够用的概率来自对规划文件和容量公式中取值范围的 {count} 次抽样。推荐方案是概率达到 {share} 的方案中成本最低的。',
-  },
-} satisfies Record<string, Template>;
+  noData: tr(
+    'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, use --innodb-size.',
+  ),
+  measured: tr('observed.storeUsed overrides --{flag}. Remove one of them.'),
+  nothing: tr('No design meets the plan'),
+  because: tr('No design meets the plan. {what}: {reason}.'),
+  futures: tr(
+    'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design is the cheapest that reaches {share}.',
+  ),
+};
 
 export interface Designed {
   readonly result: DesignResult;

@@ -7,7 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { advisedShapes, isCompanion } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
 import { checkEdits } from '../../base/text/edit/checked-edits';
@@ -39,43 +39,24 @@ import { planLines } from './plan-lines';
 import { changed, hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
-  what: { en: 'More nodes for {path}', 'zh-cn': '为 {path} 扩容' },
-  errors: {
-    en: '{path} has errors. Fix them first: regionwise check {path}',
-    'zh-cn': '{path} 中有错误，请先修复：regionwise check {path}',
-  },
-  cannotAdd: { en: 'These files cannot take more nodes', 'zh-cn': '无法在这些文件中添加节点' },
-  stock: {
-    en: 'It takes {count} machines {machine} in all, and {available} are available',
-    'zh-cn': '共需 {count} 台 {machine}，而可用的只有 {available} 台',
-  },
-  site: {
-    en: 'It needs nodes in {zone}, which is not among `sites`',
-    'zh-cn': '需要在 {zone} 扩容，但它不在 `sites` 中',
-  },
-  noPrice: {
-    en: 'The budget cannot be judged: no machine of `catalogue` is like today’s {role}, and `prices` has none for it',
-    'zh-cn': '无法判断预算：`catalogue` 中没有与现有 {role} 相同的机型，`prices` 中也没有其价格',
-  },
-  alike: {
-    en: 'New nodes are like today’s, in today’s zones. Other machines were not tried, and no node was removed.',
-    'zh-cn': '新节点的机型和可用区与现有节点相同。未尝试其他机型，也未缩容任何节点。',
-  },
-  measured: {
-    en: 'The space on disk follows observed.storeUsed and the growth, not workload.data.',
-    'zh-cn': '磁盘占用按 observed.storeUsed 和增长率计算，而不是按 workload.data。',
-  },
-  graceful: {
-    en: 'For TiProxy to move sessions, set graceful-wait-before-shutdown of TiDB to {seconds} or more. The design leaves today’s settings alone.',
-    'zh-cn':
-      '为使 TiProxy 能迁移会话，请将 TiDB 的 graceful-wait-before-shutdown 设为不小于 {seconds}。设计方案不会修改现有配置。',
-  },
-  notShared: { en: '--from does not use `sharing`.', 'zh-cn': '--from 不使用 `sharing`。' },
-  notTaken: {
-    en: 'The new plan does not have {keys} of {path}.',
-    'zh-cn': '新的规划文件未沿用 {path} 中的 {keys}。',
-  },
-} satisfies Record<string, Template>;
+  what: tr('More nodes for {path}'),
+  errors: tr('{path} has errors. Fix them first: regionwise check {path}'),
+  cannotAdd: tr('These files cannot take more nodes'),
+  stock: tr('It takes {count} machines {machine} in all, and {available} are available'),
+  site: tr('It needs nodes in {zone}, which is not among `sites`'),
+  noPrice: tr(
+    'The budget cannot be judged: no machine of `catalogue` is like today’s {role}, and `prices` has none for it',
+  ),
+  alike: tr(
+    'New nodes are like today’s, in today’s zones. Other machines were not tried, and no node was removed.',
+  ),
+  measured: tr('The space on disk follows observed.storeUsed and the growth, not workload.data.'),
+  graceful: tr(
+    'For TiProxy to move sessions, set graceful-wait-before-shutdown of TiDB to {seconds} or more. The design leaves today’s settings alone.',
+  ),
+  notShared: tr('--from does not use `sharing`.'),
+  notTaken: tr('The new plan does not have {keys} of {path}.'),
+};
 
 export interface Today {
   readonly cluster: Cluster;

@@ -5,7 +5,7 @@ import { usualHorizon } from '../../answers/size/count-nodes';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { localized, type Message, message, render, type Template } from '../../base/messages/message';
+import { localized, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { flowText, stringText } from '../../base/text/edit/render';
@@ -21,31 +21,22 @@ import type { PlanChanges } from './plan-lines';
 import { changed, hasPrices, levelOf, type Wish } from './wish';
 
 const messages = {
-  works: {
-    en: 'With {changes}, a design costs {cost}.',
-    'zh-cn': '若{changes}，则有可行方案，成本为 {cost}。',
-  },
-  sound: {
-    en: 'With {changes}, a design without this risk costs {cost}.',
-    'zh-cn': '若{changes}，则有无此风险的方案，成本为 {cost}。',
-  },
-  qps: { en: 'at most {qps} QPS on this cluster', 'zh-cn': '将本集群的 QPS 降到 {qps} 以内' },
-  budget: { en: 'a budget of {usd} USD/month', 'zh-cn': '将预算提高到 {usd} USD/month' },
-  zone: { en: 'three zones in `sites`', 'zh-cn': '在 `sites` 中提供三个可用区' },
-  region: { en: 'three regions in `sites`', 'zh-cn': '在 `sites` 中提供三个地域' },
-  p99: { en: 'a p99 latency of {ms} ms', 'zh-cn': '将 p99 延迟放宽到 {ms} ms' },
-  near: {
-    en: 'the application and the leaders in one zone (`workload.zone: {zone}`)',
-    'zh-cn': '将应用和 leader 放在同一可用区（`workload.zone: {zone}`）',
-  },
-  rto: { en: 'an rto of {seconds} s', 'zh-cn': '将 rto 放宽到 {seconds} s' },
-  restore: { en: '`objectives.restore: {time}`', 'zh-cn': '将 `objectives.restore` 放宽到 {time}' },
-  stock: { en: '{count} machines {machine} available', 'zh-cn': '将 {machine} 的可用台数增加到 {count}' },
-  generic: { en: '`catalogue: generic` and no budget', 'zh-cn': '改用 `catalogue: generic` 且不设预算' },
-  genericAlone: { en: '`catalogue: generic`', 'zh-cn': '改用 `catalogue: generic`' },
-  closeReads: { en: '`replicaRead: closest-replicas`', 'zh-cn': '改用 `replicaRead: closest-replicas`' },
-  level: { en: '`survive: {level}`', 'zh-cn': '改为 `survive: {level}`' },
-} satisfies Record<string, Template>;
+  works: tr('With {changes}, a design costs {cost}.'),
+  sound: tr('With {changes}, a design without this risk costs {cost}.'),
+  qps: tr('at most {qps} QPS on this cluster'),
+  budget: tr('a budget of {usd} USD/month'),
+  zone: tr('three zones in `sites`'),
+  region: tr('three regions in `sites`'),
+  p99: tr('a p99 latency of {ms} ms'),
+  near: tr('the application and the leaders in one zone (`workload.zone: {zone}`)'),
+  rto: tr('an rto of {seconds} s'),
+  restore: tr('`objectives.restore: {time}`'),
+  stock: tr('{count} machines {machine} available'),
+  generic: tr('`catalogue: generic` and no budget'),
+  genericAlone: tr('`catalogue: generic`'),
+  closeReads: tr('`replicaRead: closest-replicas`'),
+  level: tr('`survive: {level}`'),
+};
 
 /** A wish without one of its limits, and the words for the limit that a design found for it needs. */
 interface Loosened {

@@ -4,7 +4,7 @@ import type { Access } from '../../answers/actions/action';
 import { inPod, pdChange } from '../../answers/actions/pd-ctl';
 import { setupLines } from '../../answers/actions/setup';
 import { modelledLatency } from '../../answers/objectives/latency';
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
@@ -16,37 +16,22 @@ import type { Layout } from '../new/layout';
 import type { Wish } from './wish';
 
 const messages = {
-  purpose: {
-    en: 'Keeps the leaders of TiKV and PD in {zone}. Run it once, in this folder, when the cluster is up.',
-    'zh-cn': '将 TiKV 和 PD 的 leader 固定在 {zone}。集群启动后，在此目录中执行一次。',
-  },
-  tiup: {
-    en: 'First set PD to the ADDRESS:PORT of a PD in {zone}.',
-    'zh-cn': '请先将 PD 设为 {zone} 中某个 PD 的 ADDRESS:PORT。',
-  },
-  kubernetes: {
-    en: 'First set PD to the name of a PD Pod in {zone}. `kubectl get pods -n tidb -o wide` shows their Nodes.',
-    'zh-cn':
-      '请先将 PD 设为 {zone} 中某个 PD Pod 的名称。`kubectl get pods -n tidb -o wide` 可查看其所在 Node。',
-  },
-  kept: {
-    en: 'Run {script} to keep the leaders in {zone}, and connect the application to the TiDB servers there.',
-    'zh-cn': '请执行 {script} 将 leader 固定在 {zone}，并让应用连接该可用区的 TiDB。',
-  },
-  far: {
-    en: 'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
-    'zh-cn':
-      '跨地域部署时 p99 约为 {p99}。如果应用只在一个可用区运行，可在 workload.zone 中填写该可用区，将 leader 固定在那里。',
-  },
-  trip: {
-    en: 'Every write waits for another region, at least {trip} (network.region).',
-    'zh-cn': '每次写入都要等待另一个地域，至少 {trip}（network.region）。',
-  },
-  gain: {
-    en: 'The p99 is then about {near}. With leaders in every zone it is about {spread}.',
-    'zh-cn': '此时 p99 约为 {near}；leader 分布在各可用区时约为 {spread}。',
-  },
-} satisfies Record<string, Template>;
+  purpose: tr(
+    'Keeps the leaders of TiKV and PD in {zone}. Run it once, in this folder, when the cluster is up.',
+  ),
+  tiup: tr('First set PD to the ADDRESS:PORT of a PD in {zone}.'),
+  kubernetes: tr(
+    'First set PD to the name of a PD Pod in {zone}. `kubectl get pods -n tidb -o wide` shows their Nodes.',
+  ),
+  kept: tr(
+    'Run {script} to keep the leaders in {zone}, and connect the application to the TiDB servers there.',
+  ),
+  far: tr(
+    'Across regions, the p99 is about {p99}. If the application runs in one zone, name it in workload.zone to keep the leaders there.',
+  ),
+  trip: tr('Every write waits for another region, at least {trip} (network.region).'),
+  gain: tr('The p99 is then about {near}. With leaders in every zone it is about {spread}.'),
+};
 
 const names = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 

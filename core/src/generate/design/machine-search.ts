@@ -3,7 +3,7 @@
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -28,18 +28,12 @@ import { nodesOn } from './sharing';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
-  what: { en: '{role} on {machine}', 'zh-cn': '{role} 使用 {machine}' },
-  small: { en: 'The machine is limited by {resource}', 'zh-cn': '该机型的{resource}不足' },
-  many: { en: 'No number of these machines is enough', 'zh-cn': '该机型无论多少台都不够' },
-  stock: {
-    en: 'It takes at least {count} machines, and {available} are available',
-    'zh-cn': '至少需要 {count} 台，而可用的只有 {available} 台',
-  },
-  cost: {
-    en: 'It takes at least {count} machines, for {cost}',
-    'zh-cn': '至少需要 {count} 台，成本为 {cost}',
-  },
-} satisfies Record<string, Template>;
+  what: tr('{role} on {machine}'),
+  small: tr('The machine is limited by {resource}'),
+  many: tr('No number of these machines is enough'),
+  stock: tr('It takes at least {count} machines, and {available} are available'),
+  cost: tr('It takes at least {count} machines, for {cost}'),
+};
 
 interface Trial {
   readonly hardware: Hardware;

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { podShareOf } from '../../base/facts/pod-share';
 import { atLeast } from '../../base/facts/versions';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
@@ -25,69 +25,44 @@ import { nodesOn } from './sharing';
 import { hasPrices, isForTests, levelOf, type Wish } from './wish';
 
 const messages = {
-  level: {
-    en: '`design` lays out a new cluster that survives a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
-    'zh-cn': '`design` 设计的新集群可承受 host、zone、region 或 rack（仅 TiUP）级别的故障，不支持“{level}”。',
-  },
-  observed: {
-    en: 'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
-    'zh-cn': 'observed.{key} 是在特定节点上测得的。请用 --from 指定其拓扑，或删除此键。',
-  },
-  oldProxy: {
-    en: 'TiProxy needs TiDB v6.5 or later, and the plan has {version}. Raise `version`, or remove `proxy`.',
-    'zh-cn':
-      'TiProxy 需要 TiDB v6.5 及以上版本，而规划文件中为 {version}。请提高 `version`，或删除 `proxy`。',
-  },
-  sharedMonitoring: {
-    en: 'Monitoring shares the machine of a TiDB server. For one of its own, list a machine with `for: [monitoring]`.',
-    'zh-cn': '监控与一个 TiDB 节点共用机器。如需独占，请在 catalogue 中列出带有 `for: [monitoring]` 的机型。',
-  },
-  noMonitoring: {
-    en: 'The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.',
-    'zh-cn': '清单中没有 TidbMonitor。如需监控，请在 catalogue 中列出带有 `for: [monitoring]` 的机型。',
-  },
-  twice: {
-    en: 'The zone {zone} occurs twice. Give each site a zone of its own.',
-    'zh-cn': '可用区 {zone} 出现了两次。请为每个站点使用不同的可用区名称。',
-  },
-  zone: { en: 'A cluster in the zones of `sites`', 'zh-cn': '部署在 `sites` 的可用区中' },
-  region: { en: 'A cluster in the regions of `sites`', 'zh-cn': '部署在 `sites` 的地域中' },
-  few: {
-    en: 'A majority outlives any one {level} only with three of them, and `sites` has {count}',
-    'zh-cn': '至少需要三个 {level} 才能在任一故障后保持多数派，而 `sites` 中只有 {count} 个',
-  },
-  fewForPods: {
-    en: 'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',
-    'zh-cn': '在 Kubernetes 上，`design` 会将 Pod 分布到至少三个可用区，而 `sites` 中只有 {count} 个',
-  },
-  dearer: { en: 'It costs {cost}', 'zh-cn': '成本为 {cost}' },
-  unused: {
-    en: 'The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.',
-    'zh-cn': '设计方案未使用规划文件中的 {keys}：机型和价格取自 `catalogue`。',
-  },
-  tiflash: {
-    en: 'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes.',
-    'zh-cn': '分析查询的负载未知，因此 TiFlash 的核数和节点数未按其计算。',
-  },
-  oneReplica: {
-    en: 'A table with one TiFlash replica loses its columns when a node fails. Its queries then go to TiKV, or fail.',
-    'zh-cn': '只有一个 TiFlash 副本的表在节点故障时列存不可用，其查询将改用 TiKV 或直接失败。',
-  },
-  computePods: {
-    en: 'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
-    'zh-cn':
-      'TiDB Operator 1 没有 Compute Node 专用配置，因此它们位于第二个 TidbCluster 中。请先验证再使用。',
-  },
-  notShared: {
-    en: 'On Kubernetes, the design does not use `sharing`: the scheduler decides which Pods share a Node.',
-    'zh-cn': '在 Kubernetes 上不使用 `sharing`：哪些 Pod 共用 Node 由调度器决定。',
-  },
-  pods: {
-    en: 'Each Pod has a Node of its own, and leaves Kubernetes its share. TiKV requests {cores} cores and {memory}.',
-    'zh-cn':
-      '每个 Pod 独占一个 Node，并已扣除 Kubernetes 的预留资源。TiKV 的 requests 为 {cores} 核、{memory}。',
-  },
-} satisfies Record<string, Template>;
+  level: tr(
+    '`design` lays out a new cluster that survives a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
+  ),
+  observed: tr(
+    'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
+  ),
+  oldProxy: tr(
+    'TiProxy needs TiDB v6.5 or later, and the plan has {version}. Raise `version`, or remove `proxy`.',
+  ),
+  sharedMonitoring: tr(
+    'Monitoring shares the machine of a TiDB server. For one of its own, list a machine with `for: [monitoring]`.',
+  ),
+  noMonitoring: tr('The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.'),
+  twice: tr('The zone {zone} occurs twice. Give each site a zone of its own.'),
+  zone: tr('A cluster in the zones of `sites`'),
+  region: tr('A cluster in the regions of `sites`'),
+  few: tr('A majority outlives any one {level} only with three of them, and `sites` has {count}'),
+  fewForPods: tr(
+    'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',
+  ),
+  dearer: tr('It costs {cost}'),
+  unused: tr('The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.'),
+  tiflash: tr(
+    'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes.',
+  ),
+  oneReplica: tr(
+    'A table with one TiFlash replica loses its columns when a node fails. Its queries then go to TiKV, or fail.',
+  ),
+  computePods: tr(
+    'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
+  ),
+  notShared: tr(
+    'On Kubernetes, the design does not use `sharing`: the scheduler decides which Pods share a Node.',
+  ),
+  pods: tr(
+    'Each Pod has a Node of its own, and leaves Kubernetes its share. TiKV requests {cores} cores and {memory}.',
+  ),
+};
 
 const measuredKeys = [
   'storeUsed',

@@ -1,7 +1,8 @@
 /** What each objective costs: the cheapest design against the cheapest without it. */
 
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Template } from '../../base/messages/message';
+import { formatIn, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { printDuration, printShare } from '../../base/units/print';
 import type { ObjectiveCost } from '../../model/results/design-result';
@@ -12,14 +13,14 @@ import { costIn } from './bill/bill';
 import { changed, levelOf, type Wish } from './wish';
 
 const messages = {
-  survive: { en: 'Surviving a {level}: {price}', 'zh-cn': '承受 {level} 故障：{price}' },
-  p99: { en: 'A p99 of {time}: {price}', 'zh-cn': 'p99 不超过 {time}：{price}' },
-  rto: { en: 'Recovery within {time}: {price}', 'zh-cn': '在 {time} 内恢复：{price}' },
-  restore: { en: 'A restore within {time}: {price}', 'zh-cn': '在 {time} 内恢复快照：{price}' },
-  free: { en: 'no extra cost', 'zh-cn': '无额外成本' },
-  traffic: { en: 'traffic between zones', 'zh-cn': '跨可用区流量' },
-  larger: { en: 'other machines', 'zh-cn': '更换机型' },
-} satisfies Record<string, Template>;
+  survive: tr('Surviving a {level}: {price}'),
+  p99: tr('A p99 of {time}: {price}'),
+  rto: tr('Recovery within {time}: {price}'),
+  restore: tr('A restore within {time}: {price}'),
+  free: tr('no extra cost'),
+  traffic: tr('traffic between zones'),
+  larger: tr('other machines'),
+};
 
 /** One for each objective that the plan names. An objective is left out if no design is found without it. */
 export function* objectiveCosts(wish: Wish, found: Found, search: Search): Steps<ObjectiveCost[]> {
@@ -69,7 +70,7 @@ function costOf(
   const text = format(messages[objective], {
     level: levelOf(wish),
     time: objective === 'survive' ? '' : printDuration(wish.plan.objectives[objective]?.value.mid ?? 0),
-    price: costPerMonth === 0 ? format(messages.free) : parts.join(language === 'en' ? ', ' : '，'),
+    price: costPerMonth === 0 ? format(messages.free) : parts.join(punctuation(language).clause),
   });
   return { objective, nodes, costPerMonth, share, text };
 }

@@ -5,8 +5,8 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
 import type { Finding } from '../../base/findings/finding';
-import { localized, type Message, message, render, type Template } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { localized, type Message, message, render, tr } from '../../base/messages/message';
+import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
@@ -19,42 +19,21 @@ import { flawsOf, unwantedFlaws } from './recommend/grades';
 import type { Wish } from './wish';
 
 const messages = {
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  survives: {
-    en: '{nodes} survive the loss of any one {level}',
-    'zh-cn': '{nodes} 可承受任意 1 个 {level} 故障',
-  },
-  carries: { en: '{nodes} carry the workload', 'zh-cn': '{nodes} 可承载该负载' },
-  add: { en: 'Add {nodes} to meet the plan', 'zh-cn': '增加 {nodes} 即可满足规划' },
-  enough: { en: 'Today’s nodes meet the plan', 'zh-cn': '现有节点已满足规划' },
-  priced: { en: '{headline}, for {cost}', 'zh-cn': '{headline}，{cost}' },
-  summary: { en: '{headline}. The cluster costs {cost}.', 'zh-cn': '{headline}。集群成本：{cost}。' },
-  tight: {
-    en: 'The best design is only {share} likely to last {horizon} months',
-    'zh-cn': '最佳方案够用 {horizon} 个月的概率只有 {share}',
-  },
-  unfit: {
-    en: 'The best design has machines that are not for production',
-    'zh-cn': '最佳方案的机型不适合生产环境',
-  },
-  forTests: {
-    en: 'For tests, not for production: {headline}',
-    'zh-cn': '仅用于测试，不适合生产环境：{headline}',
-  },
-  testMachines: { en: 'A cluster for tests, not for production', 'zh-cn': '测试集群，不适合生产环境' },
-  short: {
-    en: 'It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.',
-    'zh-cn': '够用 {horizon} 个月的概率只有 {share}，主要风险是 {name} {resource}不足。',
-  },
-  noQps: {
-    en: 'The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.',
-    'zh-cn': 'QPS 未知，节点数仅由数据量决定。请用 --qps 或 workload.qps 给出。',
-  },
-  known: {
-    en: 'The topology had warnings before, and still has them. `regionwise check` lists them.',
-    'zh-cn': '拓扑文件原有的警告仍然存在，可用 `regionwise check` 查看。',
-  },
-} satisfies Record<string, Template>;
+  nodes: tr('{count} {name}'),
+  survives: tr('{nodes} survive the loss of any one {level}'),
+  carries: tr('{nodes} carry the workload'),
+  add: tr('Add {nodes} to meet the plan'),
+  enough: tr('Today’s nodes meet the plan'),
+  priced: tr('{headline}, for {cost}'),
+  summary: tr('{headline}. The cluster costs {cost}.'),
+  tight: tr('The best design is only {share} likely to last {horizon} months'),
+  unfit: tr('The best design has machines that are not for production'),
+  forTests: tr('For tests, not for production: {headline}'),
+  testMachines: tr('A cluster for tests, not for production'),
+  short: tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
+  noQps: tr('The QPS is unknown, so only the data decides the counts. Give it with --qps or workload.qps.'),
+  known: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
+};
 
 /** A limit that the design passes and that more nodes do not lift, such as PD's for Regions. */
 export function isAboutLoad({ code }: Finding): boolean {
@@ -84,7 +63,7 @@ export function doubtsOf({ size: { outcome }, cluster, findings }: Found): Messa
   return [
     ...(outcome.status === 'ok'
       ? []
-      : [localized((language) => outcome.headline + (language === 'en' ? '.' : '。'))]),
+      : [localized((language) => outcome.headline + punctuation(language).stop)]),
     ...findings.filter(isAboutLoad).flatMap((finding) => [finding.message, ...largerRegions(cluster.demand)]),
     ...(cluster.demand.subject.workload.knowsQueries ? [] : [message(messages.noQps)]),
     ...(findings.some(({ severity }) => severity === 'warning') ? [message(messages.known)] : []),

@@ -1,6 +1,6 @@
 /** What one PD leader cannot carry, however large its machine is. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { exactly } from '../../base/units/quantity';
 import { isBeyond } from '../../model/capacity/usage';
@@ -9,15 +9,9 @@ import type { Demand } from '../../model/sizing/demand';
 import { regionsMax } from '../../rules/resources/region-heartbeats';
 
 const messages = {
-  timestamps: {
-    en: 'The load needs {use} of the timestamps that one PD leader gives',
-    'zh-cn': '该负载需要的时间戳为单个 PD leader 上限的 {use}',
-  },
-  regionSize: {
-    en: 'With `coprocessor.region-split-size` at {size}, the Regions stay below a million.',
-    'zh-cn': '将 `coprocessor.region-split-size` 设为 {size}，Region 数即可低于一百万。',
-  },
-} satisfies Record<string, Template>;
+  timestamps: tr('The load needs {use} of the timestamps that one PD leader gives'),
+  regionSize: tr('With `coprocessor.region-split-size` at {size}, the Regions stay below a million.'),
+};
 
 /** Bytes. Larger Regions take too long to move to be advised. */
 const regionSizes = [0.25, 0.5, 1, 2, 4, 8].map((gib) => gib * 1024 ** 3);

@@ -1,6 +1,6 @@
 /** What an answer says about the prices of a built-in catalogue. */
 
-import { formatIn, type Message, message, type Template } from '../../base/messages/message';
+import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
 import type { Design, PriceSource } from '../../model/results/design-result';
 import { priceSourceText } from '../../present/summaries/design';
 import { awsInstances, awsOrigins, awsRegion } from './aws';
@@ -8,24 +8,15 @@ import { tikvMibps } from './aws-catalogue';
 import { isOnAws, type Wish } from './wish';
 
 const messages = {
-  instances: { en: 'Instance', 'zh-cn': '实例' },
-  volumes: { en: 'Volume', 'zh-cn': '云盘' },
-  traffic: { en: 'Traffic', 'zh-cn': '流量' },
-  s3: { en: 'S3', 'zh-cn': 'S3 存储' },
-  terms: { en: '{region}, on demand', 'zh-cn': '{region}，按需付费' },
-  left: {
-    en: 'The cost leaves out boot disks, load balancers, EKS, taxes and discounts.',
-    'zh-cn': '费用不含系统盘、负载均衡、EKS、税费和折扣。',
-  },
-  volume: {
-    en: 'In a name, gp3-2t-4k is a volume of 2 TB with 4,000 IOPS. TiKV’s volumes have {mibps} MiB/s.',
-    'zh-cn': 'gp3-2t-4k 表示 2 TB、4,000 IOPS 的云盘。TiKV 的云盘吞吐量请设为 {mibps} MiB/s。',
-  },
-  local: {
-    en: 'An instance loses the data on its local disk when it is stopped.',
-    'zh-cn': '实例停止后，本地盘上的数据会丢失。',
-  },
-} satisfies Record<string, Template>;
+  instances: tr('Instance'),
+  volumes: tr('Volume'),
+  traffic: tr('Traffic'),
+  s3: trAs('storage', 'S3'),
+  terms: tr('{region}, on demand'),
+  left: tr('The cost leaves out boot disks, load balancers, EKS, taxes and discounts.'),
+  volume: tr('In a name, gp3-2t-4k is a volume of 2 TB with 4,000 IOPS. TiKV’s volumes have {mibps} MiB/s.'),
+  local: tr('An instance loses the data on its local disk when it is stopped.'),
+};
 
 /** The source, terms and date of each kind of price that the user did not give. */
 export function priceSourcesOf(wish: Wish): PriceSource[] {

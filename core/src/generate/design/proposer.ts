@@ -4,7 +4,7 @@ import { modelledLatency } from '../../answers/objectives/latency';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { localized, type Message, message, type Template } from '../../base/messages/message';
+import { localized, type Message, message, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { mapInSteps, type Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
@@ -23,19 +23,16 @@ import { cheapestTogether, Offers } from './recommend/offers';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
-  host: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
-  rack: { en: '{replicas} replicas in {places} racks', 'zh-cn': '{places} 个机架、{replicas} 副本' },
-  zone: { en: '{replicas} replicas in {places} zones', 'zh-cn': '{places} 个可用区、{replicas} 副本' },
-  region: { en: '{replicas} replicas in {places} regions', 'zh-cn': '{places} 个地域、{replicas} 副本' },
-  pdShared: { en: '{what}, PD beside TiDB', 'zh-cn': '{what}，PD 与 TiDB 混部' },
-  s3: { en: '{what}, TiFlash on S3', 'zh-cn': '{what}，TiFlash 存算分离' },
-  coupled: { en: '{what}, TiFlash on its own disks', 'zh-cn': '{what}，TiFlash 存算一体' },
-  noMachine: {
-    en: 'No machine of the catalogue will do for {role}',
-    'zh-cn': 'catalogue 中没有适合 {role} 的机型',
-  },
-  stock: { en: 'Too few machines are available for {role}', 'zh-cn': '{role} 可用的机器数量不足' },
-} satisfies Record<string, Template>;
+  host: tr('{replicas} replicas'),
+  rack: tr('{replicas} replicas in {places} racks'),
+  zone: tr('{replicas} replicas in {places} zones'),
+  region: tr('{replicas} replicas in {places} regions'),
+  pdShared: tr('{what}, PD beside TiDB'),
+  s3: tr('{what}, TiFlash on S3'),
+  coupled: tr('{what}, TiFlash on its own disks'),
+  noMachine: tr('No machine of the catalogue will do for {role}'),
+  stock: tr('Too few machines are available for {role}'),
+};
 
 export interface Proposal {
   readonly candidate: Candidate;

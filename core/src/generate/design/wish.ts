@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { doubleQuoted } from '../../base/text/edit/render';
 import { parseFile } from '../../base/text/parse';
@@ -78,24 +78,14 @@ export interface Wish {
 }
 
 const messages = {
-  located: { en: '{where}: {problem}', 'zh-cn': '{where}：{problem}' },
-  topology: {
-    en: '{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}',
-    'zh-cn': '{path} 不是规划文件。如需为此集群扩容：regionwise design PLAN --from {path}',
-  },
-  twoSizes: {
-    en: '--{size} and --{second} both give the amount of data. Leave out one of them.',
-    'zh-cn': '--{size} 和 --{second} 都用于给出数据量，请去掉其中之一。',
-  },
-  rto: {
-    en: 'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or survive a host.',
-    'zh-cn': '不承受任何故障的集群无法按时恢复。请删除 objectives.rto，或改为承受 host 故障。',
-  },
-  budget: {
-    en: 'A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.',
-    'zh-cn': '预算需要价格。请写为 `catalogue: aws`，或在其中列出机型及其价格。',
-  },
-} satisfies Record<string, Template>;
+  located: tr('{where}: {problem}'),
+  topology: tr('{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}'),
+  twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
+  rto: tr(
+    'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or survive a host.',
+  ),
+  budget: tr('A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.'),
+};
 
 /** Refuses a plan or a flag with an error: a design for half of a plan would be for another cluster. */
 export function readWish(file: InputFile | undefined, options: DesignOptions): Result<Wish> {

@@ -1,6 +1,6 @@
 /** The questions that lead from a workload to a plan for `design`. */
 
-import type { Message } from '../../base/messages/message';
+import { type Message, tr } from '../../base/messages/message';
 import { quantityText } from '../../input/formats/plan/edit';
 import { firstPlanError } from '../../input/formats/plan/first-error';
 import { readData, readPlatform } from '../new/answers';
@@ -37,11 +37,7 @@ const dataRow: Row = {
   ...questions.data({}),
   choices: [
     ...questions.data({}).choices,
-    choice(
-      'machines',
-      { en: 'I know the number of machines', 'zh-cn': '我已确定机器数量' },
-      { en: 'lay the cluster out on them', 'zh-cn': '直接在这些机器上布置集群' },
-    ),
+    choice('machines', tr('I know the number of machines'), tr('lay the cluster out on them')),
   ],
   changes: (answer) => ({ 'workload.data': quantityText(answer) }),
   problem: (answer) => problemOf(readData(answer)),
@@ -56,7 +52,7 @@ const rows: readonly Row[] = [
   },
   {
     ...growthQuestion,
-    title: { en: 'How fast do the data and the QPS grow?', 'zh-cn': '数据量和 QPS 增长多快？' },
+    title: tr('How fast do the data and the QPS grow?'),
     changes: (answer) => {
       const growth = growthText(answer);
       return { 'workload.growth': growth, 'workload.qpsGrowth': growth };
@@ -66,17 +62,9 @@ const rows: readonly Row[] = [
     id: 'objectives.survive',
     title: questions.survive({}).title,
     choices: [
-      choice('host', { en: 'Any one machine', 'zh-cn': '任意 1 台机器' }),
-      choice(
-        'zone',
-        { en: 'Any one zone', 'zh-cn': '任意 1 个可用区' },
-        { en: 'takes three zones', 'zh-cn': '需要三个可用区' },
-      ),
-      choice(
-        'region',
-        { en: 'Any one region', 'zh-cn': '任意 1 个地域' },
-        { en: 'takes three regions', 'zh-cn': '需要三个地域' },
-      ),
+      choice('host', tr('Any one machine')),
+      choice('zone', tr('Any one zone'), tr('takes three zones')),
+      choice('region', tr('Any one region'), tr('takes three regions')),
     ],
     suggested: 'zone',
     changes: (answer) => ({ 'objectives.survive': quantityText(answer) }),

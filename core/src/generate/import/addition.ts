@@ -1,6 +1,6 @@
 /** A second import: adds new output to the files of an earlier one, and keeps what the user has written in them. */
 
-import { type Message, message, render, type Template } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
 import { asScalar, find } from '../../base/text/tree/walk';
@@ -17,27 +17,18 @@ import { type Imported, type ImportOptions, importFiles } from './import';
 import { withoutOutdatedNotes, withShownOf } from './renewed-comments';
 
 const messages = {
-  notImported: {
-    en: '{path} was not written by an import, so nothing is added to it. Import into another folder.',
-    'zh-cn': '{path} 不是由导入生成的，因此不会向其补充内容。请导入到其他目录。',
-  },
-  otherCluster: {
-    en: 'The output names none of the nodes in {path}, so it is of another cluster. Import it into another folder.',
-    'zh-cn': '输出中没有 {path} 的任何节点，应属于另一个集群。请导入到其他目录。',
-  },
-  notYaml: {
-    en: 'Nothing can be added to {path}, because it is not valid YAML. Fix its errors and import again.',
-    'zh-cn': '{path} 不是合法的 YAML，无法补充内容。请修复其中的错误后重新导入。',
-  },
-  kept: {
-    en: '{path}:{line} keeps its value. The output has {key}: {value}.',
-    'zh-cn': '{path}:{line} 保留了原值。输出中为 {key}: {value}。',
-  },
-  keptMore: {
-    en: '{path} keeps {count} more values that differ from the output.',
-    'zh-cn': '{path} 还保留了 {count} 个与输出不同的值。',
-  },
-} satisfies Record<string, Template>;
+  notImported: tr(
+    '{path} was not written by an import, so nothing is added to it. Import into another folder.',
+  ),
+  otherCluster: tr(
+    'The output names none of the nodes in {path}, so it is of another cluster. Import it into another folder.',
+  ),
+  notYaml: tr(
+    'Nothing can be added to {path}, because it is not valid YAML. Fix its errors and import again.',
+  ),
+  kept: tr('{path}:{line} keeps its value. The output has {key}: {value}.'),
+  keptMore: tr('{path} keeps {count} more values that differ from the output.'),
+};
 
 const keptNamedMost = 5;
 const importMark = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;

@@ -1,5 +1,6 @@
 /** The files of an earlier import, read back as what its sources said. */
 
+import { tr } from '../../base/messages/message';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan, Table } from '../../input/formats/plan/plan';
@@ -94,7 +95,7 @@ function restOf(cluster: Cluster | undefined, plan: Plan | undefined): Inventory
     'hardware.tikv.cpu': hosts.some((one) => one?.cpu !== undefined),
     'workload.qps': (plan?.workload.qps ?? plan?.observed.qps) !== undefined,
   };
-  const source = { template: { en: '', 'zh-cn': '' }, args: {} };
+  const source = { template: tr(''), args: {} };
   return {
     ...(version && { version: version.value }),
     tables: plan?.workload.tables.flatMap(tableOf) ?? [],

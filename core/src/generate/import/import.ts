@@ -7,7 +7,8 @@ import {
   type Message,
   message,
   render,
-  type Template,
+  tr,
+  translate,
 } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
@@ -32,36 +33,23 @@ import { tiupFile } from './tiup-file';
 import { hotKeyWarnings } from './workload';
 
 const messages = {
-  unknown: {
-    en: '{path} is of no known kind. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, and CREATE TABLE.',
-    'zh-cn':
-      '无法识别 {path}。`import` 可读取 tiup cluster display、pd-ctl、kubectl get（Pod 与 Node）、information_schema 表的输出，以及 CREATE TABLE 语句。',
-  },
-  located: { en: '{where}: {problem}', 'zh-cn': '{where}：{problem}' },
-  nothing: {
-    en: 'There is no node and no table in {sources}. Add the output of `tiup cluster display`, `pd-ctl store` or `kubectl get pods -o wide`.',
-    'zh-cn':
-      '{sources} 中没有节点，也没有表。请加上 `tiup cluster display`、`pd-ctl store` 或 `kubectl get pods -o wide` 的输出。',
-  },
-  several: {
-    en: 'The files are of different clusters: {names}. Import one at a time.',
-    'zh-cn': '这些文件属于不同的集群：{names}。请逐个导入。',
-  },
-  twice: {
-    en: 'There are several dumps for {path}. The first is used.',
-    'zh-cn': '{path} 有多份转储，仅使用第一份。',
-  },
-  down: {
-    en: 'These nodes are down, and every answer counts them as down: {nodes}.',
-    'zh-cn': '以下节点已宕机，所有分析均按其不可用计算：{nodes}。',
-  },
-  count: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  table: { en: '1 table', 'zh-cn': '1 张表' },
-  tables: { en: '{count} tables', 'zh-cn': '{count} 张表' },
-  found: { en: 'Imported {what}', 'zh-cn': '已导入 {what}' },
-  nodes: { en: 'Imported {count} nodes', 'zh-cn': '已导入 {count} 个节点' },
-  measured: { en: 'Imported {count} measured values', 'zh-cn': '已导入 {count} 个实测值' },
-} satisfies Record<string, Template>;
+  unknown: tr(
+    '{path} is of no known kind. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, and CREATE TABLE.',
+  ),
+  located: tr('{where}: {problem}'),
+  nothing: tr(
+    'There is no node and no table in {sources}. Add the output of `tiup cluster display`, `pd-ctl store` or `kubectl get pods -o wide`.',
+  ),
+  several: tr('The files are of different clusters: {names}. Import one at a time.'),
+  twice: tr('There are several dumps for {path}. The first is used.'),
+  down: tr('These nodes are down, and every answer counts them as down: {nodes}.'),
+  count: tr('{count} {name}'),
+  table: tr('1 table'),
+  tables: tr('{count} tables'),
+  found: tr('Imported {what}'),
+  nodes: tr('Imported {count} nodes'),
+  measured: tr('Imported {count} measured values'),
+};
 
 export interface ImportOptions {
   readonly language: Language;
@@ -216,8 +204,8 @@ function resultOf(
     tables: tables.map(({ countedBy: _, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
     missing: missingIn(found).map(({ what: lacks, how, command }) => ({
-      what: lacks[language],
-      how: how[language],
+      what: translate(lacks, language),
+      how: translate(how, language),
       command,
     })),
     warnings: warnings.map((one) => render(one, language)),

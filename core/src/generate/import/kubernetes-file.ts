@@ -1,7 +1,7 @@
 /** The TidbClusters of imported Pods. */
 
 import { groupBy } from '../../base/collections/maps';
-import type { Language, Template } from '../../base/messages/message';
+import { type Language, tr, translate } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
 import { podNames, podsAnnotation } from '../../input/formats/operator/pod-names';
 import type { ImportedNode, PodOwner } from '../../input/import/inventory';
@@ -11,10 +11,9 @@ import { ownerName } from './pods';
 import { replicationOf } from './replication';
 import { shownLines, stateComments } from './shown-comments';
 
-const about: Template = {
-  en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings: do not apply it.',
-  'zh-cn': '由 Regionwise 导入，仅用于分析集群。其中缺少大部分配置：请勿 apply。',
-};
+const about = tr(
+  'Imported by Regionwise, to ask about the cluster. It lacks most settings: do not apply it.',
+);
 
 const components = ['pd', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc', 'pump'] as const;
 
@@ -38,7 +37,7 @@ export function kubernetesFile(found: Found, language: Language): string {
     .filter((pods) => pods !== base.pods)
     .map((pods) => ({ ...(pods[0].owner ?? first), pods }));
   return [
-    commentLine(about[language]),
+    commentLine(translate(about, language)),
     ...shownLines(found, language),
     ...documentLines(found, base),
     ...parts.flatMap((part) => ['---', ...documentLines(found, part, base)]),

@@ -1,7 +1,7 @@
 /** What the imported files do not say, and how to get it. */
 
 import type { Role } from '../../base/facts/roles';
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import { factSources } from '../../model/description/facts';
 import { type Found, isGone } from './merge';
 import { missingPolicies } from './policies-file';
@@ -15,60 +15,54 @@ export interface Missing {
 }
 
 const importing = (command: string): Omit<Missing, 'what'> => ({
-  how: { en: `Import the output of \`${command}\` too.`, 'zh-cn': `请一并导入 \`${command}\` 的输出。` },
+  how: tr('Import the output of `{command}` too.', { command }),
   command,
 });
 const view = (name: string) => importing(`SELECT * FROM information_schema.${name}`);
 
 const all = {
   nodes: {
-    what: { en: 'The nodes of a cluster', 'zh-cn': '集群的节点' },
-    how: {
-      en: '`regionwise design` finds a cluster for the plan.',
-      'zh-cn': '可用 `regionwise design` 为此规划设计集群。',
-    },
+    what: tr('The nodes of a cluster'),
+    how: tr('`regionwise design` finds a cluster for the plan.'),
     command: 'regionwise design topology.plan.yaml',
   },
   servers: {
-    what: { en: 'The PD members or the TiDB servers', 'zh-cn': 'PD 成员或 TiDB server' },
+    what: tr('The PD members or the TiDB servers'),
     ...view('cluster_info'),
   },
-  version: { what: { en: 'The version of TiDB', 'zh-cn': 'TiDB 的版本' }, ...view('cluster_info') },
+  version: { what: tr('The version of TiDB'), ...view('cluster_info') },
   machines: {
-    what: { en: 'The Nodes that the Pods run on', 'zh-cn': 'Pod 所在的 Node' },
+    what: tr('The Nodes that the Pods run on'),
     ...importing('kubectl get pods -o wide'),
   },
   zones: {
-    what: { en: 'The zones of the Nodes', 'zh-cn': 'Node 所在的可用区' },
+    what: tr('The zones of the Nodes'),
     ...importing('kubectl get nodes --show-labels'),
   },
   stores: {
-    what: { en: 'The labels, state and fill of the stores', 'zh-cn': 'store 的标签、状态与磁盘使用情况' },
+    what: tr('The labels, state and fill of the stores'),
     ...importing('pd-ctl store'),
   },
   config: {
-    what: { en: 'PD’s location-labels and max-replicas', 'zh-cn': 'PD 的 location-labels 与 max-replicas' },
+    what: tr('PD’s location-labels and max-replicas'),
     ...importing('pd-ctl config show all'),
   },
   rules: {
-    what: { en: 'The placement rules that give TiFlash its Regions', 'zh-cn': 'TiFlash 副本对应的放置规则' },
+    what: tr('The placement rules that give TiFlash its Regions'),
     ...importing(factSources.rules),
   },
   hardware: {
-    what: { en: 'The cores and memory of the machines', 'zh-cn': '机器的核数与内存' },
+    what: tr('The cores and memory of the machines'),
     ...view('cluster_hardware'),
   },
-  sizes: { what: { en: 'The rows and sizes of the tables', 'zh-cn': '表的行数与大小' }, ...view('tables') },
+  sizes: { what: tr('The rows and sizes of the tables'), ...view('tables') },
   keys: {
-    what: { en: 'The keys and indexes of the tables', 'zh-cn': '表的主键与索引' },
+    what: tr('The keys and indexes of the tables'),
     ...importing('mysqldump --no-data'),
   },
   queries: {
-    what: { en: 'The QPS and the growth', 'zh-cn': 'QPS 与数据增长' },
-    how: {
-      en: 'Set workload.qps and workload.growth in the plan.',
-      'zh-cn': '请在规划文件中填写 workload.qps 和 workload.growth。',
-    },
+    what: tr('The QPS and the growth'),
+    how: tr('Set workload.qps and workload.growth in the plan.'),
     command: 'regionwise import --prometheus http://PROMETHEUS:9090 --output . --update',
   },
 } satisfies Record<string, Missing>;

@@ -1,7 +1,7 @@
 /** The plan of an imported cluster: its version, workload, measurements and machines. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Language, render, type Template } from '../../base/messages/message';
+import { type Language, render, tr, translate } from '../../base/messages/message';
 import { type EditValue, flowText, stringText } from '../../base/text/edit/render';
 import type { ImportedNode, Measurement } from '../../input/import/inventory';
 import { commentLine } from './comment';
@@ -10,12 +10,9 @@ import { machineOf } from './shares';
 import { workloadLines } from './workload';
 
 const messages = {
-  about: {
-    en: 'Imported by Regionwise. Add what is missing, such as objectives: { survive: zone }.',
-    'zh-cn': '由 Regionwise 导入。请补充缺少的内容，例如 objectives: { survive: zone }。',
-  },
-  source: { en: 'From {sources}', 'zh-cn': '来源：{sources}' },
-} satisfies Record<string, Template>;
+  about: tr('Imported by Regionwise. Add what is missing, such as objectives: { survive: zone }.'),
+  source: tr('From {sources}'),
+};
 
 /** The value of a key with the comment beside it. */
 function measuredText({ value, source }: Measurement, language: Language): string {
@@ -24,7 +21,7 @@ function measuredText({ value, source }: Measurement, language: Language): strin
 
 /** `sources`: the files or addresses that were read, and the day. */
 export function planFile(found: Found, sources: string, language: Language): string {
-  const from = commentLine(messages.source[language].replace('{sources}', () => sources));
+  const from = commentLine(translate(messages.source, language).replace('{sources}', () => sources));
   const { roles, hosts } = hardwareOf(found);
   const rows = [
     ...found.measured.map((one) => ({ path: one.key.split('.'), text: measuredText(one, language) })),
@@ -41,7 +38,7 @@ export function planFile(found: Found, sources: string, language: Language): str
     0,
   );
   return [
-    commentLine(messages.about[language]),
+    commentLine(translate(messages.about, language)),
     ...(found.version === undefined ? [] : [`version: ${stringText(found.version)} ${from}`]),
     ...(workload.length === 0 && tables.length > 0 ? [`workload: ${from}`] : workload),
     ...tables,

@@ -1,7 +1,7 @@
 /** Which Pod each source means, and the TidbCluster that it belongs to. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import {
   mayBeSamePod,
   type PodAddress,
@@ -12,12 +12,10 @@ import type { ImportedNode, Inventory, PodOwner } from '../../input/import/inven
 import { messages as pasted } from '../../input/import/terminal/messages';
 
 const messages = {
-  whichPod: {
-    en: 'Several namespaces have a Pod {pods}, and its list names none. Its Node and state are left out. List the Pods with `kubectl get pods -o wide -A`.',
-    'zh-cn':
-      '多个命名空间中都有 Pod {pods}，而其列表未注明命名空间，因此忽略了它的 Node 和状态。请用 `kubectl get pods -o wide -A` 列出 Pod。',
-  },
-} satisfies Record<string, Template>;
+  whichPod: tr(
+    'Several namespaces have a Pod {pods}, and its list names none. Its Node and state are left out. List the Pods with `kubectl get pods -o wide -A`.',
+  ),
+};
 
 /** One source's account of a node. */
 interface Sighting {

@@ -1,23 +1,17 @@
 /** The placement policies of an imported schema, as a SQL file that the answers read beside the topology. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { filled, formatIn, type Language, tr } from '../../base/messages/message';
 import type { ImportedDump } from '../../input/import/inventory';
 import type { Schema } from '../../input/import/schema/schema';
 
 export const policiesPath = 'policies.sql';
 
 const messages = {
-  about: {
-    en: 'Imported by Regionwise: the placement policies, and the tables that have them.',
-    'zh-cn': '由 Regionwise 导入：放置策略及使用这些策略的表。',
-  },
-  undefined: {
-    en: 'No file defines {name}. Add its statement here, from the output of: {command}',
-    'zh-cn': '没有文件定义 {name}。请将以下命令输出的语句添加到此处：{command}',
-  },
-  what: { en: 'The definition of the placement policy {names}', 'zh-cn': '放置策略 {names} 的定义' },
-  how: { en: 'Import the output of `{command}` too.', 'zh-cn': '请一并导入 `{command}` 的输出。' },
-} satisfies Record<string, Template>;
+  about: tr('Imported by Regionwise: the placement policies, and the tables that have them.'),
+  undefined: tr('No file defines {name}. Add its statement here, from the output of: {command}'),
+  what: tr('The definition of the placement policy {names}'),
+  how: tr('Import the output of `{command}` too.'),
+};
 
 const quoted = (name: string) => `\`${name.replaceAll('`', '``')}\``;
 
@@ -42,11 +36,7 @@ export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) 
   const names = undefinedPolicies(schema);
   if (names.length === 0 || dumps.some(({ kind }) => kind === 'rules')) return [];
   const args = { names: names.join(', '), command: names.map(showPolicy).join(' ') };
-  const filled = (template: Template): Template => ({
-    en: formatIn('en')(template, args),
-    'zh-cn': formatIn('zh-cn')(template, args),
-  });
-  return [{ what: filled(messages.what), how: filled(messages.how), command: args.command }];
+  return [{ what: filled(messages.what, args), how: filled(messages.how, args), command: args.command }];
 }
 
 /** No file where the schema has no placement. */

@@ -1,17 +1,16 @@
 /** The comments that keep what the sources showed, and what they did not. `input/formats/shown.ts` reads them. */
 
 import { groupBy } from '../../base/collections/maps';
-import type { Language, Template } from '../../base/messages/message';
+import { type Language, tr, translate } from '../../base/messages/message';
 import { isWorse, stateOfWord, type Unseen, unseenWords } from '../../input/cluster/shown';
 import type { ImportedNode } from '../../input/import/inventory';
 import { commentLine } from './comment';
 import { type Found, isGone } from './merge';
 import { hasSetting } from './replication';
 
-const about: Template = {
-  en: 'The import could not see these. Each is unknown until this file or a dump in the folder state gives it.',
-  'zh-cn': '导入时无法获知以下内容。在此文件或 state 目录下的转储给出之前，它们均视为未知。',
-};
+const about = tr(
+  'The import could not see these. Each is unknown until this file or a dump in the folder state gives it.',
+);
 
 /** What no source gives, and a topology would leave to a default. */
 export function unseenIn(found: Found): Unseen[] {
@@ -46,7 +45,7 @@ export function shownLines(found: Found, language: Language): string[] {
   return [
     ...(unseen.length === 0
       ? []
-      : [commentLine(about[language]), `# regionwise: unknown=${unseen.join(',')}`]),
+      : [commentLine(translate(about, language)), `# regionwise: unknown=${unseen.join(',')}`]),
     ...(seen.length === 0 ? [] : [`# regionwise: seen-states=${seen.join(',')}`]),
     ...(leader === undefined ? [] : [`# regionwise: pd-leader=${leader.address}`]),
   ];

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
-import type { Language, Template } from '../../base/messages/message';
+import { type Language, tr, translate } from '../../base/messages/message';
 import { type EditValue, flowText, pairLines, stringText } from '../../base/text/edit/render';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
 import { serverSections } from '../../input/schemas/tiup/topology';
@@ -14,10 +14,9 @@ import { shownLines, stateComments } from './shown-comments';
 import { withValidDirectories } from './tiup-directories';
 import { writtenPorts } from './tiup-ports';
 
-const about: Template = {
-  en: 'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
-  'zh-cn': '由 Regionwise 导入，仅用于分析集群。其中缺少大部分配置，部分端口可能是推测的：请勿用于部署。',
-};
+const about = tr(
+  'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
+);
 
 const sectionNames: readonly (readonly [Role, string])[] = [
   ['pd', 'pd_servers'],
@@ -57,7 +56,7 @@ export function tiupFile(found: Found, language: Language): string {
     ];
   });
   return [
-    commentLine(about[language]),
+    commentLine(translate(about, language)),
     // TiUP allows no other characters in a name.
     ...(/^[\w.-]+$/.test(found.name ?? '') ? [`# regionwise: name=${found.name}`] : []),
     ...shownLines(found, language),

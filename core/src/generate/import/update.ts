@@ -1,6 +1,6 @@
 /** `import --update`: new measurements in a plan that exists. */
 
-import { type Message, message } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { applyEdits, setPath } from '../../base/text/edit/edit';
 import { parseFile } from '../../base/text/parse';
 import type { Pair, YamlNode } from '../../base/text/tree/node';
@@ -15,14 +15,10 @@ export interface PlanUpdate {
 }
 
 const messages = {
-  notYaml: {
-    en: '{path} is not a plan in valid YAML, so it was not updated. Run regionwise check on it.',
-    'zh-cn': '{path} 不是合法的 YAML 规划文件，因此未更新。请先对它运行 regionwise check。',
-  },
-  kept: {
-    en: '{key} was not set to {value}, because the plan has its own {own}. Delete that to use the measured value.',
-    'zh-cn': '未将 {key} 设为 {value}，因为规划文件中已有自行填写的 {own}。删除它即可改用实测值。',
-  },
+  notYaml: tr('{path} is not a plan in valid YAML, so it was not updated. Run regionwise check on it.'),
+  kept: tr(
+    '{key} was not set to {value}, because the plan has its own {own}. Delete that to use the measured value.',
+  ),
 };
 
 /** The comment by which a measured value is known, in either language. */

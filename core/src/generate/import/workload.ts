@@ -2,7 +2,15 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, type Message, message, type Template } from '../../base/messages/message';
+import {
+  formatIn,
+  type Language,
+  type Message,
+  message,
+  type Template,
+  tr,
+  trAs,
+} from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -13,47 +21,25 @@ import { indexEntryBytes, isClustered, type TableKey } from '../../model/sizing/
 import { shardsOf } from '../../model/sizing/tables/hot-table';
 
 const messages = {
-  innodb: {
-    en: 'DATA_LENGTH + INDEX_LENGTH of all tables. InnoDB’s pages are partly empty, so the answers give a range.',
-    'zh-cn': '所有表的 DATA_LENGTH + INDEX_LENGTH。InnoDB 的页并未填满，因此结果是一个范围。',
-  },
-  estimated: {
-    en: 'Estimated from information_schema.TABLES, with an assumed size of the keys in TiKV.',
-    'zh-cn': '根据 information_schema.TABLES 估算，TiKV 中 key 的大小为假设值。',
-  },
-  unsized: {
-    en: 'Tables without a size are not in this sum: {count}.',
-    'zh-cn': '有 {count} 张表没有大小信息，未计入此合计。',
-  },
-  noSize: {
-    en: 'The size is unknown. Add one of data, innodbSize, exportSize and sizeOnDisk here.',
-    'zh-cn': '数据量未知。请在此填写 data、innodbSize、exportSize 或 sizeOnDisk 之一。',
-  },
-  largest: {
-    en: 'The {listed} largest of {count} tables. The size above is of all of them.',
-    'zh-cn': '共 {count} 张表，此处列出最大的 {listed} 张。上面的数据量包含全部表。',
-  },
-  first: {
-    en: 'The first {listed} of {count} tables.',
-    'zh-cn': '共 {count} 张表，此处列出前 {listed} 张。',
-  },
-  more: { en: '{names} and {count} more', 'zh-cn': '{names} 及另外 {count} 张表' },
-  autoIncrement: {
-    en: 'Inserts into {tables} go to one Region of each table or partition, because the key is AUTO_INCREMENT. AUTO_RANDOM spreads them.',
-    'zh-cn':
-      '{tables} 的主键为 AUTO_INCREMENT，插入集中在每张表或每个分区的一个 Region。可用 AUTO_RANDOM 打散。',
-  },
-  sequential: {
-    en: 'Inserts into {tables} likely go to one Region of each table or partition, because the key starts with a time or a sequence. Put another column first.',
-    'zh-cn':
-      '{tables} 的主键以时间或序列开头，插入很可能集中在每张表或每个分区的一个 Region。请将其他列放在主键首位。',
-  },
-  rowId: {
-    en: 'Inserts into {tables} go to one Region of each table or partition, because rows without a clustered primary key get rising IDs. SHARD_ROW_ID_BITS spreads them.',
-    'zh-cn':
-      '{tables} 没有聚簇主键，隐式 _tidb_rowid 递增，插入集中在每张表或每个分区的一个 Region。可用 SHARD_ROW_ID_BITS 打散。',
-  },
-} satisfies Record<string, Template>;
+  innodb: tr(
+    'DATA_LENGTH + INDEX_LENGTH of all tables. InnoDB’s pages are partly empty, so the answers give a range.',
+  ),
+  estimated: tr('Estimated from information_schema.TABLES, with an assumed size of the keys in TiKV.'),
+  unsized: tr('Tables without a size are not in this sum: {count}.'),
+  noSize: tr('The size is unknown. Add one of data, innodbSize, exportSize and sizeOnDisk here.'),
+  largest: tr('The {listed} largest of {count} tables. The size above is of all of them.'),
+  first: tr('The first {listed} of {count} tables.'),
+  more: trAs('tables', '{names} and {count} more'),
+  autoIncrement: tr(
+    'Inserts into {tables} go to one Region of each table or partition, because the key is AUTO_INCREMENT. AUTO_RANDOM spreads them.',
+  ),
+  sequential: tr(
+    'Inserts into {tables} likely go to one Region of each table or partition, because the key starts with a time or a sequence. Put another column first.',
+  ),
+  rowId: tr(
+    'Inserts into {tables} go to one Region of each table or partition, because rows without a clustered primary key get rising IDs. SHARD_ROW_ID_BITS spreads them.',
+  ),
+};
 
 /** `design` reads the plan again for each cluster that it tries, and small tables change little. */
 const mostListed = 500;

@@ -1,6 +1,6 @@
 /** Answers to the questions about a new cluster, read one by one. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { isNameFor } from '../../workspace/names';
@@ -14,36 +14,21 @@ export const machinesMost = 300;
 const zonesMost = 9;
 
 const messages = {
-  platform: { en: 'Answer tiup or kubernetes.', 'zh-cn': '请回答 tiup 或 kubernetes。' },
-  survive: { en: 'Answer zone, machine or nothing.', 'zh-cn': '请回答 zone、machine 或 nothing。' },
-  number: {
-    en: '“{text}” is not a number from 1 to {most}.',
-    'zh-cn': '“{text}”不是 1 到 {most} 的整数。',
-  },
-  address: { en: '“{text}” is not an address of a machine.', 'zh-cn': '“{text}”不是机器地址。' },
-  zone: {
-    en: '“{text}” is not a name for a zone: use letters, digits, “-”, “_” and “.”.',
-    'zh-cn': '“{text}”不能用作可用区名称：只能使用字母、数字、“-”、“_”和“.”。',
-  },
-  twice: { en: '{text} occurs twice.', 'zh-cn': '{text} 出现了两次。' },
-  moreZones: {
-    en: '{machines} machines cannot be in {zones} zones.',
-    'zh-cn': '{machines} 台机器无法分布在 {zones} 个可用区。',
-  },
-  fewZones: {
-    en: 'To lose a zone and keep serving takes three zones: of two, one always holds two of the three copies. With {zones} the cluster can survive the loss of a machine.',
-    'zh-cn':
-      '要在失去一个可用区后继续服务，需要三个可用区：只有两个时，必有一个持有三个副本中的两个。{zones} 个可用区的集群可承受单台机器故障。',
-  },
-  fewMachines: {
-    en: 'To lose a machine and keep serving takes three machines. With {machines} the cluster is good to try things out.',
-    'zh-cn': '要在失去一台机器后继续服务，需要三台机器。{machines} 台机器的集群适合试用。',
-  },
-  data: {
-    en: '“{text}” is not an amount of data. Write it like 500 GB.',
-    'zh-cn': '“{text}”不是数据量。请写成 500 GB 的形式。',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  platform: tr('Answer tiup or kubernetes.'),
+  survive: tr('Answer zone, machine or nothing.'),
+  number: tr('“{text}” is not a number from 1 to {most}.'),
+  address: tr('“{text}” is not an address of a machine.'),
+  zone: tr('“{text}” is not a name for a zone: use letters, digits, “-”, “_” and “.”.'),
+  twice: tr('{text} occurs twice.'),
+  moreZones: tr('{machines} machines cannot be in {zones} zones.'),
+  fewZones: tr(
+    'To lose a zone and keep serving takes three zones: of two, one always holds two of the three copies. With {zones} the cluster can survive the loss of a machine.',
+  ),
+  fewMachines: tr(
+    'To lose a machine and keep serving takes three machines. With {machines} the cluster is good to try things out.',
+  ),
+  data: tr('“{text}” is not an amount of data. Write it like 500 GB.'),
+};
 
 function refused(template: Template, args: Message['args'] = {}): Result<never> {
   return { ok: false, problem: message(template, args) };

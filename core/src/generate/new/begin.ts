@@ -1,6 +1,6 @@
 /** A new cluster from answers: the next question, or the files once all are answered. */
 
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import {
   type Answers,
@@ -31,15 +31,9 @@ export type NewFiles = readonly [StarterFile, StarterFile];
 export type Beginning = { readonly question: Question } | { readonly files: NewFiles };
 
 const messages = {
-  beyond: {
-    en: '{data} need more than {machines} machines. Check the amount.',
-    'zh-cn': '{data} 需要超过 {machines} 台机器，请检查数据量。',
-  },
-  tooMuch: {
-    en: '{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.',
-    'zh-cn': '{data} 数据所需的磁盘超过 TiKV 的建议上限（4 TB）。{machines} 台机器即可满足。',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  beyond: tr('{data} need more than {machines} machines. Check the amount.'),
+  tooMuch: tr('{data} need larger disks than TiKV should have (4 TB). {machines} machines are enough.'),
+};
 
 /** Reads the answers in the order of the questions, and asks where the first is missing or cannot be. */
 export function beginCluster(answers: Answers, options: StarterOptions): Beginning {

@@ -1,6 +1,6 @@
 /** A simulated failure as a scenario that expects no worse an outcome. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { partName } from '../../model/results/names';
 import type { SimulateResult } from '../../model/results/results';
 import { shareAt } from '../../simulator/simulation/shares';
@@ -8,20 +8,11 @@ import type { ScenarioDraft } from './scenario-drafts';
 import { scalar } from './write-drafts';
 
 const messages = {
-  title: { en: 'Failure of {parts}', 'zh-cn': '{parts} 故障' },
-  expected: {
-    en: 'The limits are the outcome on the day when this file was saved.',
-    'zh-cn': '以下限值取自保存此文件时的模拟结果。',
-  },
-  back: {
-    en: 'Service returns only when the parts come back.',
-    'zh-cn': '只有故障部分恢复后，服务才会恢复。',
-  },
-  fails: {
-    en: 'The scenario fails although these limits hold: {headline}',
-    'zh-cn': '即使满足以下限值，此场景仍不通过：{headline}',
-  },
-} satisfies Record<string, Template>;
+  title: tr('Failure of {parts}'),
+  expected: tr('The limits are the outcome on the day when this file was saved.'),
+  back: tr('Service returns only when the parts come back.'),
+  fails: tr('The scenario fails although these limits hold: {headline}'),
+};
 
 export interface SimulatedFailure {
   /** Failure domains that fail at time 0. */

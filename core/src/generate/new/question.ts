@@ -1,5 +1,13 @@
 /** A question with choices, as `new` and `design` define it and as a client shows it. */
-import { type Language, type Message, render, type Template } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  render,
+  type Template,
+  tr,
+  translate,
+  verbatim,
+} from '../../base/messages/message';
 
 /** `Text` is `Template` in a definition, and `string` once the language is chosen. */
 export interface Choice<Text = Template> {
@@ -28,11 +36,7 @@ export interface Question extends QuestionRow<string> {
 }
 
 /** A choice. Without a label, it shows its value. */
-export function choice(
-  value: string,
-  label: Template = { en: value, 'zh-cn': value },
-  detail: Template = { en: '', 'zh-cn': '' },
-): Choice {
+export function choice(value: string, label: Template = verbatim(value), detail: Template = tr('')): Choice {
   return { value, label, detail };
 }
 
@@ -45,14 +49,14 @@ export function toQuestion(
 ): Question {
   return {
     id,
-    title: title[language],
+    title: translate(title, language),
     choices: choices.map(({ value, label, detail }) => ({
       value,
-      label: label[language],
-      detail: detail[language],
+      label: translate(label, language),
+      detail: translate(detail, language),
     })),
     suggested,
-    ...(hint && { hint: hint[language] }),
+    ...(hint && { hint: translate(hint, language) }),
     ...(problem && { problem: render(problem, language) }),
     step: ids.indexOf(id) + 1,
     steps: ids.length,

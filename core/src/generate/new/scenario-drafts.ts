@@ -1,6 +1,6 @@
 /** Scenarios to start from. They name what the cluster has, so each runs as it is. */
 
-import { type Arguments, formatIn, type Language, type Template } from '../../base/messages/message';
+import { type Arguments, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -25,12 +25,12 @@ export interface ScenarioDraft {
 }
 
 const messages = {
-  outage: { en: 'Power is cut in {domain} for two hours', 'zh-cn': '{domain} 断电两小时' },
-  loss: { en: 'The cluster loses {domain} for good', 'zh-cn': '{domain} 永久故障' },
-  slowDisk: { en: 'The disk of {domain} becomes slow', 'zh-cn': '{domain} 出现慢盘' },
-  restart: { en: 'All TiKV restart, one after another', 'zh-cn': '滚动重启全部 TiKV' },
-  scaleIn: { en: 'Store {store} is scaled in', 'zh-cn': '缩容 store {store}' },
-} satisfies Record<string, Template>;
+  outage: tr('Power is cut in {domain} for two hours'),
+  loss: tr('The cluster loses {domain} for good'),
+  slowDisk: tr('The disk of {domain} becomes slow'),
+  restart: tr('All TiKV restart, one after another'),
+  scaleIn: tr('Store {store} is scaled in'),
+};
 
 const isBack = '{ unavailable: "= 0", from: 1 min }';
 const neverDown = '{ unavailable: "= 0", from: 0 s }';

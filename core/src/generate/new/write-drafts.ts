@@ -1,12 +1,12 @@
 /** The usual scenarios with writes, as lines of a scenario file, and what they need of the plan. */
 
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Plan } from '../../input/formats/plan/plan';
 
 export const writeTitles = {
-  growth: { en: 'A year of growth', 'zh-cn': '一年的数据增长' },
-  bulkLoad: { en: 'A bulk load', 'zh-cn': '批量导入' },
-} satisfies Record<string, Template>;
+  growth: tr('A year of growth'),
+  bulkLoad: tr('A bulk load'),
+};
 
 export interface BulkLoad {
   /** Without it, the rows spread evenly over all data. */

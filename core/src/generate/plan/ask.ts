@@ -1,6 +1,6 @@
 /** Asks for what the files of a cluster do not say, and writes the answers into its plan. */
 
-import { type Language, message, type Template } from '../../base/messages/message';
+import { type Language, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { planPath } from '../../input/formats/plan/edit';
 import { withPlanEntries } from '../../input/formats/plan/entries';
@@ -16,9 +16,9 @@ import { workloadQuestions } from './workload';
 import { zoneQuestions } from './zones';
 
 const messages = {
-  empty: { en: 'Choose an answer, or type one.', 'zh-cn': '请选择或输入答案。' },
-  noChoice: { en: 'Choose one of the answers.', 'zh-cn': '请从选项中选择。' },
-} satisfies Readonly<Record<string, Template>>;
+  empty: tr('Choose an answer, or type one.'),
+  noChoice: tr('Choose one of the answers.'),
+};
 
 export interface AskOptions {
   /** Of the plan; empty if there is none. */

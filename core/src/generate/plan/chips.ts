@@ -1,6 +1,6 @@
 /** The assumptions of an answer that a key of the plan can settle. A report shows each as a chip that asks for it. */
 
-import type { Language } from '../../base/messages/message';
+import { type Language, translate } from '../../base/messages/message';
 import type { Condition } from '../../model/results/outcome';
 import type { Chip, ChipTopic } from '../../model/results/report';
 import { allQuestions } from './ask';
@@ -12,8 +12,8 @@ export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
     isOpen && chip !== undefined
       ? {
           key: id,
-          label: chip.label[language],
-          question: title[language],
+          label: translate(chip.label, language),
+          question: translate(title, language),
           settles: [id, ...(chip.settles ?? [])],
           topics: chip.topics,
         }

@@ -1,7 +1,7 @@
 /** The question about the speed of TiKV's disks. */
 
 import { ordinarySsd, slowestSsd } from '../../base/facts/hardware';
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { asMap, find } from '../../base/text/tree/walk';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
@@ -11,16 +11,13 @@ import { choice } from '../new/question';
 import { orType, type PlannedCluster, type PlanQuestion, unknown, unknownChoice, writes } from './question';
 
 const messages = {
-  title: { en: 'How fast is a data disk of TiKV?', 'zh-cn': 'TiKV 的数据盘性能如何？' },
-  label: { en: 'disk speed ?', 'zh-cn': '磁盘性能 ?' },
-  slowest: { en: 'a cloud volume without added speed', 'zh-cn': '未额外购买性能的云盘' },
-  ordinary: { en: 'an ordinary SSD', 'zh-cn': '普通 SSD' },
-  fast: { en: 'a local NVMe disk', 'zh-cn': '本地 NVMe 盘' },
-  noSpeed: {
-    en: 'Type the IOPS and the bandwidth, such as 20000 IOPS, 500 MB/s.',
-    'zh-cn': '请输入 IOPS 和带宽，如 20000 IOPS, 500 MB/s。',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  title: tr('How fast is a data disk of TiKV?'),
+  label: tr('disk speed ?'),
+  slowest: tr('a cloud volume without added speed'),
+  ordinary: tr('an ordinary SSD'),
+  fast: tr('a local NVMe disk'),
+  noSpeed: tr('Type the IOPS and the bandwidth, such as 20000 IOPS, 500 MB/s.'),
+};
 
 const mib = 1024 ** 2;
 const kinds = [

@@ -2,7 +2,14 @@
 
 import { databaseRoles } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
-import { type Arguments, type Language, message, render, type Template } from '../../base/messages/message';
+import {
+  type Arguments,
+  type Language,
+  message,
+  render,
+  type Template,
+  tr,
+} from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
@@ -11,35 +18,20 @@ import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { zoneLevel } from './zones';
 
 const messages = {
-  title: {
-    en: 'Plan for the cluster in {topology}: its workload, objectives and hardware.',
-    'zh-cn': '{topology} 中集群的规划：负载、目标与硬件。',
-  },
-  assumed: {
-    en: 'To use a line, remove its leading # and replace the example with your value.',
-    'zh-cn': '去掉行首的 # 并把示例改为实际值，即可启用该行。',
-  },
-  data: {
-    en: 'with indexes, one copy, before compression',
-    'zh-cn': '含索引，单副本，压缩前',
-  },
-  growth: { en: 'or an amount, such as 5 GB/day', 'zh-cn': '也可写数据量，如 5 GB/day' },
-  qps: { en: 'peak QPS', 'zh-cn': '峰值每秒查询数' },
-  survive: { en: 'any one {level} may fail', 'zh-cn': '任意 1 个 {level} 可以故障' },
-  rto: { en: 'longest interruption after a failure', 'zh-cn': '故障后最长中断时间' },
-  headroom: { en: 'of each disk stays free', 'zh-cn': '每块磁盘保留的余量' },
-  hardware: {
-    en: 'of one machine; if left out, the sizes in the TiDB documentation',
-    'zh-cn': '单台机器；未填写时取 TiDB 文档的推荐配置',
-  },
-  count: { en: '{count} in the topology', 'zh-cn': '拓扑中有 {count} 个' },
-  subnet: { en: 'from the stores in the same subnet: check it', 'zh-cn': '取自同一子网内的 TiKV，请核对' },
-  sites: { en: 'the zones of your Nodes', 'zh-cn': 'Node 所在的可用区' },
-  hosts: {
-    en: 'where these machines are: they have no labels',
-    'zh-cn': '以下机器没有标签，请填写其位置',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  title: tr('Plan for the cluster in {topology}: its workload, objectives and hardware.'),
+  assumed: tr('To use a line, remove its leading # and replace the example with your value.'),
+  data: tr('with indexes, one copy, before compression'),
+  growth: tr('or an amount, such as 5 GB/day'),
+  qps: tr('peak QPS'),
+  survive: tr('any one {level} may fail'),
+  rto: tr('longest interruption after a failure'),
+  headroom: tr('of each disk stays free'),
+  hardware: tr('of one machine; if left out, the sizes in the TiDB documentation'),
+  count: tr('{count} in the topology'),
+  subnet: tr('from the stores in the same subnet: check it'),
+  sites: tr('the zones of your Nodes'),
+  hosts: tr('where these machines are: they have no labels'),
+};
 
 /** The text of a first plan. Workload, objectives and hardware are comments, so that no answer rests on made-up values. */
 export function planDraft(cluster: Cluster, language: Language): string {

@@ -1,7 +1,7 @@
 /** The questions about what sizing estimates when the plan is silent. Only a chip or a key asks them. */
 
 import { unpricedMachines } from '../../answers/size/machines';
-import { message, type Template } from '../../base/messages/message';
+import { filled, message, type Template, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { standings } from '../../input/cluster/location';
 import { quantityText } from '../../input/formats/plan/edit';
@@ -10,72 +10,48 @@ import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { ChipTopic } from '../../model/results/report';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
-import { filled, orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+import { orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
 
 const messages = {
-  reads: { en: 'Which share of the queries are reads?', 'zh-cn': '读请求占全部查询的多少？' },
-  readsChip: { en: '{share} reads', 'zh-cn': '读占比 {share}' },
-  cost: { en: 'How much CPU does a query take?', 'zh-cn': '单条查询的 CPU 开销如何？' },
-  costChip: { en: 'simple queries', 'zh-cn': '简单查询' },
-  simple: { en: 'Simple', 'zh-cn': '简单' },
-  simpleIs: { en: 'like sysbench', 'zh-cn': '与 sysbench 相当' },
-  typical: { en: 'Typical', 'zh-cn': '一般' },
-  typicalIs: { en: 'prepared statements that hit the plan cache', 'zh-cn': '预处理语句，命中执行计划缓存' },
-  heavy: { en: 'Heavy', 'zh-cn': '较重' },
-  heavyIs: { en: 'each statement is planned anew', 'zh-cn': '每条语句都重新生成执行计划' },
-  autocommit: {
-    en: 'Which share of the writes are a transaction of their own (autocommit)?',
-    'zh-cn': '自动提交的写入占全部写入的多少？',
-  },
-  autocommitChip: { en: 'no autocommit', 'zh-cn': '无自动提交' },
-  cpu: {
-    en: 'How much of its CPU does {name} use at the peak?',
-    'zh-cn': '峰值时 {name} 的 CPU 使用率是多少？',
-  },
-  cpuAt: {
-    en: 'How much of its CPU does {name} use at {qps} QPS?',
-    'zh-cn': '{qps} QPS 时 {name} 的 CPU 使用率是多少？',
-  },
-  cpuChip: { en: '{name} CPU use ?', 'zh-cn': '{name} CPU 使用率 ?' },
-  compression: {
-    en: 'How large is the data after compression, as a share of its size before?',
-    'zh-cn': '压缩后的数据是压缩前的百分之多少？',
-  },
-  compressionChip: { en: 'compression {share}', 'zh-cn': '压缩至 {share}' },
-  noRatio: {
-    en: 'Type a share above 0 and up to 100 %, such as 45 %.',
-    'zh-cn': '请输入大于 0 且不超过 100 % 的比例，如 45 %。',
-  },
-  headroom: { en: 'How much of each disk must stay free?', 'zh-cn': '每块磁盘需预留多少空间？' },
-  headroomChip: { en: 'headroom {share}', 'zh-cn': '预留空间 {share}' },
-  hot: { en: 'How much of the data is read often?', 'zh-cn': '经常读取的热数据有多少？' },
-  hotChip: { en: 'hot data ?', 'zh-cn': '热数据 ?' },
-  used: {
-    en: 'How much disk space does a TiKV store use on average?',
-    'zh-cn': '每个 TiKV 平均已用多少磁盘空间？',
-  },
-  usedChip: { en: 'used disk space ?', 'zh-cn': '已用磁盘空间 ?' },
-  ingest: {
-    en: 'How much does the application write, before compression?',
-    'zh-cn': '应用的写入量是多少（压缩前）？',
-  },
-  ingestChip: { en: 'write rate ?', 'zh-cn': '写入量 ?' },
-  cdc: { en: 'How many changed rows a second does TiCDC read?', 'zh-cn': 'TiCDC 每秒读取多少行变更？' },
-  cdcChip: { en: 'TiCDC load ?', 'zh-cn': 'TiCDC 负载 ?' },
-  allWrites: { en: 'All writes', 'zh-cn': '全部写入' },
-  ceiling: { en: 'How many rows a second can one Region take?', 'zh-cn': '单个 Region 每秒可写入多少行？' },
-  ceilingChip: { en: '{rows} rows/s a Region', 'zh-cn': '单 Region 每秒 {rows} 行' },
-  noRows: { en: 'Type a number above 0, such as 30000.', 'zh-cn': '请输入大于 0 的数，如 30000。' },
-  zone: { en: 'In which zone does the application run?', 'zh-cn': '应用运行在哪个可用区？' },
-  zoneChip: { en: 'zone of the application ?', 'zh-cn': '应用所在可用区 ?' },
-  trip: {
-    en: 'How long is a round trip between two {level}s?',
-    'zh-cn': '两个 {level} 之间的往返延迟是多少？',
-  },
-  tripChip: { en: '{ms} ms between {level}s', 'zh-cn': '{level} 间延迟 {ms} ms' },
-  price: { en: 'What does a machine cost that has no price yet?', 'zh-cn': '尚未定价的机器单价是多少？' },
-  priceChip: { en: 'price of other machines ?', 'zh-cn': '其他机器的价格 ?' },
-} satisfies Readonly<Record<string, Template>>;
+  reads: tr('Which share of the queries are reads?'),
+  readsChip: tr('{share} reads'),
+  cost: tr('How much CPU does a query take?'),
+  costChip: tr('simple queries'),
+  simple: tr('Simple'),
+  simpleIs: tr('like sysbench'),
+  typical: tr('Typical'),
+  typicalIs: tr('prepared statements that hit the plan cache'),
+  heavy: tr('Heavy'),
+  heavyIs: tr('each statement is planned anew'),
+  autocommit: tr('Which share of the writes are a transaction of their own (autocommit)?'),
+  autocommitChip: tr('no autocommit'),
+  cpu: tr('How much of its CPU does {name} use at the peak?'),
+  cpuAt: tr('How much of its CPU does {name} use at {qps} QPS?'),
+  cpuChip: tr('{name} CPU use ?'),
+  compression: tr('How large is the data after compression, as a share of its size before?'),
+  compressionChip: tr('compression {share}'),
+  noRatio: tr('Type a share above 0 and up to 100 %, such as 45 %.'),
+  headroom: tr('How much of each disk must stay free?'),
+  headroomChip: tr('headroom {share}'),
+  hot: tr('How much of the data is read often?'),
+  hotChip: tr('hot data ?'),
+  used: tr('How much disk space does a TiKV store use on average?'),
+  usedChip: tr('used disk space ?'),
+  ingest: tr('How much does the application write, before compression?'),
+  ingestChip: tr('write rate ?'),
+  cdc: tr('How many changed rows a second does TiCDC read?'),
+  cdcChip: tr('TiCDC load ?'),
+  allWrites: tr('All writes'),
+  ceiling: tr('How many rows a second can one Region take?'),
+  ceilingChip: tr('{rows} rows/s a Region'),
+  noRows: tr('Type a number above 0, such as 30000.'),
+  zone: tr('In which zone does the application run?'),
+  zoneChip: tr('zone of the application ?'),
+  trip: tr('How long is a round trip between two {level}s?'),
+  tripChip: tr('{ms} ms between {level}s'),
+  price: tr('What does a machine cost that has no price yet?'),
+  priceChip: tr('price of other machines ?'),
+};
 
 /** A question for one key. Its answer is written as it is, unless `entries` says otherwise. */
 interface Row extends Partial<Pick<PlanQuestion, 'entries'>> {

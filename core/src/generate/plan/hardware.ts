@@ -2,43 +2,31 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { isCompanion } from '../../base/facts/hardware';
-import { message, type Template } from '../../base/messages/message';
+import { filled, message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import { quantityText } from '../../input/formats/plan/edit';
 import { choice } from '../new/question';
-import { filled, orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+import { orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
 
 const messages = {
-  disk: { en: 'How large is the data disk of a {name}?', 'zh-cn': '每个 {name} 的数据盘多大？' },
-  sharedDisk: {
-    en: 'How large is the data disk that the {name} of a machine share?',
-    'zh-cn': '同一台机器上的 {name} 共用的数据盘多大？',
-  },
-  disks: {
-    en: 'How large is each data disk of {name} ({paths})?',
-    'zh-cn': '{name} 的每块数据盘（{paths}）多大？',
-  },
-  diskHint: { en: 'Choose, or type another size: 3.84 TB', 'zh-cn': '选择，或输入其他容量：3.84 TB' },
-  diskChip: { en: '{name} disk ?', 'zh-cn': '{name} 磁盘 ?' },
-  machineChip: { en: '{name} machine ?', 'zh-cn': '{name} 机器规格 ?' },
-  podChip: { en: '{name} Pod ?', 'zh-cn': '{name} Pod 规格 ?' },
-  cores: { en: 'How many cores does a machine of {name} have?', 'zh-cn': '{name} 的机器有多少核？' },
-  podCores: { en: 'How many cores does a Pod of {name} have?', 'zh-cn': '{name} 的 Pod 有多少核？' },
-  coresChip: { en: '{name} cores ?', 'zh-cn': '{name} 核数 ?' },
-  machine: { en: 'How large is a machine of {name}?', 'zh-cn': '{name} 的机器是什么规格？' },
-  pod: { en: 'How large is a Pod of {name}?', 'zh-cn': '{name} 的 Pod 是什么规格？' },
-  shape: { en: '{cores} cores, {memory}', 'zh-cn': '{cores} 核，{memory}' },
-  machineHint: {
-    en: 'Choose, or type the memory, with or without cores: 24 cores, 96 GiB',
-    'zh-cn': '选择，或输入内存（可带核数）：24 核 96 GiB',
-  },
-  noShape: {
-    en: 'Type the memory with its unit, such as 96 GiB or 24 cores, 96 GiB.',
-    'zh-cn': '请输入带单位的内存，如 96 GiB 或 24 核 96 GiB。',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  disk: tr('How large is the data disk of a {name}?'),
+  sharedDisk: tr('How large is the data disk that the {name} of a machine share?'),
+  disks: tr('How large is each data disk of {name} ({paths})?'),
+  diskHint: tr('Choose, or type another size: 3.84 TB'),
+  diskChip: tr('{name} disk ?'),
+  machineChip: tr('{name} machine ?'),
+  podChip: tr('{name} Pod ?'),
+  cores: tr('How many cores does a machine of {name} have?'),
+  podCores: tr('How many cores does a Pod of {name} have?'),
+  coresChip: tr('{name} cores ?'),
+  machine: tr('How large is a machine of {name}?'),
+  pod: tr('How large is a Pod of {name}?'),
+  shape: tr('{cores} cores, {memory}'),
+  machineHint: tr('Choose, or type the memory, with or without cores: 24 cores, 96 GiB'),
+  noShape: tr('Type the memory with its unit, such as 96 GiB or 24 cores, 96 GiB.'),
+};
 
 /** In the order in which they are asked for. A machine that several share is asked for with the first. */
 const components = [

@@ -1,6 +1,6 @@
 /** A question whose answer goes into the plan of a cluster. */
 
-import { type Arguments, message, render, type Template } from '../../base/messages/message';
+import { filled, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
@@ -42,7 +42,7 @@ export const unknown = 'unknown';
 
 /** The choice of that answer, with what follows from it. */
 export function unknownChoice(consequence?: Template): Choice {
-  return choice(unknown, { en: 'I do not know', 'zh-cn': '不确定' }, consequence);
+  return choice(unknown, tr('I do not know'), consequence);
 }
 
 /** An answer that is taken. */
@@ -50,13 +50,7 @@ export function writes(...entries: readonly PlanEntry[]): Result<readonly PlanEn
   return { ok: true, result: entries };
 }
 
-/** A template with its arguments filled in. */
-export function filled(template: Template, args: Arguments): Template {
-  const text = message(template, args);
-  return { en: render(text, 'en'), 'zh-cn': render(text, 'zh-cn') };
-}
-
 /** The hint of a question whose answer may be typed. */
 export function orType(example: string): Template {
-  return filled({ en: 'Type a value, such as {example}', 'zh-cn': '可输入数值，如 {example}' }, { example });
+  return filled(tr('Type a value, such as {example}'), { example });
 }

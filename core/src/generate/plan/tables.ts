@@ -1,27 +1,24 @@
 /** The questions about tables: which have TiFlash replicas, and how large they are. */
 
-import type { Template } from '../../base/messages/message';
+import { filled, type Template, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { quantityText } from '../../input/formats/plan/edit';
 import type { Table } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { choice, type QuestionRow } from '../new/question';
-import { type Answers, filled, orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+import { type Answers, orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
 
 const messages = {
-  replicas: { en: 'How many TiFlash replicas does {table} have?', 'zh-cn': '{table} 有几个 TiFlash 副本？' },
-  replicasOfAny: {
-    en: 'How many TiFlash replicas do the tables in TiFlash have?',
-    'zh-cn': '使用 TiFlash 的表有几个 TiFlash 副本？',
-  },
-  replicasChip: { en: 'TiFlash tables ?', 'zh-cn': 'TiFlash 表 ?' },
-  rows: { en: 'How many rows does {table} have?', 'zh-cn': '{table} 有多少行？' },
-  rowsOfAll: { en: 'How many rows do those tables have together?', 'zh-cn': '这些表共有多少行？' },
-  row: { en: 'How large is a row of {table} on average?', 'zh-cn': '{table} 平均每行多大？' },
-  rowOfAll: { en: 'How large is one of their rows on average?', 'zh-cn': '这些表平均每行多大？' },
-  sizesChip: { en: 'sizes of tables ?', 'zh-cn': '各表的大小 ?' },
-} satisfies Readonly<Record<string, Template>>;
+  replicas: tr('How many TiFlash replicas does {table} have?'),
+  replicasOfAny: tr('How many TiFlash replicas do the tables in TiFlash have?'),
+  replicasChip: tr('TiFlash tables ?'),
+  rows: tr('How many rows does {table} have?'),
+  rowsOfAll: tr('How many rows do those tables have together?'),
+  row: tr('How large is a row of {table} on average?'),
+  rowOfAll: tr('How large is one of their rows on average?'),
+  sizesChip: tr('sizes of tables ?'),
+};
 
 const fields = {
   tiflash: { values: ['1', '2', '3'], example: '4' },

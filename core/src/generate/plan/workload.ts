@@ -1,5 +1,6 @@
 /** The questions about the data and the queries. *New Topology…* asks them too. */
 
+import { tr } from '../../base/messages/message';
 import { quantityText } from '../../input/formats/plan/edit';
 import { readData } from '../new/answers';
 import { choice, type QuestionRow } from '../new/question';
@@ -15,26 +16,24 @@ import {
 
 export const qpsQuestion: QuestionRow = {
   id: 'workload.qps',
-  title: { en: 'How many QPS at the peak?', 'zh-cn': '峰值 QPS 是多少？' },
+  title: tr('How many QPS at the peak?'),
   choices: [
     ...['2k', '10k', '40k', '200k'].map((qps) => choice(qps)),
-    unknownChoice({ en: 'only the data decides the counts', 'zh-cn': '节点数仅由数据量决定' }),
+    unknownChoice(tr('only the data decides the counts')),
   ],
   suggested: '10k',
-  hint: { en: 'Choose, or type another number: 25k', 'zh-cn': '选择，或输入其他数值：25k' },
+  hint: tr('Choose, or type another number: 25k'),
 };
 
 export const growthQuestion: QuestionRow = {
   id: 'workload.growth',
-  title: { en: 'How fast does the data grow?', 'zh-cn': '数据量增长多快？' },
+  title: tr('How fast does the data grow?'),
   choices: [
-    choice('0 %/year', { en: 'No growth', 'zh-cn': '不增长' }),
-    ...[20, 50, 100].map((share) =>
-      choice(`${share} %/year`, { en: `${share} % a year`, 'zh-cn': `每年 ${share} %` }),
-    ),
+    choice('0 %/year', tr('No growth')),
+    ...[20, 50, 100].map((share) => choice(`${share} %/year`, tr('{share} % a year', { share }))),
   ],
   suggested: '20 %/year',
-  hint: { en: 'Choose, or type another share a year: 30 %', 'zh-cn': '选择，或输入其他年增长率：30 %' },
+  hint: tr('Choose, or type another share a year: 30 %'),
 };
 
 /** A growth as YAML. A number or a share alone is that of a year. */
@@ -53,11 +52,11 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
     {
       ...data,
       id: 'workload.data',
-      title: { en: 'How much data does the cluster hold?', 'zh-cn': '集群有多少数据？' },
+      title: tr('How much data does the cluster hold?'),
       choices: [...data.choices, unknownChoice()],
       isOpen: !knowsData,
       chip: {
-        label: { en: 'data ?', 'zh-cn': '数据量 ?' },
+        label: tr('data ?'),
         topics: ['capacity', 'failures'],
         settles: ['workload'],
       },
@@ -70,7 +69,7 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       ...qpsQuestion,
       isOpen: (workload?.qps ?? observed?.qps) === undefined,
       chip: {
-        label: { en: 'QPS ?', 'zh-cn': '峰值 QPS ?' },
+        label: tr('QPS ?'),
         topics: ['capacity', 'failures'],
         settles: ['workload'],
       },
@@ -79,15 +78,10 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
     {
       ...growthQuestion,
       choices: [...growthQuestion.choices, unknownChoice()],
-      hint: {
-        en: 'Choose, or type a share a year or an amount: 30 %, 5 GB/day',
-        'zh-cn': '选择，或输入年增长率或增量：30 %、5 GB/day',
-      },
+      hint: tr('Choose, or type a share a year or an amount: 30 %, 5 GB/day'),
       isOpen: hasData && workload?.growth === undefined,
       isOptional: observed?.ingest !== undefined,
-      chip: knowsData
-        ? { label: { en: 'growth ?', 'zh-cn': '数据增长 ?' }, topics: ['capacity', 'writes'] }
-        : undefined,
+      chip: knowsData ? { label: tr('growth ?'), topics: ['capacity', 'writes'] } : undefined,
       entries: (answer) => writes({ path: ['workload', 'growth'], yaml: growthText(answer) }),
     },
   ];

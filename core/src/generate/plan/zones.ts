@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { localized, message, render, type Template } from '../../base/messages/message';
+import { filled, localized, message, render, type Template, tr, verbatim } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -15,7 +15,6 @@ import { placedRoles, zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { choice } from '../new/question';
 import {
   type Answers,
-  filled,
   type PlannedCluster,
   type PlanQuestion,
   unknown,
@@ -24,36 +23,24 @@ import {
 } from './question';
 
 const messages = {
-  hosts: {
-    en: 'In which {level} are the machines of PD and TiDB?',
-    'zh-cn': 'PD 和 TiDB 的机器位于哪个 {level}？',
-  },
-  hostsChip: { en: '{level}s of {nodes} ?', 'zh-cn': '{nodes} 所在的 {level} ?' },
-  hostChip: { en: '{level} of {nodes} ?', 'zh-cn': '{nodes} 所在的 {level} ?' },
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  sitesChip: { en: 'zones of the Nodes ?', 'zh-cn': 'Node 所在的可用区 ?' },
-  zones: { en: '{count} zones', 'zh-cn': '{count} 个可用区' },
-  named: { en: 'the plan calls them {names}', 'zh-cn': '在规划文件中记为 {names}' },
-  subnet: { en: 'With the stores of their subnet', 'zh-cn': '与同一子网内的 TiKV 相同' },
-  inTurn: { en: 'One {level} after the other', 'zh-cn': '依次分布在各 {level}' },
-  each: { en: 'Ask for each machine', 'zh-cn': '逐台选择' },
-  count: { en: '{count} to place', 'zh-cn': '共 {count} 台' },
-  host: { en: 'In which {level} is {host}?', 'zh-cn': '{host} 位于哪个 {level}？' },
-  hostHint: { en: 'Choose, or type another name', 'zh-cn': '选择，或输入其他名称' },
-  badName: {
-    en: '“{name}” cannot be the value of a label. Use letters, digits, - _ and .',
-    'zh-cn': '“{name}”不能用作标签值。请使用字母、数字及 - _ .',
-  },
-  sites: { en: 'In which zones are the Nodes?', 'zh-cn': 'Node 位于哪些可用区？' },
-  sitesHint: {
-    en: 'Type their names: us-east-1a, us-east-1b, us-east-1c',
-    'zh-cn': '输入可用区名称：cn-north-1a, cn-north-1b, cn-north-1c',
-  },
-  fewSites: {
-    en: 'Type the name of each zone, with commas between them.',
-    'zh-cn': '请输入每个可用区的名称，以逗号分隔。',
-  },
-} satisfies Readonly<Record<string, Template>>;
+  hosts: tr('In which {level} are the machines of PD and TiDB?'),
+  hostsChip: tr('{level}s of {nodes} ?'),
+  hostChip: tr('{level} of {nodes} ?'),
+  nodes: tr('{count} {name}'),
+  sitesChip: tr('zones of the Nodes ?'),
+  zones: tr('{count} zones'),
+  named: tr('the plan calls them {names}'),
+  subnet: tr('With the stores of their subnet'),
+  inTurn: tr('One {level} after the other'),
+  each: tr('Ask for each machine'),
+  count: tr('{count} to place'),
+  host: tr('In which {level} is {host}?'),
+  hostHint: tr('Choose, or type another name'),
+  badName: tr('“{name}” cannot be the value of a label. Use letters, digits, - _ and .'),
+  sites: tr('In which zones are the Nodes?'),
+  sitesHint: tr('Type their names: us-east-1a, us-east-1b, us-east-1c'),
+  fewSites: tr('Type the name of each zone, with commas between them.'),
+};
 
 /** The widest level above the machines at which the stores have places. */
 export function zoneLevel(cluster: Cluster): string | undefined {
@@ -88,7 +75,7 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     isWidest && bySubnet.length === 0 && hosts.length > 1 ? turnsOf(cluster, new Map(hosts), zones) : [];
   const offer = (answer: string, label: Template, places: readonly Placed[]) => {
     const text = places.map(({ host, zone }) => `${host}: ${zone}`).join(', ');
-    return places.length === 0 ? [] : [choice(answer, label, { en: text, 'zh-cn': text })];
+    return places.length === 0 ? [] : [choice(answer, label, verbatim(text))];
   };
   const all: PlanQuestion = {
     id: 'hosts',

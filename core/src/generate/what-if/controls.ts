@@ -1,11 +1,11 @@
 /** The values that *What if* offers for a cluster, in words. */
 
-import { type Language, message, render, type Template } from '../../base/messages/message';
+import { type Language, message, render, tr, translate } from '../../base/messages/message';
 import type { Draft } from './draft';
 import { type WhatIfKey, whatIfKeys } from './knob';
 import { knobOf } from './knobs';
 
-const unknown: Template = { en: 'unknown', 'zh-cn': '未知' };
+const unknown = tr('unknown');
 
 export interface WhatIfStep {
   readonly value: number;
@@ -46,7 +46,7 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
     const start = steps.findIndex(({ value }) => value >= (present ?? usual ?? 0));
     return {
       key,
-      label: label[language],
+      label: translate(label, language),
       present: present ?? null,
       presentText: shown,
       steps,

@@ -1,40 +1,30 @@
 /** The disk and the memory of TiKV: those of its machine, or of its Pod. The limits in the topology keep their share. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
 import type { Draft } from './draft';
-import { type Knob, verbatim, written } from './knob';
+import { type Knob, written } from './knob';
 import { limitOf, scaleLimits } from './limits';
 import { type Part, plannedSize, writePlanned } from './planned-sizes';
 import { overruled, ownedByTiUP } from './refusals';
 import { familyOf, gigabytes, sizeYaml } from './sizes';
 
 const labels = {
-  disk: { en: 'Disk', 'zh-cn': '磁盘' },
-  memory: { en: 'Memory', 'zh-cn': '内存' },
+  disk: tr('Disk'),
+  memory: tr('Memory'),
 } satisfies Record<Part, Template>;
 
 const messages = {
-  partly: { en: 'partly unknown', 'zh-cn': '部分未知' },
-  disk: {
-    en: 'The disks of TiKV differ today. All get the new size.',
-    'zh-cn': '当前各 TiKV 的磁盘容量不同，将全部改为新的容量。',
-  },
-  memory: {
-    en: 'The memory of TiKV differs today. All get the new size.',
-    'zh-cn': '当前各 TiKV 的内存不同，将全部改为新的大小。',
-  },
-  shrinks: {
-    en: 'Kubernetes cannot shrink a volume. A running cluster needs new stores for this.',
-    'zh-cn': 'Kubernetes 无法缩小存储卷。运行中的集群须为此更换 store。',
-  },
-  price: {
-    en: 'The price of a TiKV machine in the plan stays the same. Change it there to see what other hardware costs.',
-    'zh-cn': '规划文件中 TiKV 机器的单价不变。如需了解其他硬件的费用，请在该处修改。',
-  },
-} satisfies Record<string, Template>;
+  partly: tr('partly unknown'),
+  disk: tr('The disks of TiKV differ today. All get the new size.'),
+  memory: tr('The memory of TiKV differs today. All get the new size.'),
+  shrinks: tr('Kubernetes cannot shrink a volume. A running cluster needs new stores for this.'),
+  price: tr(
+    'The price of a TiKV machine in the plan stays the same. Change it there to see what other hardware costs.',
+  ),
+};
 
 /** Whether the plan's price of a TiKV machine is that of other hardware than the draft has. */
 export function hasOldPrice({ notes }: Draft): boolean {
@@ -67,7 +57,7 @@ function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: num
   // Disks are sold in GB, and memory in GiB.
   const family = known[0] ? familyOf(known[0]) : part === 'disk' ? 'decimal' : 'binary';
   const print = (bytes = 0) => printBytes(bytes, familyOf(bytes));
-  const range = known.length > 1 ? verbatim(`${print(known[0])}–${print(known.at(-1))}`) : undefined;
+  const range = known.length > 1 ? message(verbatim(`${print(known[0])}–${print(known.at(-1))}`)) : undefined;
   return {
     key: part,
     label: labels[part],
@@ -75,7 +65,7 @@ function sizeKnob(draft: Draft, part: Part, steps: readonly number[], usual: num
     presentText: isPartly ? message(messages.partly) : range,
     usual: known.at(-1) ?? gigabytes(usual, family),
     steps: () => steps.map((size) => gigabytes(size, family)),
-    print: (bytes) => verbatim(print(bytes)),
+    print: (bytes) => message(verbatim(print(bytes))),
     refusal: stores.some((store) => limitOf(cluster, store, part)) ? ownedByTiUP(cluster) : undefined,
     write: (bytes) => {
       const factors = new Map(

@@ -51,8 +51,3 @@ export function written(writing: Writing): Result<Writing> {
 export function refused(template: Template, args?: Arguments): Result<never> {
   return { ok: false, problem: message(template, args) };
 }
-
-/** A text that is the same in every language, such as a number. */
-export function verbatim(text: string): Message {
-  return message({ en: '{text}', 'zh-cn': '{text}' }, { text });
-}

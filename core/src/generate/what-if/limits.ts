@@ -1,6 +1,6 @@
 /** What a topology or a manifest says of the memory and the disk of a TiKV. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { Edit, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
@@ -15,10 +15,7 @@ import { type NewSize, processLimit, writeSizes } from '../../rules/resources/me
 import type { Part } from './planned-sizes';
 import { kubernetesSize } from './sizes';
 
-const carried: Template = {
-  en: 'These settings of TiKV are scaled along: {keys}.',
-  'zh-cn': 'TiKV 的以下配置将按比例调整：{keys}。',
-};
+const carried = tr('These settings of TiKV are scaled along: {keys}.');
 
 /** A setting that stayed would leave new hardware unused, or ask for more than there is. */
 const settingKeys: Readonly<Record<Part, readonly string[]>> = {

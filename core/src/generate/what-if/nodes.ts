@@ -5,7 +5,7 @@ import { newMachinesOf } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
 import { type Counts, sitesOf } from '../../answers/size/sites';
 import { once } from '../../base/collections/remembered';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import { editsOverlap } from '../../base/text/edit/edit';
 import { flowText } from '../../base/text/edit/render';
 import { find } from '../../base/text/tree/walk';
@@ -15,39 +15,25 @@ import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { componentNames, instancesOf } from '../../model/sizing/components';
 import type { Draft } from './draft';
-import { type Knob, type nodeKeys, refused, verbatim, type Writing, written } from './knob';
+import { type Knob, type nodeKeys, refused, type Writing, written } from './knob';
 import { leaving, type NodeStep, nodeSteps } from './node-steps';
 import { overruled, ownedByTiUP, storesDump } from './refusals';
 import { removeNodes } from './remove-nodes';
 
 const messages = {
-  noCount: {
-    en: 'Whole machines cannot make {count} {name}. Choose another number.',
-    'zh-cn': '无法以整台机器凑出 {count} 个 {name}。请选择其他数量。',
-  },
-  blocked: {
-    en: 'The nodes of {name} cannot be edited, because their section or the plan’s hosts are an alias or in an unusual style. Edit the files by hand.',
-    'zh-cn': '无法修改 {name} 节点：其配置段或规划文件的 hosts 是别名或写法特殊。请手动修改。',
-  },
-  overloaded: {
-    en: 'The plan has measured {share} of the CPUs of {name}. That load does not fit on {count} of these nodes.',
-    'zh-cn': '规划文件中 {name} 的实测 CPU 使用率为 {share}，{count} 个节点无法承担该负载。',
-  },
-  scheduled: {
-    en: 'The plan’s computeNodes give the number for each hour of the day. Change them there.',
-    'zh-cn': '每个时段的节点数由规划文件的 computeNodes 决定。请在该处修改。',
-  },
-  examples: {
-    en: 'The new {name} get example addresses: {addresses}. Replace them with yours.',
-    'zh-cn': '新增的 {name} 使用示例地址：{addresses}。请替换为实际地址。',
-  },
-  leave: { en: 'These {name} are removed: {addresses}.', 'zh-cn': '将移除以下 {name}：{addresses}。' },
-  more: { en: '{names} and {count} more', 'zh-cn': '{names} 及另外 {count} 个' },
-  observed: {
-    en: 'The measured use of each {name} in the plan is scaled to the new number.',
-    'zh-cn': '规划文件中每个 {name} 的实测用量将按新的节点数折算。',
-  },
-} satisfies Record<string, Template>;
+  noCount: tr('Whole machines cannot make {count} {name}. Choose another number.'),
+  blocked: tr(
+    'The nodes of {name} cannot be edited, because their section or the plan’s hosts are an alias or in an unusual style. Edit the files by hand.',
+  ),
+  overloaded: tr(
+    'The plan has measured {share} of the CPUs of {name}. That load does not fit on {count} of these nodes.',
+  ),
+  scheduled: tr('The plan’s computeNodes give the number for each hour of the day. Change them there.'),
+  examples: tr('The new {name} get example addresses: {addresses}. Replace them with yours.'),
+  leave: tr('These {name} are removed: {addresses}.'),
+  more: tr('{names} and {count} more'),
+  observed: tr('The measured use of each {name} in the plan is scaled to the new number.'),
+};
 
 /** Undefined for a component that the cluster does not have. */
 export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Knob | undefined {
@@ -71,10 +57,10 @@ export function nodeKnob(draft: Draft, component: (typeof nodeKeys)[number]): Kn
   const isScheduled = component === 'tiflash-compute' && (plan?.computeNodes.length ?? 0) > 0;
   return {
     key: component,
-    label: { en: name, 'zh-cn': name },
+    label: verbatim(name),
     present,
     steps: () => steps().flatMap(({ more, isEven }) => (isEven || !staysEven() ? present + more : [])),
-    print: (count) => verbatim(String(count)),
+    print: (count) => message(verbatim(String(count))),
     refusal:
       ownedByTiUP(cluster) ??
       overruled(component === 'tidb' || component === 'tiflash-compute' ? undefined : storesDump(cluster)) ??

@@ -3,21 +3,17 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Draft } from './draft';
 import type { Knob } from './knob';
 import { knobOf } from './knobs';
 
 const messages = {
-  error: {
-    en: 'With this value {path} would get an error: {error}',
-    'zh-cn': '使用该值后 {path} 会出现错误：{error}',
-  },
-  missed: {
-    en: '“{label}” cannot be set to {value}, because the files give it through an alias, a template or in an unusual style. Edit them by hand.',
-    'zh-cn': '无法将“{label}”设为 {value}：文件通过别名、模板或特殊写法给出该值。请手动修改。',
-  },
-} satisfies Record<string, Template>;
+  error: tr('With this value {path} would get an error: {error}'),
+  missed: tr(
+    '“{label}” cannot be set to {value}, because the files give it through an alias, a template or in an unusual style. Edit them by hand.',
+  ),
+};
 
 /** Whether a size that was read is the one that was meant. Files spell it with three digits, or in whole GiB. */
 export function isAbout(read: number | undefined, meant: number, tolerance = 0.01): boolean {

@@ -1,19 +1,15 @@
 /** Reasons that several values have in common for which they cannot be changed. */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 
 const messages = {
-  meta: {
-    en: 'TiUP writes meta.yaml itself. Change this in a topology file.',
-    'zh-cn': 'meta.yaml 由 TiUP 自行维护。请在拓扑文件中修改此项。',
-  },
-  dumped: {
-    en: 'The dump {path} gives this value, and it outranks the files. To try another value, copy the files without the dumps.',
-    'zh-cn': '该值取自转储 {path}，转储优先于文件。如需尝试其他值，请复制一份不含转储的文件。',
-  },
-} satisfies Record<string, Template>;
+  meta: tr('TiUP writes meta.yaml itself. Change this in a topology file.'),
+  dumped: tr(
+    'The dump {path} gives this value, and it outranks the files. To try another value, copy the files without the dumps.',
+  ),
+};
 
 /** Why the file of a cluster is not to be edited. */
 export function ownedByTiUP({ kind }: Cluster): Message | undefined {

@@ -1,6 +1,6 @@
 /** The copies of each Region: PD's `replication.max-replicas`. */
 
-import { message, type Template } from '../../base/messages/message';
+import { message, tr, verbatim } from '../../base/messages/message';
 import { setPath } from '../../base/text/edit/edit';
 import { setTomlValue } from '../../base/text/edit/toml-edit';
 import type { Edit } from '../../base/text/tree/node';
@@ -15,30 +15,20 @@ import { isForTiflash, voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { setShared } from '../../rules/set-shared';
 import type { Draft } from './draft';
-import { type Knob, verbatim, written } from './knob';
+import { type Knob, written } from './knob';
 import { overruled, ownedByTiUP, storesDump } from './refusals';
 import { scaledAlong } from './workload';
 
-const label: Template = { en: 'Replicas', 'zh-cn': '副本数' };
+const label = tr('Replicas');
 
 const messages = {
-  ruled: {
-    en: 'Placement rules give the number of replicas, and they outrank max-replicas. Change the rules.',
-    'zh-cn': '副本数由 Placement Rules 决定，其优先级高于 max-replicas。请修改规则。',
-  },
-  noPd: {
-    en: 'The manifests have no PD, and the number of replicas is a setting of PD.',
-    'zh-cn': '清单中没有 PD，而副本数是 PD 的配置项。',
-  },
-  others: {
-    en: 'Data with a placement policy or rules of its own keeps its replicas.',
-    'zh-cn': '有独立放置策略或规则的数据，其副本数不变。',
-  },
-  cpu: {
-    en: 'observed.tikvCpu was measured with {count} replicas. Each replica adds work to a write, so measure it again.',
-    'zh-cn': 'observed.tikvCpu 是在 {count} 副本下测得的。每个副本都会增加写入开销，请重新测量。',
-  },
-} satisfies Record<string, Template>;
+  ruled: tr('Placement rules give the number of replicas, and they outrank max-replicas. Change the rules.'),
+  noPd: tr('The manifests have no PD, and the number of replicas is a setting of PD.'),
+  others: tr('Data with a placement policy or rules of its own keeps its replicas.'),
+  cpu: tr(
+    'observed.tikvCpu was measured with {count} replicas. Each replica adds work to a write, so measure it again.',
+  ),
+};
 
 const key = 'replication.max-replicas';
 const path = key.split('.');
@@ -56,7 +46,7 @@ export function replicasKnob({ cluster, plan }: Draft): Knob {
     present: standings.replicas === 'unknown' ? undefined : voters,
     usual: 3,
     steps: () => [1, 3, 5, 7],
-    print: (count) => verbatim(String(count)),
+    print: (count) => message(verbatim(String(count))),
     refusal:
       ownedByTiUP(cluster) ??
       overruled(dumped ?? storesDump(cluster)) ??

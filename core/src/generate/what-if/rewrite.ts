@@ -1,6 +1,6 @@
 /** Writes the wanted values into a draft, one after the other, and reads each back. */
 
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { changeBetween, checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
@@ -12,16 +12,10 @@ import { knobOf } from './knobs';
 import { unwanted } from './read-back';
 
 const messages = {
-  none: { en: 'The cluster has no value “{key}”.', 'zh-cn': '该集群没有“{key}”这一项。' },
-  broken: {
-    en: '{path} has a syntax error, so nothing can be written into it. Correct it first.',
-    'zh-cn': '{path} 有语法错误，无法写入。请先修正。',
-  },
-  lost: {
-    en: 'With this value the files would no longer describe a whole cluster.',
-    'zh-cn': '使用该值后，文件将不再描述一个完整的集群。',
-  },
-} satisfies Record<string, Template>;
+  none: tr('The cluster has no value “{key}”.'),
+  broken: tr('{path} has a syntax error, so nothing can be written into it. Correct it first.'),
+  lost: tr('With this value the files would no longer describe a whole cluster.'),
+};
 
 /** New nodes are copies of present ones, so hardware comes first. Sliders move most often, and come last. */
 const order: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replicas', ...workloadKeys];

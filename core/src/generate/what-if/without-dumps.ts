@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -17,15 +17,11 @@ import { withWriting } from './rewrite';
 import { sizeYaml } from './sizes';
 
 const messages = {
-  balanced: {
-    en: 'Before and after have the stores of the files, all up and evenly filled. Other answers follow the dumps until you renew them.',
-    'zh-cn': '变更前后均按文件中的 store 全部在线且数据均衡计算。更新转储之前，其他结果仍以转储为准。',
-  },
-  moved: {
-    en: 'The plan gets the data and the disks that the dumps measured.',
-    'zh-cn': '转储中实测的数据量和磁盘容量将写入规划文件。',
-  },
-} satisfies Record<string, Template>;
+  balanced: tr(
+    'Before and after have the stores of the files, all up and evenly filled. Other answers follow the dumps until you renew them.',
+  ),
+  moved: tr('The plan gets the data and the disks that the dumps measured.'),
+};
 
 /** The values that a dump of the stores decides. */
 export const dumpedKeys: readonly WhatIfKey[] = [

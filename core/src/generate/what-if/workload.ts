@@ -1,7 +1,7 @@
 /** Data, QPS and growth. They stand in the plan, and the measurements that depend on them are carried along. */
 
 import { scaleObserved } from '../../answers/size/observed';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
 import type { Observed, Plan } from '../../input/formats/plan/plan';
@@ -11,42 +11,29 @@ import { familiesOf } from '../../model/sizing/families';
 import { dataAfter } from '../../model/sizing/months';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { Draft } from './draft';
-import { type Knob, verbatim, type Writing, written } from './knob';
+import { type Knob, type Writing, written } from './knob';
 import { overruled, storesDump } from './refusals';
 import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
 const labels = {
-  data: { en: 'Data', 'zh-cn': '数据量' },
-  qps: { en: 'QPS', 'zh-cn': '峰值 QPS' },
-  growth: { en: 'Growth', 'zh-cn': '增长' },
-} satisfies Record<string, Template>;
+  data: tr('Data'),
+  qps: trAs('peak', 'QPS'),
+  growth: tr('Growth'),
+};
 
 const messages = {
-  about: { en: 'about {value}', 'zh-cn': '约 {value}' },
-  yearly: { en: '{share} a year', 'zh-cn': '每年 {share}' },
-  daily: { en: '{bytes} a day', 'zh-cn': '每天 {bytes}' },
-  range: {
-    en: 'One value replaces the range of workload.{key}.',
-    'zh-cn': 'workload.{key} 的范围将被替换为单个值。',
-  },
-  scaled: {
-    en: 'These measurements of the plan are scaled along: {keys}.',
-    'zh-cn': '规划文件中的以下实测值将按比例调整：{keys}。',
-  },
-  tables: {
-    en: 'The tables of the plan keep their sizes, so the data of TiFlash stays the same.',
-    'zh-cn': '规划文件中各表的大小不变，因此 TiFlash 的数据量不变。',
-  },
-  measuredAt: {
-    en: 'The plan gets observed.qps, so that the measured use of the CPUs stays that of {qps} QPS.',
-    'zh-cn': '规划文件将增加 observed.qps，表明实测的 CPU 使用率对应 {qps} QPS。',
-  },
-  unmeasured: {
-    en: 'The measured use of the CPUs is taken to be that of this QPS. Give the QPS of the measurement as observed.qps.',
-    'zh-cn': '实测的 CPU 使用率将被视为对应此 QPS。请在 observed.qps 中填写测量时的 QPS。',
-  },
-  idle: { en: 'Growth counts only once the data is known.', 'zh-cn': '数据量已知后，增长才会计入。' },
-} satisfies Record<string, Template>;
+  about: tr('about {value}'),
+  yearly: tr('{share} a year'),
+  daily: tr('{bytes} a day'),
+  range: tr('One value replaces the range of workload.{key}.'),
+  scaled: tr('These measurements of the plan are scaled along: {keys}.'),
+  tables: tr('The tables of the plan keep their sizes, so the data of TiFlash stays the same.'),
+  measuredAt: tr('The plan gets observed.qps, so that the measured use of the CPUs stays that of {qps} QPS.'),
+  unmeasured: tr(
+    'The measured use of the CPUs is taken to be that of this QPS. Give the QPS of the measurement as observed.qps.',
+  ),
+  idle: tr('Growth counts only once the data is known.'),
+};
 
 const secondsOfDay = 86_400;
 
@@ -70,7 +57,7 @@ export function dataKnob({ cluster, plan }: Draft): Knob {
     usual: gigabytes(1000, family),
     steps: () =>
       around(present ? present / 1e9 : undefined, 100, 200_000).map((size) => gigabytes(size, family)),
-    print: (bytes) => verbatim(print(bytes)),
+    print: (bytes) => message(verbatim(print(bytes))),
     refusal: overruled(measured.usedBytes?.isCounted ? storesDump(cluster) : undefined),
     write: (bytes) => {
       const along = scaledAlong(plan, ['storeUsed', 'regions'], present ? bytes / present : 1);
@@ -101,7 +88,7 @@ export function qpsKnob({ plan }: Draft): Knob {
     presentText: rangeOf(known, printNumber),
     usual: 10_000,
     steps: () => around(present, 500, 1_000_000).filter(Number.isInteger),
-    print: (qps) => verbatim(printNumber(qps)),
+    print: (qps) => message(verbatim(printNumber(qps))),
     write: (qps) => {
       const along = scaledAlong(plan, ['ingest'], present ? qps / present : 1);
       const loose = present
@@ -172,7 +159,7 @@ function around(present: number | undefined, least: number, most: number): numbe
 function rangeOf(known: Interval | undefined, print: (value: number) => string): Message | undefined {
   return known === undefined || isExact(known)
     ? undefined
-    : verbatim(`${print(known.low)}–${print(known.high)}`);
+    : message(verbatim(`${print(known.low)}–${print(known.high)}`));
 }
 
 function rangeNote(key: string, known: Interval | undefined): Message[] {

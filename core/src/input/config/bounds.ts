@@ -1,9 +1,9 @@
 /** Bounds of values as the catalogue writes them. */
 
 import { atLeast } from '../../base/facts/versions';
-import type { Template } from '../../base/messages/message';
+import { composed, type Template, translate } from '../../base/messages/message';
 import type { ConfigKey } from '../schemas/config/catalogue';
-import { inBothLanguages } from '../schemas/config/chinese';
+import { catalogueText } from '../schemas/config/chinese';
 import type { ConfigMap } from './maps';
 import { amountOfText } from './value';
 
@@ -33,16 +33,11 @@ function keeps(
 
 /** `1 … 16384`, `≥ 10ms or 0`: the bounds for a sentence. */
 export function boundsText({ min, max }: Pick<ConfigKey, 'min' | 'max'>): Template {
-  return {
-    en: written(min, max),
-    get 'zh-cn'() {
-      return written(inChinese(min), inChinese(max));
-    },
-  };
-}
-
-function inChinese(bound: Bound): Bound {
-  return typeof bound === 'string' ? inBothLanguages(bound)['zh-cn'] : bound;
+  return composed((language) => {
+    const inLanguage = (bound: Bound) =>
+      typeof bound === 'string' ? translate(catalogueText(bound), language) : bound;
+    return written(inLanguage(min), inLanguage(max));
+  });
 }
 
 function written(min: Bound, max: Bound): string {

@@ -14,7 +14,7 @@ import {
   configKeys,
   type Presence,
 } from '../schemas/config/catalogue';
-import { inBothLanguages } from '../schemas/config/chinese';
+import { catalogueText } from '../schemas/config/chinese';
 import { boundsText } from './bounds';
 
 export interface ConfigHelp {
@@ -82,16 +82,16 @@ function helpOf(key: ConfigKey, version: string): ConfigHelp {
     component: key.component,
     key: key.key,
     type: key.type,
-    ...(key.meaning === undefined ? {} : { meaning: inBothLanguages(key.meaning) }),
+    ...(key.meaning === undefined ? {} : { meaning: catalogueText(key.meaning) }),
     fallback: key.fallback(version),
-    ...(key.derived === undefined ? {} : { derived: inBothLanguages(key.derived) }),
-    ...(key.unit === undefined ? {} : { unit: inBothLanguages(key.unit) }),
+    ...(key.derived === undefined ? {} : { derived: catalogueText(key.derived) }),
+    ...(key.unit === undefined ? {} : { unit: catalogueText(key.unit) }),
     ...(isBounded ? { bounds: boundsText(key) } : {}),
     ...(allowed === undefined ? {} : { allowed }),
     ...(key.since === undefined ? {} : { since: key.since }),
     ...(deprecated === undefined ? {} : { deprecated }),
     ...(key.removed === undefined ? {} : { removed: key.removed }),
-    ...(key.replacedBy === undefined ? {} : { replacedBy: inBothLanguages(key.replacedBy) }),
+    ...(key.replacedBy === undefined ? {} : { replacedBy: catalogueText(key.replacedBy) }),
     ...(parseVersion(version) === undefined ? {} : { presence: key.presence(version) }),
     persisted: key.persisted,
     hidden: key.hidden,

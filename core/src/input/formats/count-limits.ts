@@ -1,5 +1,5 @@
 /** Counts that are too large to model. `docs/reference/limits.md` states them. */
-import { type Message, message } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
@@ -7,15 +7,12 @@ import type { Cluster } from '../cluster/cluster';
 import { requestedPods } from './operator/pods';
 
 const messages = {
-  copies: {
-    en: '{name} asks for {count} replicas of a Region. Regionwise handles at most {limit}. Lower the number: most clusters use 3 or 5.',
-    'zh-cn':
-      '{name} 要求每个 Region 有 {count} 个副本，而 Regionwise 最多支持 {limit} 个。请调小该值，通常为 3 或 5。',
-  },
-  pods: {
-    en: '{name} asks for {count} Pods. Regionwise handles at most {limit} for a component. Lower `replicas`.',
-    'zh-cn': '{name} 要求 {count} 个 Pod，而 Regionwise 对每个组件最多支持 {limit} 个。请调小 `replicas`。',
-  },
+  copies: tr(
+    '{name} asks for {count} replicas of a Region. Regionwise handles at most {limit}. Lower the number: most clusters use 3 or 5.',
+  ),
+  pods: tr(
+    '{name} asks for {count} Pods. Regionwise handles at most {limit} for a component. Lower `replicas`.',
+  ),
 };
 
 export interface ExceededLimit {

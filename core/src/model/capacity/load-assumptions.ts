@@ -1,26 +1,20 @@
 /** What an answer on overload assumes, and what it leaves out. */
 
 import type { SizedRole } from '../../base/facts/hardware';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../description/describe';
 import { roleOf, scopeName } from '../sizing/components';
 import { isHardLimit, usualLoad } from './serving-load';
 
 const messages = {
-  shared: {
-    en: 'The plan’s load applies with all nodes up. TiKV’s reads go to the leaders, and its writes to all copies. TiDB and TiFlash nodes share queries in proportion to their size.',
-    'zh-cn':
-      '负载取自规划文件，对应全部节点在线时。TiKV 的读负载随 leader 分布，写负载随副本分布；TiDB 和 TiFlash 按各自的规格分担查询。',
-  },
-  modelled: {
-    en: 'The CPU use of {scope} is estimated from the queries. To use a measured value, set observed.{key}Cpu in the plan.',
-    'zh-cn': '{scope} 的 CPU 使用率按查询量估算。在规划文件中填写 observed.{key}Cpu 即可改用实测值。',
-  },
-  unknown: {
-    en: 'Overload is not checked for the CPU of {scopes}. To check it, set {keys} in the plan.',
-    'zh-cn': '未检查 {scopes} 的 CPU 是否过载。如需检查，请在规划文件中填写 {keys}。',
-  },
-} satisfies Record<string, Template>;
+  shared: tr(
+    'The plan’s load applies with all nodes up. TiKV’s reads go to the leaders, and its writes to all copies. TiDB and TiFlash nodes share queries in proportion to their size.',
+  ),
+  modelled: tr(
+    'The CPU use of {scope} is estimated from the queries. To use a measured value, set observed.{key}Cpu in the plan.',
+  ),
+  unknown: tr('Overload is not checked for the CPU of {scopes}. To check it, set {keys} in the plan.'),
+};
 
 const roles = ['tidb', 'tikv', 'tiflash'] as const;
 

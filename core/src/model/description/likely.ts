@@ -2,38 +2,26 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { statedLabels } from '../../input/formats/operator/domains';
 import { factSources, type Standings } from './facts';
 
 const messages = {
-  replicas: {
-    en: 'PD’s max-replicas is unknown, and is assumed to be {count}. `{command}` shows it.',
-    'zh-cn': 'PD 的 max-replicas 未知，假设为 {count}。可用 `{command}` 查看。',
-  },
-  levels: {
-    en: 'PD’s location-labels are unknown, and are assumed to be the labels of the stores: {levels}. `{command}` shows them.',
-    'zh-cn': 'PD 的 location-labels 未知，假设与 store 的标签一致：{levels}。可用 `{command}` 查看。',
-  },
-  noLevels: {
-    en: 'PD’s location-labels are unknown. `{command}` shows them.',
-    'zh-cn': 'PD 的 location-labels 未知。可用 `{command}` 查看。',
-  },
-  storeLabels: {
-    en: 'The labels of the stores are unknown, so PD may keep copies further apart than is shown here. `{command}` shows them.',
-    'zh-cn': 'store 的标签未知，副本的实际分布可能比此处更分散。可用 `{command}` 查看。',
-  },
-  nodeLabels: {
-    en: 'The labels of the stores are unknown, and are assumed to be those of their Kubernetes Nodes. `{command}` shows them.',
-    'zh-cn': 'store 的标签未知，假设与其所在 Kubernetes Node 的标签一致。可用 `{command}` 查看。',
-  },
-  rules: {
-    en: 'TiFlash holds Regions, so PD has placement rules that were not given. `{command}` shows them.',
-    'zh-cn': 'TiFlash 上存有 Region，说明 PD 中还有未提供的放置规则。可用 `{command}` 查看。',
-  },
-} satisfies Record<string, Template>;
+  replicas: tr('PD’s max-replicas is unknown, and is assumed to be {count}. `{command}` shows it.'),
+  levels: tr(
+    'PD’s location-labels are unknown, and are assumed to be the labels of the stores: {levels}. `{command}` shows them.',
+  ),
+  noLevels: tr('PD’s location-labels are unknown. `{command}` shows them.'),
+  storeLabels: tr(
+    'The labels of the stores are unknown, so PD may keep copies further apart than is shown here. `{command}` shows them.',
+  ),
+  nodeLabels: tr(
+    'The labels of the stores are unknown, and are assumed to be those of their Kubernetes Nodes. `{command}` shows them.',
+  ),
+  rules: tr('TiFlash holds Regions, so PD has placement rules that were not given. `{command}` shows them.'),
+};
 
 /** The cluster as it most likely runs. It is the same object where nothing of that kind is unknown. */
 export function likelyCluster(cluster: Cluster, standings: Standings): Cluster {

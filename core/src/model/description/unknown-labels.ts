@@ -3,7 +3,7 @@
  * depends on them is not known, and PD's decisions are worked out without it.
  */
 
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import { defaultRules } from '../../engines/placement/rules/default-rules';
@@ -16,18 +16,14 @@ import { domainOf, type Node } from './nodes';
 type Isolation = Pick<Rule, 'isolationLevel' | 'locationLabels'>;
 
 const messages = {
-  labels: {
-    en: 'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. If the manifest spreads the Pods evenly, list the zones under `sites` in the plan.',
-    'zh-cn':
-      '标签 {labels} 来自 Kubernetes Node，文件中没有：假设副本按没有这些标签放置。可用 `kubectl get nodes --show-labels` 查看。若清单已将 Pod 均匀分布，请在规划文件的 `sites` 中列出可用区。',
-  },
-  isolation: {
-    en: 'Whether isolation-level {level} leaves places for the missing copies is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',
-    'zh-cn':
-      'isolation-level 为 {level} 时是否有位置补齐副本未知：取决于 Kubernetes Node 的标签，可用 `kubectl get nodes --show-labels` 查看。',
-  },
-  allowed: { en: 'Suppose that it does. {rebuilt}', 'zh-cn': '以下假设仍有位置。{rebuilt}' },
-} satisfies Record<string, Template>;
+  labels: tr(
+    'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. If the manifest spreads the Pods evenly, list the zones under `sites` in the plan.',
+  ),
+  isolation: tr(
+    'Whether isolation-level {level} leaves places for the missing copies is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',
+  ),
+  allowed: tr('Suppose that it does. {rebuilt}'),
+};
 
 /** Those that some TiKV Pod lacks, coarse to fine; none where a dump has the stores. */
 export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonly string[] {

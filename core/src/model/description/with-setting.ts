@@ -1,7 +1,7 @@
 /** A cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
 
 import { nearestWords } from '../../base/collections/nearest-words';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
@@ -18,36 +18,17 @@ import { scheduleRows } from './settings/pd-config';
 import { snapshotKeys } from './settings/snapshots';
 
 const messages = {
-  unknown: { en: 'PD {version} has no setting {key}.', 'zh-cn': 'PD {version} 没有配置项 {key}。' },
-  near: {
-    en: 'PD {version} has no setting {key}. Did you mean {near}?',
-    'zh-cn': 'PD {version} 没有配置项 {key}。是否应为 {near}？',
-  },
-  value: {
-    en: '“{text}” is not a value of {key}. Write it as pd-ctl takes it.',
-    'zh-cn': '“{text}”不是 {key} 的有效值。请按 pd-ctl 的写法填写。',
-  },
-  gcLife: {
-    en: '“{text}” is not a value of tidb_gc_life_time. Write a duration of at least 10m, such as 72h.',
-    'zh-cn': '“{text}”不是 tidb_gc_life_time 的有效值。请填写不小于 10m 的时长，例如 72h。',
-  },
-  level: {
-    en: 'PD refuses an isolation-level that is not one of the location-labels. Set location-labels first.',
-    'zh-cn': 'isolation-level 必须是 location-labels 之一，否则 PD 会拒绝。请先设置 location-labels。',
-  },
-  rule: {
-    en: 'PD refuses to change {key}, because the rule pd/default was edited. Change that rule instead.',
-    'zh-cn': '规则 pd/default 已被修改，PD 会拒绝更改 {key}。请直接修改该规则。',
-  },
-  ratios: {
-    en: 'PD refuses this: low-space-ratio must stay above high-space-ratio after each change.',
-    'zh-cn': 'PD 拒绝此修改：每次修改后 low-space-ratio 都必须大于 high-space-ratio。',
-  },
-  idle: {
-    en: 'The setting {key} is not modelled: it changes nothing here.',
-    'zh-cn': '未对配置项 {key} 建模：它不影响本次模拟。',
-  },
-} satisfies Record<string, Template>;
+  unknown: tr('PD {version} has no setting {key}.'),
+  near: tr('PD {version} has no setting {key}. Did you mean {near}?'),
+  value: tr('“{text}” is not a value of {key}. Write it as pd-ctl takes it.'),
+  gcLife: tr('“{text}” is not a value of tidb_gc_life_time. Write a duration of at least 10m, such as 72h.'),
+  level: tr(
+    'PD refuses an isolation-level that is not one of the location-labels. Set location-labels first.',
+  ),
+  rule: tr('PD refuses to change {key}, because the rule pd/default was edited. Change that rule instead.'),
+  ratios: tr('PD refuses this: low-space-ratio must stay above high-space-ratio after each change.'),
+  idle: tr('The setting {key} is not modelled: it changes nothing here.'),
+};
 
 /** Not a path of PD's configuration: it stands for `pd-ctl store limit all N`. */
 export const storeLimitKey = /^(?:schedule\.)?store-limit$/;

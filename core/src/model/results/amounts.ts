@@ -1,20 +1,20 @@
-import type { Language } from '../../base/messages/message';
+import { type Language, type Template, tr, trAs, translate } from '../../base/messages/message';
 
 interface Step {
   readonly below: number;
   readonly divisor: number;
-  readonly unit: Readonly<Record<Language, string>>;
+  readonly unit: Template;
   readonly digits: number;
 }
 
-const minute = { en: 'min', 'zh-cn': '分钟' };
-const day = { en: 'days', 'zh-cn': '天' };
+const minute = tr('min');
+const day = tr('days');
 
 const steps: readonly Step[] = [
-  { below: 9_950, divisor: 1000, unit: { en: 's', 'zh-cn': '秒' }, digits: 1 },
-  { below: 90_000, divisor: 1000, unit: { en: 's', 'zh-cn': '秒' }, digits: 0 },
+  { below: 9_950, divisor: 1000, unit: tr('s'), digits: 1 },
+  { below: 90_000, divisor: 1000, unit: tr('s'), digits: 0 },
   { below: 120 * 60_000, divisor: 60_000, unit: minute, digits: 0 },
-  { below: 72 * 3_600_000, divisor: 3_600_000, unit: { en: 'h', 'zh-cn': '小时' }, digits: 1 },
+  { below: 72 * 3_600_000, divisor: 3_600_000, unit: tr('h'), digits: 1 },
   { below: Number.POSITIVE_INFINITY, divisor: 86_400_000, unit: day, digits: 1 },
 ];
 
@@ -22,7 +22,7 @@ const steps: readonly Step[] = [
 export function printDuration(ms: number, language: Language = 'en'): string {
   const step = steps.find(({ below }) => ms < below);
   if (step === undefined) return '∞';
-  return `${(ms / step.divisor).toFixed(step.digits)} ${step.unit[language]}`;
+  return `${(ms / step.divisor).toFixed(step.digits)} ${translate(step.unit, language)}`;
 }
 
 const dayMs = 86_400_000;
@@ -34,18 +34,20 @@ export const monthMs = (365 * dayMs) / 12;
 export function printLongDuration(ms: number, language: Language = 'en'): string {
   if (ms < 10 * dayMs) return printDuration(ms, language);
   if (ms >= 91 * dayMs) return printMonths(ms, language);
-  return `${Math.round(ms / dayMs)} ${day[language]}`;
+  return `${Math.round(ms / dayMs)} ${translate(day, language)}`;
 }
 
 /** `1 month`, `14.5 months`. */
 export function printMonths(ms: number, language: Language): string {
   const months = Math.round((10 * ms) / monthMs) / 10;
-  return `${months} ${{ en: months === 1 ? 'month' : 'months', 'zh-cn': '个月' }[language]}`;
+  return `${months} ${translate(months === 1 ? trAs('after a number', 'month') : trAs('after a number', 'months'), language)}`;
 }
 
 /** The same for whole minutes: `1 min`, not `60 s`. */
 export function printMinutes(minutes: number, language: Language): string {
-  return minutes < 2 ? `${minutes} ${minute[language]}` : printDuration(minutes * 60_000, language);
+  return minutes < 2
+    ? `${minutes} ${translate(minute, language)}`
+    : printDuration(minutes * 60_000, language);
 }
 
 /** Bytes in decimal units with three digits that count: `712 GB`, `1.07 TB`. */

@@ -1,6 +1,6 @@
 /** When a resource counts as busy or overloaded, and how to say it. */
 import { roleName } from '../../base/facts/roles';
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { percent } from './percent';
 import { type Resource, resourceNames } from './resource';
 
@@ -15,10 +15,7 @@ export interface Overload {
 /** Above this share requests queue, whatever it is that is busy. */
 export const busyShare = 0.8;
 
-const needs: Template = {
-  en: '{scope} needs {at} of its {resource}',
-  'zh-cn': '{scope} {resource} 使用率达 {at}',
-};
+const needs = tr('{scope} needs {at} of its {resource}');
 
 /** The resource that is furthest beyond its capacity; nothing where the rest carries the load. */
 export function overloadOf({

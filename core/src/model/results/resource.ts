@@ -1,6 +1,6 @@
 /** What a cluster can run out of: one list for `size`, `survive` and `simulate`. */
 import type { SizedRole } from '../../base/facts/hardware';
-import type { Template } from '../../base/messages/message';
+import { type Template, tr, trAs } from '../../base/messages/message';
 
 /** What uses resources, and has its nodes counted. */
 export type Component = SizedRole | 'tiflash-write' | 'tiflash-compute';
@@ -19,16 +19,16 @@ export type Resource =
 
 /** As a sentence names them. */
 export const resourceNames: Readonly<Record<Resource, Template>> = {
-  cpu: { en: 'CPU', 'zh-cn': 'CPU' },
-  memory: { en: 'memory', 'zh-cn': '内存' },
-  'disk-space': { en: 'disk space', 'zh-cn': '磁盘空间' },
-  'disk-bandwidth': { en: 'disk bandwidth', 'zh-cn': '磁盘带宽' },
-  iops: { en: 'disk IOPS', 'zh-cn': '磁盘 IOPS' },
-  connections: { en: 'connections', 'zh-cn': '连接数' },
-  network: { en: 'network bandwidth', 'zh-cn': '网络带宽' },
-  regions: { en: 'Region capacity', 'zh-cn': 'Region 数量' },
-  restore: { en: 'restore speed', 'zh-cn': '恢复速度' },
-  timestamps: { en: 'timestamps', 'zh-cn': '时间戳' },
+  cpu: tr('CPU'),
+  memory: tr('memory'),
+  'disk-space': tr('disk space'),
+  'disk-bandwidth': tr('disk bandwidth'),
+  iops: tr('disk IOPS'),
+  connections: trAs('resource', 'connections'),
+  network: tr('network bandwidth'),
+  regions: tr('Region capacity'),
+  restore: tr('restore speed'),
+  timestamps: tr('timestamps'),
 };
 
 /** The first resource that the present nodes run out of, or the one nearest to its limit. */

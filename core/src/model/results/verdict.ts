@@ -1,6 +1,6 @@
 /** Makes the verdict of every answer from its conditions. */
 
-import { type Language, type Message, message, render, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
 
@@ -34,7 +34,7 @@ const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'
 /** More assumptions than this are not read. */
 const shownMost = 3;
 
-const assumes: Template = { en: 'Assumes that {clauses}.', 'zh-cn': '前提：{clauses}。' };
+const assumes = tr('Assumes that {clauses}.');
 
 export function trouble(status: Trouble['status'], ...headlines: Message[]): Trouble {
   return { status, headlines };
@@ -62,7 +62,7 @@ export function verdictOf(
     ...headlineOf(worst?.status ?? 'ok', language, ...(worst?.headlines ?? good)),
     conditions: checks.map((check) => conditionOf(check, language)),
     ...(shown.length > 0 && {
-      assumes: render(message(assumes, { clauses: shown.join(punctuation[language].semicolon) }), language),
+      assumes: render(message(assumes, { clauses: shown.join(punctuation(language).semicolon) }), language),
     }),
   };
 }

@@ -3,7 +3,7 @@
 import { advisedShapes, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
 import { newestLts, parseVersion } from '../../base/facts/versions';
-import { type Message, message, type Template } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { printFigure } from '../../engines/formula/derivation';
@@ -62,10 +62,7 @@ function clusterInputs({
     ['cpu_skew', value(1, sources.assumption)],
     ['stores', value(stores, shapes.tikv.count > 0 ? sources.topology : sources.assumption)],
     ['tidb_servers', value(Math.max(1, shapes.tidb.count), sources.topology)],
-    [
-      'region_size',
-      value(regionBytes, { en: `TiKV, ${cluster.version.value}`, 'zh-cn': `TiKV，${cluster.version.value}` }),
-    ],
+    ['region_size', value(regionBytes, tr('TiKV, {version}', { version: cluster.version.value }))],
     ['low_space_ratio', value(replication.lowSpaceRatio.value, sources.pd)],
     ['headroom', value(headroom?.mid ?? 0.2, headroom === undefined ? sources.assumption : sources.plan)],
   ];

@@ -2,7 +2,7 @@
 
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { instanceSettings } from '../../input/config/instance-settings';
 import { sources } from './assumptions';
@@ -12,14 +12,12 @@ import { type Inputs, value } from './given';
 import type { Subject } from './subject';
 
 const messages = {
-  settings: { en: 'TiKV’s settings', 'zh-cn': 'TiKV 配置' },
-  model: { en: 'model of RocksDB with TiKV’s settings', 'zh-cn': '按 TiKV 配置计算的 RocksDB 模型' },
-  titan: {
-    en: 'Titan holds {share} of the data. A cluster that was created before v7.6.0 uses Titan only if rocksdb.titan.enabled is set.',
-    'zh-cn':
-      '{share} 的数据存放在 Titan 中。v7.6.0 之前创建的集群仅在设置 rocksdb.titan.enabled 后才使用 Titan。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  settings: tr('TiKV’s settings'),
+  model: tr('model of RocksDB with TiKV’s settings'),
+  titan: tr(
+    'Titan holds {share} of the data. A cluster that was created before v7.6.0 uses Titan only if rocksdb.titan.enabled is set.',
+  ),
+};
 
 export function storageInputs(subject: Subject): Inputs {
   const { diskIops, diskBytesPerSecond } = subject.shapes.tikv;

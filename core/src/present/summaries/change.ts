@@ -1,6 +1,6 @@
 /** The summary of `change`: what differs, and one row for each step. The steps in full follow it. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, trAs, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printMinutes } from '../../model/results/amounts';
 import {
@@ -13,15 +13,15 @@ import type { Summary, Value } from '../summary';
 import { left, marked, right } from './parts';
 
 const messages = {
-  step: { en: 'Step', 'zh-cn': '步骤' },
-  time: { en: 'Time', 'zh-cn': '耗时' },
-  impact: { en: 'Impact', 'zh-cn': '影响' },
-  downtime: { en: 'downtime', 'zh-cn': '服务中断' },
-  deletes: { en: 'deletes data', 'zh-cn': '删除数据' },
-  final: { en: 'no rollback', 'zh-cn': '无法回退' },
-  unset: { en: '(not set)', 'zh-cn': '（未设置）' },
-  more: { en: '{sign} {count} more', 'zh-cn': '{sign} 另有 {count} 项' },
-} satisfies Record<string, Template>;
+  step: tr('Step'),
+  time: trAs('duration', 'Time'),
+  impact: tr('Impact'),
+  downtime: tr('downtime'),
+  deletes: tr('deletes data'),
+  final: tr('no rollback'),
+  unset: tr('(not set)'),
+  more: tr('{sign} {count} more'),
+};
 
 /** Lines of each sign. The JSON has all. */
 const linesMost = 10;
@@ -63,7 +63,7 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
 }
 
 function lineText({ sign, subject, from, to }: DiffLine, language: Language): string {
-  const value = (text: string | null) => text ?? messages.unset[language];
+  const value = (text: string | null) => text ?? translate(messages.unset, language);
   if (to === undefined) return `${sign} ${subject}`;
   return `${sign} ${subject}  ${from === undefined ? '' : `${value(from)} `}→ ${value(to)}`;
 }
@@ -72,6 +72,6 @@ function impactOf(step: ChangeStep, language: Language): Value | '' {
   const words = [
     ...(interrupts(step) ? [messages.downtime] : []),
     ...(step.deletesData ? [messages.deletes] : step.isFinal ? [messages.final] : []),
-  ].map((word) => word[language]);
-  return words.length === 0 ? '' : marked('warning', words.join(punctuation[language].comma));
+  ].map((word) => translate(word, language));
+  return words.length === 0 ? '' : marked('warning', words.join(punctuation(language).comma));
 }

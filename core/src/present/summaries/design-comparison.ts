@@ -1,6 +1,6 @@
 /** The designs of `design` side by side. */
 
-import type { Format, Template } from '../../base/messages/message';
+import { type Format, type Template, tr } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import {
   type Design,
@@ -16,39 +16,39 @@ import { left } from './parts';
 
 /** As a title. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
-  cheapest: { en: 'Cheapest', 'zh-cn': '成本最低' },
-  'least-regret': { en: 'Recommended', 'zh-cn': '推荐' },
-  safer: { en: 'Safer', 'zh-cn': '更安全' },
+  cheapest: tr('Cheapest'),
+  'least-regret': tr('Recommended'),
+  safer: tr('Safer'),
 };
 
 const messages = {
-  design: { en: 'Design', 'zh-cn': '方案' },
-  both: { en: 'Recommended, cheapest', 'zh-cn': '推荐，成本最低' },
-  replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
-  zone: { en: 'Across zones', 'zh-cn': '跨可用区' },
-  region: { en: 'Across regions', 'zh-cn': '跨地域' },
-  USD: { en: 'USD a month', 'zh-cn': '美元/月' },
-  relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
-  survives: { en: 'Survives', 'zh-cn': '可承受故障' },
-  level: { en: 'a {level}', 'zh-cn': '1 个 {level}' },
-  five: { en: 'a {level}, 5 replicas', 'zh-cn': '1 个 {level}，5 副本' },
-  none: { en: 'no failure', 'zh-cn': '无' },
-  limit: { en: 'First limit', 'zh-cn': '最先达到上限' },
-  later: { en: '{name} {resource}, month {month}', 'zh-cn': '{name} {resource}，第 {month} 个月' },
-  now: { en: '{name} {resource}, now', 'zh-cn': '{name} {resource}，现已达到' },
-  never: { en: '{name} {resource}, not reached', 'zh-cn': '{name} {resource}，未达到' },
-  holds: { en: 'Lasts {horizon} months', 'zh-cn': '够用 {horizon} 个月' },
-  likely: { en: '{share} likely', 'zh-cn': '概率 {share}' },
-  risk: { en: 'Main risk', 'zh-cn': '主要风险' },
-  shortage: { en: '{name} {resource}', 'zh-cn': '{name} {resource}' },
-  unfit: { en: 'not for production', 'zh-cn': '不适合生产环境' },
-  differs: { en: 'Differs in', 'zh-cn': '差异' },
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  nodesOf: { en: '{count} {name} of {size}', 'zh-cn': '{count} 个 {name}（{size}）' },
-  nodesOn: { en: '{count} {name} on {machine}', 'zh-cn': '{count} 个 {name}（{machine}）' },
-  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
-  comma: { en: ', ', 'zh-cn': '，' },
-} satisfies Record<string, Template>;
+  design: tr('Design'),
+  both: tr('Recommended, cheapest'),
+  replicas: tr('{replicas} replicas'),
+  zone: tr('Across zones'),
+  region: tr('Across regions'),
+  USD: tr('USD a month'),
+  relative: tr('Relative cost'),
+  survives: tr('Survives'),
+  level: tr('a {level}'),
+  five: tr('a {level}, 5 replicas'),
+  none: tr('no failure'),
+  limit: tr('First limit'),
+  later: tr('{name} {resource}, month {month}'),
+  now: tr('{name} {resource}, now'),
+  never: tr('{name} {resource}, not reached'),
+  holds: tr('Lasts {horizon} months'),
+  likely: tr('{share} likely'),
+  risk: tr('Main risk'),
+  shortage: tr('{name} {resource}'),
+  unfit: tr('not for production'),
+  differs: tr('Differs in'),
+  nodes: tr('{count} {name}'),
+  nodesOf: tr('{count} {name} of {size}'),
+  nodesOn: tr('{count} {name} on {machine}'),
+  cores: tr('{cores} cores'),
+  comma: tr(', '),
+};
 
 /** “Recommended”, “Cheapest”, or what makes the third design safer: “5 replicas”, “Across zones”. */
 export function designTitle(design: Design, { designs, recommended }: DesignResult, format: Format): string {

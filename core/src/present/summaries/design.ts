@@ -2,7 +2,7 @@
 
 import { shellWord } from '../../answers/actions/shell';
 import { sum } from '../../base/collections/sum';
-import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
+import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
 import { printDuration } from '../../model/results/amounts';
@@ -23,58 +23,37 @@ import { durationRemark } from './durations';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
 /** A `PriceSource` in one line. */
-export const priceSourceText: Template = {
-  en: '{what} prices: {terms}, {date}, from {source}',
-  'zh-cn': '{what} 价格：{terms}，{date}，来源 {source}',
-};
+export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
 
 const messages = {
-  recommended: { en: 'the recommended design', 'zh-cn': '推荐方案' },
-  replicas: { en: '{replicas} replicas', 'zh-cn': '{replicas} 副本' },
-  horizon: { en: 'for {horizon} months', 'zh-cn': '满足未来 {horizon} 个月' },
-  role: { en: 'Role', 'zh-cn': '组件' },
-  count: { en: 'Count', 'zh-cn': '数量' },
-  zones: { en: 'By zone', 'zh-cn': '各可用区' },
-  machine: { en: 'Machine', 'zh-cn': '机型' },
-  USD: { en: 'USD a month', 'zh-cn': '美元/月' },
-  relative: { en: 'Relative cost', 'zh-cn': '相对成本' },
-  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
-  machines: { en: '{machines} machines', 'zh-cn': '{machines} 台机器' },
-  besideTidb: { en: 'on the machines of TiDB', 'zh-cn': '与 TiDB 混部' },
-  total: { en: 'Total', 'zh-cn': '合计' },
-  simulated: {
-    en: 'In a simulated failure of {failure}, service is back in about {usual}, at most {time}.',
-    'zh-cn': '模拟 {failure} 故障，服务通常在 {usual}后恢复，最长 {time}。',
-  },
-  limit: { en: '{label}: {text}.', 'zh-cn': '{label}：{text}。' },
-  five: {
-    en: 'Five replicas keep their majority if any two machines fail.',
-    'zh-cn': '五副本在任意两台机器故障时仍保持多数派。',
-  },
-  sentence: { en: '{text}.', 'zh-cn': '{text}。' },
-  written: {
-    en: '{folder} has the design “{name}”. For the design above, add --choose recommended.',
-    'zh-cn': '{folder} 中是“{name}”方案。如需上表的方案，请加上 --choose recommended。',
-  },
-  others: { en: 'the other designs', 'zh-cn': '其他方案' },
-  rejected: { en: 'Rejected', 'zh-cn': '未采用的方案' },
-  rejectedContents: { en: 'what was rejected', 'zh-cn': '未采用的方案' },
-  reason: { en: '{what}: {reason}.', 'zh-cn': '{what}：{reason}。' },
-  write: { en: 'Write the topology and its plan.', 'zh-cn': '生成拓扑文件及其规划文件。' },
-  choose: {
-    en: 'Write the files of the recommended design. For another, use --choose {names}.',
-    'zh-cn': '生成推荐方案的文件。如需其他方案，请改用 --choose {names}。',
-  },
-  check: {
-    en: 'Replace the example addresses and names in {folder} with yours, and check the files.',
-    'zh-cn': '将 {folder} 中的示例地址和名称改为实际值，然后检查文件。',
-  },
-  change: {
-    en: 'Give the new nodes in {folder} their real addresses, and plan the steps.',
-    'zh-cn': '为 {folder} 中的新节点填写实际地址，然后生成变更步骤。',
-  },
-  relax: { en: 'Change the plan as one of the lines above says.', 'zh-cn': '按上面任一条建议修改规划文件。' },
-} satisfies Record<string, Template>;
+  recommended: tr('the recommended design'),
+  replicas: tr('{replicas} replicas'),
+  horizon: tr('for {horizon} months'),
+  role: tr('Role'),
+  count: tr('Count'),
+  zones: tr('By zone'),
+  machine: tr('Machine'),
+  USD: tr('USD a month'),
+  relative: tr('Relative cost'),
+  cores: tr('{cores} cores'),
+  machines: tr('{machines} machines'),
+  besideTidb: tr('on the machines of TiDB'),
+  total: tr('Total'),
+  simulated: tr('In a simulated failure of {failure}, service is back in about {usual}, at most {time}.'),
+  limit: tr('{label}: {text}.'),
+  five: tr('Five replicas keep their majority if any two machines fail.'),
+  sentence: tr('{text}.'),
+  written: tr('{folder} has the design “{name}”. For the design above, add --choose recommended.'),
+  others: tr('the other designs'),
+  rejected: tr('Rejected'),
+  rejectedContents: tr('what was rejected'),
+  reason: tr('{what}: {reason}.'),
+  write: tr('Write the topology and its plan.'),
+  choose: tr('Write the files of the recommended design. For another, use --choose {names}.'),
+  check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
+  change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
+  relax: tr('Change the plan as one of the lines above says.'),
+};
 
 export interface DesignSummaryOptions extends SummaryOptions {
   /** The arguments that ask for the same design again. */
@@ -137,7 +116,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
             ...simulatedRemark(first, language),
             ...durationRemark(first.durations, language),
-            ...(costs.length === 0 ? [] : [costs.join(punctuation[language].sentence)]),
+            ...(costs.length === 0 ? [] : [costs.join(punctuation(language).sentence)]),
             ...limitRemark(first, result, format),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))

@@ -1,16 +1,13 @@
 /** How long the first import, a backup and a restore take, for `size` and `design`. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printDuration } from '../../model/results/amounts';
 import type { Duration } from '../../model/results/size-result';
 
 const messages = {
-  all: {
-    en: 'The first import takes {import}, a backup {backup}, a restore {restore}.',
-    'zh-cn': '首次导入约需 {import}，备份约需 {backup}，恢复约需 {restore}。',
-  },
-  range: { en: '{mid} ({low}–{high})', 'zh-cn': '{mid}（{low}–{high}）' },
-} satisfies Record<string, Template>;
+  all: tr('The first import takes {import}, a backup {backup}, a restore {restore}.'),
+  range: tr('{mid} ({low}–{high})'),
+};
 
 /** One sentence, or none where the amount of data is unknown. */
 export function durationRemark(durations: readonly Duration[], language: Language): string[] {

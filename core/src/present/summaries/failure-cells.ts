@@ -1,6 +1,6 @@
 /** What a failure does to the service, and what becomes of the missing copies, in a few words each. */
 
-import { formatIn, type Language, message, type Template } from '../../base/messages/message';
+import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { overloadOf } from '../../model/results/overload';
 import { percent } from '../../model/results/percent';
@@ -13,23 +13,23 @@ import { blockedRepair } from './blocked-repair';
 import { marked } from './parts';
 
 const messages = {
-  up: { en: 'stays up', 'zh-cn': '正常' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  dependsOn: { en: 'stays up if {role} does', 'zh-cn': '取决于 {role}' },
-  perhapsDown: { en: 'up to {share} of data may be down', 'zh-cn': '至多 {share} 的数据可能不可用' },
-  overloaded: { en: '{scope} overloaded', 'zh-cn': '{scope} 过载' },
-  load: { en: '{resource} at {share}', 'zh-cn': '{resource} {share}' },
-  down: { en: '{share} of data down', 'zh-cn': '{share} 的数据不可用' },
-  lost: { en: '{share} of data lost', 'zh-cn': '{share} 的数据丢失' },
-  downUnder: { en: '{share} of data under {names} down', 'zh-cn': '{names} 下 {share} 的数据不可用' },
-  lostUnder: { en: '{share} of data under {names} lost', 'zh-cn': '{names} 下 {share} 的数据丢失' },
-  noPd: { en: 'outage: PD loses its majority', 'zh-cn': '中断：PD 失去多数派' },
-  noTidb: { en: 'outage: no TiDB is left', 'zh-cn': '中断：没有可用的 TiDB' },
-  notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
-  automatic: { en: 'automatic', 'zh-cn': '自动' },
-  together: { en: 'copies may share a machine', 'zh-cn': '副本可能同机' },
-  tiflashUnknown: { en: 'unknown for TiFlash', 'zh-cn': 'TiFlash 副本未知' },
-} satisfies Record<string, Template>;
+  up: tr('stays up'),
+  unknown: tr('unknown'),
+  dependsOn: tr('stays up if {role} does'),
+  perhapsDown: tr('up to {share} of data may be down'),
+  overloaded: tr('{scope} overloaded'),
+  load: tr('{resource} at {share}'),
+  down: tr('{share} of data down'),
+  lost: tr('{share} of data lost'),
+  downUnder: tr('{share} of data under {names} down'),
+  lostUnder: tr('{share} of data under {names} lost'),
+  noPd: tr('outage: PD loses its majority'),
+  noTidb: tr('outage: no TiDB is left'),
+  notNeeded: tr('not needed'),
+  automatic: tr('automatic'),
+  together: tr('copies may share a machine'),
+  tiflashUnknown: tr('unknown for TiFlash'),
+};
 
 /** `✓ stays up`, `✕ 11 % of data down`. `under`: the policies or rules of the data, where it is not the cluster's own. */
 export function serviceCell(
@@ -69,7 +69,7 @@ export function repairNote(
     isPlain ? '' : reason,
     tiflash === undefined || tiflash.outcome === 'full' ? '' : tiflash.reason,
   ]);
-  return [...reasons].filter((text) => text !== '').join(punctuation[language].sentence) || undefined;
+  return [...reasons].filter((text) => text !== '').join(punctuation(language).sentence) || undefined;
 }
 
 /** `✓ automatic`, `▲ blocked`. It names TiFlash where only its replicas stay missing. */

@@ -3,7 +3,7 @@
 import { shellWord } from '../../answers/actions/shell';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { printBytes } from '../../model/results/amounts';
 import type { ImportResult } from '../../model/results/import-result';
@@ -11,32 +11,26 @@ import type { Summary } from '../summary';
 import { left, right } from './parts';
 
 const messages = {
-  component: { en: 'Component', 'zh-cn': '组件' },
-  count: { en: 'Count', 'zh-cn': '数量' },
-  state: { en: 'State', 'zh-cn': '状态' },
-  address: { en: 'Address', 'zh-cn': '地址' },
-  labels: { en: 'Labels', 'zh-cn': '标签' },
-  table: { en: 'Table', 'zh-cn': '表' },
-  rows: { en: 'Rows', 'zh-cn': '行数' },
-  size: { en: 'Size', 'zh-cn': '大小' },
-  key: { en: 'Key', 'zh-cn': '主键' },
-  nodes: { en: 'Nodes', 'zh-cn': '节点' },
-  allNodes: { en: 'all nodes', 'zh-cn': '全部节点' },
-  tables: { en: 'Tables', 'zh-cn': '表' },
-  allTables: { en: 'all tables', 'zh-cn': '全部表' },
-  measured: { en: 'Measured', 'zh-cn': '实测值' },
-  allMeasured: { en: 'the measured values', 'zh-cn': '实测值' },
-  missing: { en: 'Missing: {what}. {how}', 'zh-cn': '缺少：{what}。{how}' },
-  survive: { en: 'Ask what the cluster survives.', 'zh-cn': '查看集群能承受哪些故障。' },
-  design: {
-    en: 'Find a cluster for these tables. Give your QPS with --qps.',
-    'zh-cn': '为这些表设计集群。可用 --qps 给出 QPS。',
-  },
-  write: {
-    en: 'Nothing was written. Add --output DIR for the files.',
-    'zh-cn': '未写入任何文件。加上 --output DIR 即可写出。',
-  },
-} satisfies Record<string, Template>;
+  component: tr('Component'),
+  count: tr('Count'),
+  state: tr('State'),
+  address: tr('Address'),
+  labels: tr('Labels'),
+  table: tr('Table'),
+  rows: tr('Rows'),
+  size: tr('Size'),
+  key: tr('Key'),
+  nodes: tr('Nodes'),
+  allNodes: tr('all nodes'),
+  tables: tr('Tables'),
+  allTables: tr('all tables'),
+  measured: tr('Measured'),
+  allMeasured: tr('the measured values'),
+  missing: tr('Missing: {what}. {how}'),
+  survive: tr('Ask what the cluster survives.'),
+  design: tr('Find a cluster for these tables. Give your QPS with --qps.'),
+  write: tr('Nothing was written. Add --output DIR for the files.'),
+};
 
 /** Tables that stay in view, the largest first. */
 const tablesMost = 5;

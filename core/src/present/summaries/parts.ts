@@ -1,23 +1,20 @@
 /** The parts that all summaries have in common. */
 
 import { shellWord } from '../../answers/actions/shell';
-import { type Format, formatIn, type Language, type Template } from '../../base/messages/message';
+import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import type { NextStep } from '../../model/results/next-step';
 import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import type { Column, Section, Summary, Value } from '../summary';
 
 const messages = {
-  assumptions: { en: 'Assumptions', 'zh-cn': '前提假设' },
-  oneAssumption: { en: '1 assumption', 'zh-cn': '1 条假设' },
-  someAssumptions: { en: '{count} assumptions', 'zh-cn': '{count} 条假设' },
-  details: { en: 'In detail', 'zh-cn': '详细说明' },
-  fixErrors: { en: 'Fix the errors in the files first.', 'zh-cn': '请先修复文件中的错误。' },
-  errors: {
-    en: 'The files have errors, so this answer may be wrong. `regionwise check` lists them.',
-    'zh-cn': '文件中有错误，此结果可能不准确。可用 `regionwise check` 查看。',
-  },
-} satisfies Record<string, Template>;
+  assumptions: tr('Assumptions'),
+  oneAssumption: tr('1 assumption'),
+  someAssumptions: tr('{count} assumptions'),
+  details: tr('In detail'),
+  fixErrors: tr('Fix the errors in the files first.'),
+  errors: tr('The files have errors, so this answer may be wrong. `regionwise check` lists them.'),
+};
 
 export interface SummaryOptions {
   readonly language: Language;

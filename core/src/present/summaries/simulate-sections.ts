@@ -1,6 +1,6 @@
 /** The folded part of `simulate`: events, stores, load and expectations. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
@@ -13,50 +13,41 @@ import type { Cell, Section, Value } from '../summary';
 import { detailSection, left, marked, right } from './parts';
 
 const messages = {
-  expectations: { en: 'Expectations and objectives', 'zh-cn': '期望与目标' },
-  got: { en: '{text}: got {got}', 'zh-cn': '{text}：实际 {got}' },
-  objective: {
-    en: 'downtime <= {wanted} (objectives.{name}): got {got}',
-    'zh-cn': '中断时长 <= {wanted}（objectives.{name}）：实际 {got}',
-  },
-  events: { en: 'Events', 'zh-cn': '事件' },
-  oneEvent: { en: '1 event', 'zh-cn': '1 个事件' },
-  someEvents: { en: '{count} events', 'zh-cn': '{count} 个事件' },
-  time: { en: 'Time', 'zh-cn': '时间' },
-  event: { en: 'What happens', 'zh-cn': '事件' },
-  operations: { en: 'Operations', 'zh-cn': '运维操作' },
-  operation: { en: 'Operation', 'zh-cn': '操作' },
-  takes: { en: 'Takes', 'zh-cn': '耗时' },
-  moves: { en: 'Moves', 'zh-cn': '迁移量' },
-  limit: { en: 'Limited by', 'zh-cn': '瓶颈' },
-  refused: { en: 'does not start', 'zh-cn': '无法开始' },
-  open: { en: 'does not end', 'zh-cn': '未能完成' },
-  someLeaders: { en: '{count} leaders', 'zh-cn': '{count} 个 leader' },
-  stores: { en: 'Stores', 'zh-cn': '各 store' },
-  oneStore: { en: '1 store', 'zh-cn': '1 个 store' },
-  someStores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
-  store: { en: 'Store', 'zh-cn': 'store' },
-  state: { en: 'State', 'zh-cn': '状态' },
-  leaders: { en: 'Leaders', 'zh-cn': 'leader' },
-  peers: { en: 'Peers', 'zh-cn': 'peer' },
-  used: { en: 'Used', 'zh-cn': '已用' },
-  fill: { en: 'Disk usage', 'zh-cn': '磁盘使用率' },
-  low: { en: 'Low on space after', 'zh-cn': '空间不足于' },
-  load: { en: 'Load', 'zh-cn': '负载' },
-  resource: { en: 'Resource', 'zh-cn': '资源' },
-  before: { en: 'Before', 'zh-cn': '此前' },
-  peak: { en: 'Peak', 'zh-cn': '峰值' },
-  range: { en: 'The repair with less and with more data', 'zh-cn': '数据更少或更多时的副本修复' },
-  rebuilt: { en: 'PD copies {bytes} and is done after {time}.', 'zh-cn': 'PD 复制 {bytes}，{time}后完成。' },
-  rebuilding: {
-    en: 'PD copies {bytes} and is not done within the simulated time.',
-    'zh-cn': 'PD 复制 {bytes}，在模拟时间内未完成。',
-  },
-  seed: {
-    en: 'Times count from the first event. The seed is {seed}, and the same seed gives the same result.',
-    'zh-cn': '时间均从第一个事件算起。随机种子为 {seed}，相同种子得到相同结果。',
-  },
-} satisfies Record<string, Template>;
+  expectations: tr('Expectations and objectives'),
+  got: tr('{text}: got {got}'),
+  objective: tr('downtime <= {wanted} (objectives.{name}): got {got}'),
+  events: tr('Events'),
+  oneEvent: tr('1 event'),
+  someEvents: tr('{count} events'),
+  time: tr('Time'),
+  event: tr('What happens'),
+  operations: tr('Operations'),
+  operation: tr('Operation'),
+  takes: tr('Takes'),
+  moves: tr('Moves'),
+  limit: tr('Limited by'),
+  refused: tr('does not start'),
+  open: tr('does not end'),
+  someLeaders: tr('{count} leaders'),
+  stores: tr('Stores'),
+  oneStore: tr('1 store'),
+  someStores: tr('{count} stores'),
+  store: tr('Store'),
+  state: tr('State'),
+  leaders: tr('Leaders'),
+  peers: tr('Peers'),
+  used: tr('Used'),
+  fill: tr('Disk usage'),
+  low: tr('Low on space after'),
+  load: tr('Load'),
+  resource: tr('Resource'),
+  before: tr('Before'),
+  peak: tr('Peak'),
+  range: tr('The repair with less and with more data'),
+  rebuilt: tr('PD copies {bytes} and is done after {time}.'),
+  rebuilding: tr('PD copies {bytes} and is not done within the simulated time.'),
+  seed: tr('Times count from the first event. The seed is {seed}, and the same seed gives the same result.'),
+};
 
 /** A later time is easier to read in days than in hours. */
 const clockMostMs = 72 * 3_600_000;
@@ -94,7 +85,7 @@ export function simulateSections(result: SimulateResult, language: Language): Se
   const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
   return [
     detailSection(
-      verdict.sentence + punctuation[language].sentence + format(messages.seed, { seed }),
+      verdict.sentence + punctuation(language).sentence + format(messages.seed, { seed }),
       format,
     ),
     {
@@ -142,7 +133,7 @@ export function simulateSections(result: SimulateResult, language: Language): Se
           right(format(messages.peak)),
         ],
         rows: load.map(({ scope, resource, before, peak }) => [
-          `${scopeName(scope)} ${resourceNames[resource][language]}`,
+          `${scopeName(scope)} ${translate(resourceNames[resource], language)}`,
           percent(before, language),
           { text: percent(peak, language), status: peak > 1 ? 'failed' : undefined },
         ]),

@@ -1,6 +1,6 @@
 /** The figures of a simulation in which data is written. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr, trAs, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
@@ -11,42 +11,36 @@ import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/
 import type { SummaryFigure, Value } from '../summary';
 
 const messages = {
-  accepted: { en: 'Writes accepted', 'zh-cn': '写入成功' },
-  all: { en: '{offered}, at up to {rate}/s', 'zh-cn': '共 {offered}，最高 {rate}/s' },
-  rate: { en: 'at up to {rate}/s', 'zh-cn': '最高 {rate}/s' },
-  part: { en: '{accepted} of {offered}', 'zh-cn': '{offered} 中写入 {accepted}' },
-  hottest: { en: 'Hottest store', 'zh-cn': '最热的 store' },
-  leads: { en: '{share} of the writes', 'zh-cn': '承担 {share} 的写入' },
-  hotTable: { en: 'table {table}, last on {store}', 'zh-cn': '表 {table}，最后位于 {store}' },
-  even: { en: 'an even share is {share}', 'zh-cn': '均匀分布时为 {share}' },
-  disk: { en: 'Fullest disk', 'zh-cn': '最满的磁盘' },
-  full: { en: 'full in {time}', 'zh-cn': '{time}后写满' },
-  low: { en: 'low on space in {time}', 'zh-cn': '{time}后空间不足' },
-  lowNow: { en: 'low on space from the start', 'zh-cn': '一开始就空间不足' },
-  used: { en: '{change} on all TiKV', 'zh-cn': '全部 TiKV 合计 {change}' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  noDisks: {
-    en: 'set workload.data and the disks in the plan',
-    'zh-cn': '请在规划文件中填写 workload.data 和磁盘容量',
-  },
-  regions: { en: 'Regions', 'zh-cn': 'Region 数' },
-  changes: { en: 'splits: {splits}, merges: {merges}', 'zh-cn': '分裂 {splits} 次，合并 {merges} 次' },
-  catchUp: { en: 'Catch-up', 'zh-cn': '追平数据' },
-  doneAfter: { en: 'done after {time}', 'zh-cn': '{time}后完成' },
-  caughtUp: {
-    en: 'Regions by Raft log: {byLog}, by snapshot: {bySnapshot}',
-    'zh-cn': '{byLog} 个 Region 通过 Raft 日志，{bySnapshot} 个通过快照',
-  },
-} satisfies Record<string, Template>;
+  accepted: tr('Writes accepted'),
+  all: tr('{offered}, at up to {rate}/s'),
+  rate: tr('at up to {rate}/s'),
+  part: tr('{accepted} of {offered}'),
+  hottest: tr('Hottest store'),
+  leads: tr('{share} of the writes'),
+  hotTable: tr('table {table}, last on {store}'),
+  even: tr('an even share is {share}'),
+  disk: tr('Fullest disk'),
+  full: tr('full in {time}'),
+  low: tr('low on space in {time}'),
+  lowNow: tr('low on space from the start'),
+  used: tr('{change} on all TiKV'),
+  unknown: tr('unknown'),
+  noDisks: tr('set workload.data and the disks in the plan'),
+  regions: trAs('column', 'Regions'),
+  changes: tr('splits: {splits}, merges: {merges}'),
+  catchUp: tr('Catch-up'),
+  doneAfter: tr('done after {time}'),
+  caughtUp: tr('Regions by Raft log: {byLog}, by snapshot: {bySnapshot}'),
+};
 
 const limits: Readonly<Record<WriteLimit, Template>> = {
-  'hot-region': { en: 'limited by a hot Region', 'zh-cn': '受限于热点 Region' },
-  'disk-bandwidth': { en: 'limited by disk bandwidth', 'zh-cn': '受限于磁盘带宽' },
-  cpu: { en: 'limited by CPU', 'zh-cn': '受限于 CPU' },
-  network: { en: 'limited by the network', 'zh-cn': '受限于网络带宽' },
-  timestamps: { en: 'limited by PD’s timestamps', 'zh-cn': '受限于 PD 的时间戳分配' },
-  'disk-space': { en: 'limited by disk space', 'zh-cn': '受限于磁盘空间' },
-  unavailable: { en: 'the rest came during downtime', 'zh-cn': '其余写入发生在服务中断期间' },
+  'hot-region': tr('limited by a hot Region'),
+  'disk-bandwidth': tr('limited by disk bandwidth'),
+  cpu: tr('limited by CPU'),
+  network: tr('limited by the network'),
+  timestamps: tr('limited by PD’s timestamps'),
+  'disk-space': tr('limited by disk space'),
+  unavailable: tr('the rest came during downtime'),
 };
 
 type Name = 'accepted' | 'hottest' | 'disk' | 'regions' | 'catchUp';
@@ -58,7 +52,7 @@ export function writeFigures(
   language: Language,
 ): Record<Name, SummaryFigure | undefined> {
   const figure = (name: Name, value: Value | undefined) =>
-    value && { label: messages[name][language], ...value };
+    value && { label: translate(messages[name], language), ...value };
   const isWritten = writes.offeredBytes > 0;
   return {
     accepted: figure('accepted', isWritten ? acceptedValue(result, writes, language) : undefined),
@@ -83,7 +77,7 @@ function acceptedValue({ series = [] }: SimulateResult, writes: WritesResult, la
     text: percent(acceptedBytes / offeredBytes, language),
     // The downtime has its own figure and its own goal.
     status: limit === 'unavailable' ? undefined : limit === 'disk-space' ? 'failed' : 'warning',
-    note: format(messages.part, bytes) + punctuation[language].semicolon + format(limits[limit]),
+    note: format(messages.part, bytes) + punctuation(language).semicolon + format(limits[limit]),
   };
 }
 

@@ -1,6 +1,6 @@
 /** The summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr, translate } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
 import { busyShare } from '../../model/results/overload';
@@ -19,71 +19,55 @@ import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
 
 const messages = {
-  fails: { en: '{failure} fails', 'zh-cn': '{failure} 故障' },
-  failsFor: { en: '{failure} fails for {time}', 'zh-cn': '{failure} 故障 {time}' },
-  fail: { en: '{failure} fail', 'zh-cn': '{failure} 故障' },
-  failFor: { en: '{failure} fail for {time}', 'zh-cn': '{failure} 故障 {time}' },
-  writesFor: { en: '{time} of writes', 'zh-cn': '持续写入 {time}' },
-  downtime: { en: 'Downtime', 'zh-cn': '中断时长' },
-  none: { en: 'none', 'zh-cn': '无' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  endless: { en: 'until you act', 'zh-cn': '直至人工处理' },
-  failing: { en: '{share} of the requests fail', 'zh-cn': '{share} 的请求失败' },
-  waiting: { en: '{share} of the requests wait', 'zh-cn': '{share} 的请求等待' },
-  disturbed: { en: '{share} of the requests wait or fail', 'zh-cn': '{share} 的请求等待或失败' },
-  allWaiting: { en: 'all requests wait if PD’s leader is hit', 'zh-cn': '若波及 PD leader，所有请求等待' },
-  allDisturbed: {
-    en: 'all requests wait or fail if PD’s leader is hit',
-    'zh-cn': '若波及 PD leader，所有请求等待或失败',
-  },
-  atMost: { en: 'at most {time}', 'zh-cn': '最长 {time}' },
-  usually: { en: 'usually {time}', 'zh-cn': '通常 {time}' },
-  upTo: { en: 'up to {time}', 'zh-cn': '最长 {time}' },
-  goal: { en: 'goal {time}', 'zh-cn': '目标 {time}' },
-  ifUp: { en: '{time} if the failure spares {roles}', 'zh-cn': '若 {roles} 不受影响：{time}' },
-  dataLost: { en: 'Data lost', 'zh-cn': '数据丢失' },
-  regions: { en: '{share} of the Regions', 'zh-cn': '{share} 的 Region' },
-  noCopy: { en: 'no copy is left', 'zh-cn': '已没有任何副本' },
-  noQuorum: {
-    en: 'recent writes are at risk if the stores never return',
-    'zh-cn': '若 store 无法恢复，可能丢失最近的写入',
-  },
-  possible: { en: 'possible', 'zh-cn': '可能丢失' },
-  forced: {
-    en: '{share} of the Regions may lack confirmed writes',
-    'zh-cn': '{share} 的 Region 可能缺少已确认的写入',
-  },
-  noneExpected: { en: 'none expected', 'zh-cn': '预计无' },
-  inSync: { en: 'the sites were in sync; check DR_STATE', 'zh-cn': '两个站点此前保持同步，请核对 DR_STATE' },
-  repair: { en: 'Repair', 'zh-cn': '副本修复' },
-  notNeeded: { en: 'not needed', 'zh-cn': '无需修复' },
-  notStarted: { en: 'not started', 'zh-cn': '尚未开始' },
-  within: { en: 'within the {time} simulated', 'zh-cn': '在模拟的 {time}内' },
-  running: { en: 'not done', 'zh-cn': '未完成' },
-  doneAfter: { en: 'done after {time}', 'zh-cn': '{time}后完成' },
-  copied: { en: 'copies {bytes}, starting after {time}', 'zh-cn': '{time}后开始，复制 {bytes}' },
-  operations: { en: 'Operations', 'zh-cn': '运维操作' },
-  refused: { en: 'refused', 'zh-cn': '被拒绝' },
-  moved: { en: 'moves {bytes}', 'zh-cn': '迁移 {bytes}' },
-  load: { en: 'Peak load', 'zh-cn': '峰值负载' },
-  used: { en: '{resource} {share}', 'zh-cn': '{resource} {share}' },
-  loadOf: { en: '{scope}, was {share}', 'zh-cn': '{scope}，此前 {share}' },
-  tiflash: { en: 'TiFlash', 'zh-cn': 'TiFlash' },
-  fullest: {
-    en: 'The fullest disk is that of {address}, at {share}.',
-    'zh-cn': '{address} 的磁盘使用率最高，达 {share}。',
-  },
-  noLoad: { en: 'the plan has no workload', 'zh-cn': '规划文件中没有负载' },
-  assumedData: {
-    en: 'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
-    'zh-cn': '数据量为假设值，迁移耗时也随之不确定。请在规划文件中填写 workload.data。',
-  },
-  unplaced: {
-    en: 'The location of {roles} is unknown. If the failure hits them too, the service may stop.',
-    'zh-cn': '{roles} 的位置未知。若它们位于故障范围内，服务可能中断。',
-  },
-  met: { en: '{met} of {count} expectations are met.', 'zh-cn': '{count} 条期望中满足 {met} 条。' },
-} satisfies Record<string, Template>;
+  fails: tr('{failure} fails'),
+  failsFor: tr('{failure} fails for {time}'),
+  fail: tr('{failure} fail'),
+  failFor: tr('{failure} fail for {time}'),
+  writesFor: tr('{time} of writes'),
+  downtime: tr('Downtime'),
+  none: tr('none'),
+  unknown: tr('unknown'),
+  endless: tr('until you act'),
+  failing: tr('{share} of the requests fail'),
+  waiting: tr('{share} of the requests wait'),
+  disturbed: tr('{share} of the requests wait or fail'),
+  allWaiting: tr('all requests wait if PD’s leader is hit'),
+  allDisturbed: tr('all requests wait or fail if PD’s leader is hit'),
+  atMost: tr('at most {time}'),
+  usually: tr('usually {time}'),
+  upTo: tr('up to {time}'),
+  goal: tr('goal {time}'),
+  ifUp: tr('{time} if the failure spares {roles}'),
+  dataLost: tr('Data lost'),
+  regions: tr('{share} of the Regions'),
+  noCopy: tr('no copy is left'),
+  noQuorum: tr('recent writes are at risk if the stores never return'),
+  possible: tr('possible'),
+  forced: tr('{share} of the Regions may lack confirmed writes'),
+  noneExpected: tr('none expected'),
+  inSync: tr('the sites were in sync; check DR_STATE'),
+  repair: tr('Repair'),
+  notNeeded: tr('not needed'),
+  notStarted: tr('not started'),
+  within: tr('within the {time} simulated'),
+  running: tr('not done'),
+  doneAfter: tr('done after {time}'),
+  copied: tr('copies {bytes}, starting after {time}'),
+  operations: tr('Operations'),
+  refused: tr('refused'),
+  moved: tr('moves {bytes}'),
+  load: tr('Peak load'),
+  used: tr('{resource} {share}'),
+  loadOf: tr('{scope}, was {share}'),
+  tiflash: tr('TiFlash'),
+  fullest: tr('The fullest disk is that of {address}, at {share}.'),
+  noLoad: tr('the plan has no workload'),
+  assumedData: tr(
+    'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
+  ),
+  unplaced: tr('The location of {roles} is unknown. If the failure hits them too, the service may stop.'),
+  met: tr('{met} of {count} expectations are met.'),
+};
 
 /** Expectations that stay in view. */
 const expectationsMost = 4;
@@ -128,7 +112,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const rest = [...all.filter(({ status }) => status), ...all.filter(({ status }) => !status)].slice(
     figuresMost,
   );
-  const { colon } = punctuation[language];
+  const { colon } = punctuation(language);
   const { conditions, headline } = result.outcome;
   const isHeadline =
     conditions.some(({ what, reason }) => what === outage?.what && reason === headline) &&
@@ -156,7 +140,8 @@ function figuresWithWrites(
   language: Language,
 ): SummaryFigure[] {
   const { accepted, hottest, disk, regions, catchUp } = writeFigures(result, writes, language);
-  const figure = (label: Template, value: Value | undefined) => value && { label: label[language], ...value };
+  const figure = (label: Template, value: Value | undefined) =>
+    value && { label: translate(label, language), ...value };
   const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
   const hasFailure = result.failure !== '';
   const loss = lossValue(result, language);
@@ -233,7 +218,7 @@ function downtimeValue(
       : []),
     ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
   ];
-  const note = notes.join(punctuation[language].semicolon) || undefined;
+  const note = notes.join(punctuation(language).semicolon) || undefined;
   return { text, note, status: goal?.ok === false || outage ? 'failed' : undefined };
 }
 
@@ -344,7 +329,7 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
     ...(verdict.cause === undefined ? [] : [{ text: verdict.cause, status: 'warning' as const }]),
     ...operations
       .flatMap(({ subject, blockedBy }) =>
-        blockedBy === null ? [] : [subject + punctuation[language].colon + blockedBy],
+        blockedBy === null ? [] : [subject + punctuation(language).colon + blockedBy],
       )
       .slice(0, 1)
       .map((text) => ({ text })),

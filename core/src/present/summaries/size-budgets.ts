@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import { partNames } from '../../model/budgets/part-names';
@@ -18,20 +18,20 @@ import { left, right } from './parts';
 type PartName = BudgetPart['name'];
 
 const messages = {
-  of: { en: '{used} of {total}', 'zh-cn': '{used} / {total}' },
-  needs: { en: 'needs ≥ {bytes}', 'zh-cn': '至少需要 {bytes}' },
-  monitoring: { en: 'Monitoring', 'zh-cn': '监控' },
-  memory: { en: 'Memory of {names}', 'zh-cn': '{names} 的内存' },
-  disk: { en: 'Disk of {names}', 'zh-cn': '{names} 的磁盘' },
-  s3: { en: 'S3 of TiFlash', 'zh-cn': 'TiFlash 的 S3' },
-  alike: { en: '{scope} and {count} more', 'zh-cn': '{scope} 及另外 {count} 个' },
-  title: { en: 'Parts of memory and disks', 'zh-cn': '内存与磁盘的构成' },
-  contents: { en: 'all parts', 'zh-cn': '各项构成' },
-  part: { en: 'Part', 'zh-cn': '项目' },
-  owner: { en: 'Of', 'zh-cn': '所属' },
-  today: { en: 'Today', 'zh-cn': '当前' },
-  later: { en: 'In month {month}', 'zh-cn': '第 {month} 个月' },
-} satisfies Record<string, Template>;
+  of: tr('{used} of {total}'),
+  needs: tr('needs ≥ {bytes}'),
+  monitoring: tr('Monitoring'),
+  memory: tr('Memory of {names}'),
+  disk: tr('Disk of {names}'),
+  s3: tr('S3 of TiFlash'),
+  alike: tr('{scope} and {count} more'),
+  title: tr('Parts of memory and disks'),
+  contents: tr('all parts'),
+  part: tr('Part'),
+  owner: tr('Of'),
+  today: tr('Today'),
+  later: tr('In month {month}'),
+};
 
 /** The sum of a budget's parts of one name. */
 export interface NamedPart {
@@ -75,7 +75,7 @@ export function namedParts(budget: Budget, language: Language): NamedPart[] {
     .flatMap(([name, own]) => {
       const bytes = sum(own.map((part) => part.bytes.mid));
       return bytes > 0
-        ? [{ name, label: partNames[name][language], bytes, text: bytesOf(budget, bytes) }]
+        ? [{ name, label: translate(partNames[name], language), bytes, text: bytesOf(budget, bytes) }]
         : [];
     });
 }
@@ -128,7 +128,7 @@ function amountOf(budget: Budget, bytes: number, language: Language): string {
 
 /** As a table or a title names it. Sentences count nodes, and take `componentNames`. */
 export function componentName(component: Component, language: Language): string {
-  return component === 'monitoring' ? messages.monitoring[language] : componentNames[component];
+  return component === 'monitoring' ? translate(messages.monitoring, language) : componentNames[component];
 }
 
 /** `Memory of TiKV + PD`. */
@@ -169,7 +169,11 @@ export function budgetSection(result: SizeResult, month: number, language: Langu
         budgetScope(budget, language),
         ...times.map((one) => (one ? amountOf(one, one.neededBytes.mid, language) : '')),
       ],
-      ...budget.parts.map((part) => [`· ${partNames[part.name][language]}`, part.of ?? '', ...range(part)]),
+      ...budget.parts.map((part) => [
+        `· ${translate(partNames[part.name], language)}`,
+        part.of ?? '',
+        ...range(part),
+      ]),
     ];
   });
   return {

@@ -1,6 +1,6 @@
 /** The lines below the table of `size`: how storage and memory add up, each beside the usual rule, then S3 and hot data. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
@@ -9,42 +9,23 @@ import type { SummaryFigure } from '../summary';
 import { atHorizon, bytesOf, isSized, namedParts, tightest } from './size-budgets';
 
 const messages = {
-  storage: { en: 'Storage', 'zh-cn': '存储' },
-  product: {
-    en: '{data} × {replicas} replicas × {factor} = {stored} today',
-    'zh-cn': '{data} × {replicas} 副本 × {factor} = 当前 {stored}',
-  },
-  usualFactor: {
-    en: 'the usual factor of {factor} gives {bytes}: it adds a reserve and ignores compression to {share}',
-    'zh-cn': '按常用系数 {factor} 为 {bytes}：该系数含预留空间，且未计入压缩至 {share}',
-  },
-  compressed: {
-    en: 'the usual factor; with compression to {share} and no reserve it is {bytes}',
-    'zh-cn': '按常用系数；计入压缩至 {share} 且不含预留空间时为 {bytes}',
-  },
-  measured: {
-    en: 'measured or set in the plan; the usual factor of {factor} gives {bytes}',
-    'zh-cn': '来自实测或规划文件；按常用系数 {factor} 为 {bytes}',
-  },
-  counted: { en: 'as PD counts it', 'zh-cn': '来自 PD 的统计' },
-  memory: { en: 'TiKV memory', 'zh-cn': 'TiKV 内存' },
-  usualCache: {
-    en: 'the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}',
-    'zh-cn': '常用规则只计 {usual} 的 block cache，即 {bytes}；此处为 {share}',
-  },
-  sameCache: {
-    en: 'the usual rule counts only the cache, at {usual}',
-    'zh-cn': '常用规则只计 {usual} 的 block cache，不含其余各项',
-  },
-  bucket: { en: '{bytes} in {bucket} today', 'zh-cn': '{bucket} 中当前有 {bytes}' },
-  bucketLater: { en: '{bytes} in month {month}', 'zh-cn': '第 {month} 个月为 {bytes}' },
-  hot: { en: 'Hot data', 'zh-cn': '热数据' },
-  blockCaches: { en: 'TiKV’s block caches hold {share}', 'zh-cn': 'TiKV 的 block cache 可容纳 {share}' },
-  computeCaches: {
-    en: 'the caches of the Compute Nodes hold {share}',
-    'zh-cn': 'Compute Node 的缓存可容纳 {share}',
-  },
-} satisfies Record<string, Template>;
+  storage: tr('Storage'),
+  product: tr('{data} × {replicas} replicas × {factor} = {stored} today'),
+  usualFactor: tr(
+    'the usual factor of {factor} gives {bytes}: it adds a reserve and ignores compression to {share}',
+  ),
+  compressed: tr('the usual factor; with compression to {share} and no reserve it is {bytes}'),
+  measured: tr('measured or set in the plan; the usual factor of {factor} gives {bytes}'),
+  counted: tr('as PD counts it'),
+  memory: tr('TiKV memory'),
+  usualCache: tr('the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}'),
+  sameCache: tr('the usual rule counts only the cache, at {usual}'),
+  bucket: tr('{bytes} in {bucket} today'),
+  bucketLater: tr('{bytes} in month {month}'),
+  hot: tr('Hot data'),
+  blockCaches: tr('TiKV’s block caches hold {share}'),
+  computeCaches: tr('the caches of the Compute Nodes hold {share}'),
+};
 
 /** Of a machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
 const usualCacheShare = 0.45;
@@ -114,7 +95,7 @@ function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFi
   const bytes = bytesOf(budget, (total ?? 0) * usualCacheShare);
   return {
     label: format(messages.memory),
-    text: texts.join(punctuation[language].comma),
+    text: texts.join(punctuation(language).comma),
     note:
       share && format(share === usual ? messages.sameCache : messages.usualCache, { usual, bytes, share }),
   };
@@ -147,7 +128,7 @@ function hotLine(result: SizeGlance, language: Language): SummaryFigure | undefi
     ...held('memory.cacheShare', messages.blockCaches),
     ...held('tiflash.hotCacheShare', messages.computeCaches),
   ];
-  const text = texts.join(punctuation[language].semicolon);
+  const text = texts.join(punctuation(language).semicolon);
   return text === '' ? undefined : { label: format(messages.hot), text };
 }
 

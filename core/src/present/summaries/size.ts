@@ -3,7 +3,7 @@
 import { newDomains } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
@@ -18,43 +18,40 @@ import { budgetSection, componentName, useCell } from './size-budgets';
 import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
-  outOfService: { en: '+{count} out', 'zh-cn': '另 {count} 个离线' },
-  sentence: { en: '{due}.', 'zh-cn': '{due}。' },
-  horizon: { en: 'for the next {months} months', 'zh-cn': '未来 {months} 个月' },
-  profile: { en: 'profile {profile}', 'zh-cn': '口径 {profile}' },
-  role: { en: 'Role', 'zh-cn': '组件' },
-  has: { en: 'Has', 'zh-cn': '现有' },
-  needs: { en: 'Needs', 'zh-cn': '需要' },
-  memory: { en: 'Memory', 'zh-cn': '内存' },
-  disk: { en: 'Disk', 'zh-cn': '磁盘' },
-  nodes: { en: 'The nodes and their limits', 'zh-cn': '节点规格与瓶颈' },
-  machine: { en: 'Each node', 'zh-cn': '单节点规格' },
-  limit: { en: 'Limited by', 'zh-cn': '瓶颈' },
-  cost: { en: 'USD a month', 'zh-cn': '美元/月' },
-  other: { en: 'Other', 'zh-cn': '其他' },
-  total: { en: 'Total', 'zh-cn': '合计' },
-  cores: { en: '{cores} cores', 'zh-cn': '{cores} 核' },
-  redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
-  unknown: { en: 'not sized', 'zh-cn': '未评估' },
-  add: { en: 'Add {count} {name}.', 'zh-cn': '增加 {count} 个 {name}。' },
-  addAt: { en: 'Add {count} {name}: {places}.', 'zh-cn': '增加 {count} 个 {name}：{places}。' },
-  inAll: { en: '{name} in all', 'zh-cn': '{name}（分批合计）' },
-  additions: { en: 'What to add, and when', 'zh-cn': '扩容时间表' },
-  schedule: { en: 'the dates', 'zh-cn': '扩容时间表' },
-  growth: { en: 'As the data grows, with all stores up', 'zh-cn': '随数据增长（所有 store 正常时）' },
-  measure: { en: 'For a narrower range', 'zh-cn': '如何缩小范围' },
-  figures: { en: 'All figures', 'zh-cn': '全部数值' },
-  someFigures: { en: '{count} figures', 'zh-cn': '{count} 项数值' },
-  explain: {
-    en: '`--explain FIGURE` shows how a figure is calculated.',
-    'zh-cn': '`--explain FIGURE` 显示数值的计算过程。',
-  },
-  figure: { en: 'Figure', 'zh-cn': '数值' },
-  scope: { en: 'Of', 'zh-cn': '范围' },
-  value: { en: 'Value', 'zh-cn': '值' },
-  byProfile: { en: 'By {profile}', 'zh-cn': '按 {profile}' },
-  meaning: { en: 'Meaning', 'zh-cn': '含义' },
-} satisfies Record<string, Template>;
+  outOfService: tr('+{count} out'),
+  sentence: tr('{due}.'),
+  horizon: tr('for the next {months} months'),
+  profile: tr('profile {profile}'),
+  role: tr('Role'),
+  has: tr('Has'),
+  needs: tr('Needs'),
+  memory: tr('Memory'),
+  disk: tr('Disk'),
+  nodes: tr('The nodes and their limits'),
+  machine: tr('Each node'),
+  limit: tr('Limited by'),
+  cost: tr('USD a month'),
+  other: tr('Other'),
+  total: tr('Total'),
+  cores: tr('{cores} cores'),
+  redundancy: tr('redundancy'),
+  unknown: tr('not sized'),
+  add: tr('Add {count} {name}.'),
+  addAt: tr('Add {count} {name}: {places}.'),
+  inAll: tr('{name} in all'),
+  additions: tr('What to add, and when'),
+  schedule: tr('the dates'),
+  growth: tr('As the data grows, with all stores up'),
+  measure: tr('For a narrower range'),
+  figures: tr('All figures'),
+  someFigures: tr('{count} figures'),
+  explain: tr('`--explain FIGURE` shows how a figure is calculated.'),
+  figure: tr('Figure'),
+  scope: trAs('scope', 'Of'),
+  value: tr('Value'),
+  byProfile: tr('By {profile}'),
+  meaning: tr('Meaning'),
+};
 
 /** What the cluster has and needs, with the cost where the plan has prices. */
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
@@ -73,7 +70,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
-    ...(saturation ? [{ text: saturation.title + punctuation[language].colon + saturation.text }] : []),
+    ...(saturation ? [{ text: saturation.title + punctuation(language).colon + saturation.text }] : []),
   ];
   return summaryOf(result, options, {
     subject: [
@@ -239,7 +236,7 @@ function nextSteps(
   // The counts take the nodes that are down for present.
   const due = replacement(needs, language)?.sentence;
   const titles = [...orders, ...(due ? [format(messages.sentence, { due })] : [])];
-  if (orders.length > 0) return [{ title: titles.join(punctuation[language].sentence), commands: [] }];
+  if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
   if (lacksLoad && measureNext.length === 0)
     return [{ title: answer, commands: [], keys: ['workload.data', 'workload.qps'] }];
   return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));

@@ -1,6 +1,6 @@
 /** The folded part of `survive`: every failure of every level, and the smallest sets that do harm. */
 
-import { formatIn, type Language, render, type Template } from '../../base/messages/message';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { levelWord, partName } from '../../model/results/names';
 import { overloadMessage } from '../../model/results/overload';
@@ -12,29 +12,27 @@ import { repairCell, repairNote, serviceCell } from './failure-cells';
 import { left, right } from './parts';
 
 const messages = {
-  level: { en: 'Failures by {level} ({count})', 'zh-cn': '按 {level} 列出的故障（{count}）' },
-  failures: { en: 'every failure', 'zh-cn': '全部故障' },
-  fails: { en: 'Fails', 'zh-cn': '故障' },
-  count: { en: 'Cases', 'zh-cn': '同类数' },
-  service: { en: 'Service', 'zh-cn': '服务' },
-  repair: { en: 'Repair', 'zh-cn': '副本修复' },
-  unavailable: { en: 'Unavailable', 'zh-cn': '不可用' },
-  lost: { en: 'Lost', 'zh-cn': '丢失' },
-  degraded: { en: 'Degraded', 'zh-cn': '副本不足' },
-  range: { en: '{share} ({range})', 'zh-cn': '{share}（{range}）' },
-  quorum: { en: 'quorum', 'zh-cn': '多数派' },
-  noQuorum: { en: 'no quorum', 'zh-cn': '无多数派' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  cuts: { en: 'The smallest failures that stop the service', 'zh-cn': '导致服务中断的最小故障组合' },
-  data: { en: 'Data under {names}: {count} voters', 'zh-cn': '受 {names} 约束的数据：{count} 个 voter' },
-  policies: { en: 'the data under each policy or rule', 'zh-cn': '各策略或规则下的数据' },
-  terms: { en: 'Terms', 'zh-cn': '术语' },
-  meanings: {
-    en: 'Unavailable Regions have no quorum. Lost Regions have no copy left, and count as unavailable too. Degraded Regions have a quorum, but are missing copies.',
-    'zh-cn':
-      '不可用：Region 失去多数派。丢失：Region 已没有任何副本，同时计入不可用。副本不足：多数派尚在，但副本数少于期望。',
-  },
-} satisfies Record<string, Template>;
+  level: tr('Failures by {level} ({count})'),
+  failures: tr('every failure'),
+  fails: tr('Fails'),
+  count: tr('Cases'),
+  service: tr('Service'),
+  repair: tr('Repair'),
+  unavailable: tr('Unavailable'),
+  lost: tr('Lost'),
+  degraded: tr('Degraded'),
+  range: tr('{share} ({range})'),
+  quorum: tr('quorum'),
+  noQuorum: tr('no quorum'),
+  unknown: tr('unknown'),
+  cuts: tr('The smallest failures that stop the service'),
+  data: tr('Data under {names}: {count} voters'),
+  policies: tr('the data under each policy or rule'),
+  terms: tr('Terms'),
+  meanings: tr(
+    'Unavailable Regions have no quorum. Lost Regions have no copy left, and count as unavailable too. Degraded Regions have a quorum, but are missing copies.',
+  ),
+};
 
 const pdStates = { quorum: messages.quorum, lost: messages.noQuorum, unknown: messages.unknown };
 
@@ -45,7 +43,7 @@ export function surviveSections(result: SurviveResult, language: Language): Sect
     [...levels.map((level) => levelSection(level, language)), cutSection(cuts, language)].map((section) =>
       owner === undefined
         ? section
-        : { ...section, title: owner + punctuation[language].colon + section.title },
+        : { ...section, title: owner + punctuation(language).colon + section.title },
     );
   const classes = (result.classes ?? []).flatMap((data): Section[] => {
     const names = joinList(data.names, language);
@@ -95,7 +93,7 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
   return [
     together(domains),
     String(count),
-    { ...service, note: showsLoad ? load.join(punctuation[language].comma) : undefined },
+    { ...service, note: showsLoad ? load.join(punctuation(language).comma) : undefined },
     range.low === range.high ? share : formatIn(language)(messages.range, { share, range: bounds }),
     percent(degraded, language),
     tidbLeft(failure, language),

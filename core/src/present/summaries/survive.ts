@@ -2,7 +2,7 @@
 
 import { listed } from '../../answers/survive/messages';
 import { groupBy } from '../../base/collections/maps';
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
 import { levelName, partName } from '../../model/results/names';
@@ -16,29 +16,23 @@ import { left, ownCommand, type SummaryOptions, summaryOf } from './parts';
 import { surviveSections } from './survive-sections';
 
 const messages = {
-  oneStore: { en: '1 store', 'zh-cn': '1 个 store' },
-  stores: { en: '{count} stores', 'zh-cn': '{count} 个 store' },
-  oneReplica: { en: '1 replica', 'zh-cn': '1 副本' },
-  replicas: { en: '{count} replicas', 'zh-cn': '{count} 副本' },
-  down: {
-    en: 'Already down: {names}. Each failure above comes on top of that.',
-    'zh-cn': '已故障：{names}。上述故障均在此基础上叠加。',
-  },
-  fails: { en: 'If this fails', 'zh-cn': '故障范围' },
-  failsToo: { en: 'If this fails too', 'zh-cn': '若再发生故障' },
-  service: { en: 'Service', 'zh-cn': '服务' },
-  repair: { en: 'Repair', 'zh-cn': '副本修复' },
-  example: { en: 'Example', 'zh-cn': '示例' },
-  one: { en: 'one {level}', 'zh-cn': '1 个 {level}' },
-  two: { en: 'two {level}s', 'zh-cn': '2 个 {level}' },
-  twoTikv: { en: 'two TiKV {level}s', 'zh-cn': '2 个 TiKV {level}' },
-  simulate: { en: 'See what happens when {domain} fails.', 'zh-cn': '模拟 {domain} 故障，查看其影响。' },
-  size: { en: 'Find out how many nodes the load needs.', 'zh-cn': '计算该负载需要多少节点。' },
-  why: {
-    en: 'Find out why PD cannot repair the loss of {domain}.',
-    'zh-cn': '查看 {domain} 故障后 PD 无法补齐副本的原因。',
-  },
-} satisfies Record<string, Template>;
+  oneStore: tr('1 store'),
+  stores: tr('{count} stores'),
+  oneReplica: tr('1 replica'),
+  replicas: tr('{count} replicas'),
+  down: tr('Already down: {names}. Each failure above comes on top of that.'),
+  fails: tr('If this fails'),
+  failsToo: tr('If this fails too'),
+  service: tr('Service'),
+  repair: tr('Repair'),
+  example: tr('Example'),
+  one: tr('one {level}'),
+  two: tr('two {level}s'),
+  twoTikv: tr('two TiKV {level}s'),
+  simulate: tr('See what happens when {domain} fails.'),
+  size: tr('Find out how many nodes the load needs.'),
+  why: tr('Find out why PD cannot repair the loss of {domain}.'),
+};
 
 /** The failures of one level, of all data. */
 interface Level {

@@ -1,6 +1,6 @@
 /** The folded part of `why`: obstacles, rules, schedulers, and what PD tried. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import { percent } from '../../model/results/percent';
@@ -18,41 +18,35 @@ import type { ListItem, Section } from '../summary';
 import { left, right } from './parts';
 
 const messages = {
-  blocked: { en: 'Why Regions are stuck', 'zh-cn': 'Region 受阻的原因' },
-  reasons: { en: 'every reason', 'zh-cn': '全部原因' },
-  reason: {
-    en: '{amount}: {reason} Example: Region {example}.',
-    'zh-cn': '{amount}：{reason}例如 Region {example}。',
-  },
-  obstacles: { en: 'Obstacles', 'zh-cn': '存在的障碍' },
-  schedulers: { en: 'Schedulers', 'zh-cn': '调度器' },
-  theSchedulers: { en: 'the schedulers', 'zh-cn': '调度器' },
-  rules: { en: 'Rules', 'zh-cn': '规则' },
-  theRules: { en: 'the rules', 'zh-cn': '规则' },
-  labels: { en: 'Role and labels', 'zh-cn': '角色与标签' },
-  limits: { en: 'Store limit, in peers a minute', 'zh-cn': 'Store limit（每分钟 peer 数）' },
-  limitPair: { en: 'adding {add}, removing {remove}', 'zh-cn': '添加 {add}，移除 {remove}' },
-  unlimited: { en: 'unlimited', 'zh-cn': '不限' },
-  scores: {
-    en: 'Scores: PD fills the store with the lowest region score first',
-    'zh-cn': '得分：PD 优先填充 region 得分最低的 store',
-  },
-  theScores: { en: 'the scores of all stores', 'zh-cn': '各 store 的得分' },
-  store: { en: 'Store', 'zh-cn': 'store' },
-  regionScore: { en: 'Region score', 'zh-cn': 'region 得分' },
-  leaderScore: { en: 'Leader score', 'zh-cn': 'leader 得分' },
-  placeScore: { en: 'Location score', 'zh-cn': '位置得分' },
-  peers: { en: 'Peers', 'zh-cn': 'peer' },
-  leaders: { en: 'Leaders', 'zh-cn': 'leader' },
-  fill: { en: 'Disk usage', 'zh-cn': '磁盘使用率' },
-  refused: { en: 'Refused by', 'zh-cn': '拒绝原因' },
-  orphans: { en: 'No rule needs: {peers}', 'zh-cn': '没有规则需要：{peers}' },
-  operators: { en: 'What PD does', 'zh-cn': 'PD 的操作' },
-  oneOf: { en: 'This is one of {count} equally good operators.', 'zh-cn': '这是 {count} 个等价操作之一。' },
-  tried: { en: 'What PD tries', 'zh-cn': 'PD 的尝试' },
-  attempts: { en: 'what PD tries', 'zh-cn': 'PD 的尝试' },
-  targets: { en: 'Where a peer of {rule} could go', 'zh-cn': '{rule} 的副本可放置的位置' },
-} satisfies Record<string, Template>;
+  blocked: tr('Why Regions are stuck'),
+  reasons: tr('every reason'),
+  reason: tr('{amount}: {reason} Example: Region {example}.'),
+  obstacles: tr('Obstacles'),
+  schedulers: tr('Schedulers'),
+  theSchedulers: tr('the schedulers'),
+  rules: tr('Rules'),
+  theRules: tr('the rules'),
+  labels: tr('Role and labels'),
+  limits: tr('Store limit, in peers a minute'),
+  limitPair: tr('adding {add}, removing {remove}'),
+  unlimited: tr('unlimited'),
+  scores: tr('Scores: PD fills the store with the lowest region score first'),
+  theScores: tr('the scores of all stores'),
+  store: tr('Store'),
+  regionScore: tr('Region score'),
+  leaderScore: tr('Leader score'),
+  placeScore: tr('Location score'),
+  peers: tr('Peers'),
+  leaders: tr('Leaders'),
+  fill: tr('Disk usage'),
+  refused: tr('Refused by'),
+  orphans: tr('No rule needs: {peers}'),
+  operators: tr('What PD does'),
+  oneOf: tr('This is one of {count} equally good operators.'),
+  tried: tr('What PD tries'),
+  attempts: tr('what PD tries'),
+  targets: tr('Where a peer of {rule} could go'),
+};
 
 /** A share where no dump lists the Regions, because then their number may be assumed too. */
 export function regionAmount({ source, count }: RegionCounts, regions: number, language: Language): string {
@@ -91,9 +85,9 @@ function overallSections(
 function schedulerSection(schedulers: readonly SchedulerWhy[], language: Language): Section {
   return {
     id: 'schedulers',
-    title: messages.schedulers[language],
-    contents: messages.theSchedulers[language],
-    items: schedulers.map(({ name, sentence }) => name + punctuation[language].colon + sentence),
+    title: translate(messages.schedulers, language),
+    contents: translate(messages.theSchedulers, language),
+    items: schedulers.map(({ name, sentence }) => name + punctuation(language).colon + sentence),
   };
 }
 
@@ -102,11 +96,11 @@ function ruleSection(
   language: Language,
   ...more: string[]
 ): Section {
-  const { remark, colon } = punctuation[language];
+  const { remark, colon } = punctuation(language);
   return {
     id: 'rules',
-    title: messages.rules[language],
-    contents: messages.theRules[language],
+    title: translate(messages.rules, language),
+    contents: translate(messages.theRules, language),
     items: [
       ...rules.map(({ rule, count, role, sentence }) => rule + remark(`${count} ${role}`) + colon + sentence),
       ...more,
@@ -156,7 +150,7 @@ function storeSections(store: StoreWhy, language: Language): Section[] {
 
 function regionSections({ rules, orphans, operators, tried }: RegionWhy, language: Language): Section[] {
   const format = formatIn(language);
-  const { remark, semicolon } = punctuation[language];
+  const { remark, semicolon } = punctuation(language);
   const tree = ({ sentence, steps }: TriedStep): ListItem => ({ text: sentence, items: steps.map(tree) });
   const spare = orphans.length === 0 ? [] : [format(messages.orphans, { peers: orphans.join(', ') })];
   return [

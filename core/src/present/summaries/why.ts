@@ -1,6 +1,6 @@
 /** The summary of `why`, for a cluster, a store or a Region. */
 
-import { formatIn, type Language, type Template } from '../../base/messages/message';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes } from '../../model/results/amounts';
 import { partName } from '../../model/results/names';
@@ -10,22 +10,22 @@ import { left, marked, type SummaryOptions, summaryOf } from './parts';
 import { regionAmount, whySections } from './why-sections';
 
 const messages = {
-  without: { en: 'without {failed}', 'zh-cn': '失去 {failed}' },
-  well: { en: 'Placed as the rules ask', 'zh-cn': '符合规则' },
-  helped: { en: 'PD is repairing', 'zh-cn': 'PD 正在修复' },
-  stuck: { en: 'Stuck', 'zh-cn': '受阻' },
-  ofRegions: { en: 'of the Regions', 'zh-cn': '按 Region 计' },
-  ofCount: { en: 'of {count} Regions', 'zh-cn': '共 {count} 个 Region' },
-  takesPeers: { en: 'Takes peers', 'zh-cn': '接收副本' },
-  takesLeaders: { en: 'Takes leaders', 'zh-cn': '接收 leader' },
-  givesPeers: { en: 'Gives peers', 'zh-cn': '调出副本' },
-  givesLeaders: { en: 'Gives leaders', 'zh-cn': '调出 leader' },
-  yes: { en: 'yes', 'zh-cn': '是' },
-  no: { en: 'no', 'zh-cn': '否' },
-  store: { en: 'Store', 'zh-cn': 'store' },
-  peer: { en: 'Peer', 'zh-cn': 'peer' },
-  state: { en: 'State of the store', 'zh-cn': 'store 状态' },
-} satisfies Record<string, Template>;
+  without: tr('without {failed}'),
+  well: tr('Placed as the rules ask'),
+  helped: tr('PD is repairing'),
+  stuck: tr('Stuck'),
+  ofRegions: tr('of the Regions'),
+  ofCount: tr('of {count} Regions'),
+  takesPeers: tr('Takes peers'),
+  takesLeaders: tr('Takes leaders'),
+  givesPeers: tr('Gives peers'),
+  givesLeaders: tr('Gives leaders'),
+  yes: tr('yes'),
+  no: tr('no'),
+  store: tr('Store'),
+  peer: tr('Peer'),
+  state: tr('State of the store'),
+};
 
 /** The figures of what was asked about, and the verdict with its reason. */
 export function whySummary(result: WhyResult, options: SummaryOptions): Summary {
@@ -73,7 +73,7 @@ function storeFacts({ address, id, state, capacityBytes, availableBytes }: Store
 function storeFigures(store: StoreWhy, language: Language): SummaryFigure[] {
   const format = formatIn(language);
   return (['takesPeers', 'takesLeaders', 'givesPeers', 'givesLeaders'] as const).map((name) => {
-    const reasons = store[name].map(({ sentence }) => sentence).join(punctuation[language].semicolon);
+    const reasons = store[name].map(({ sentence }) => sentence).join(punctuation(language).semicolon);
     const value =
       reasons === '' ? marked('ok', format(messages.yes)) : marked('failed', format(messages.no), reasons);
     return { label: format(messages[name]), ...value };

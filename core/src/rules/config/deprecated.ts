@@ -1,7 +1,7 @@
-import { message } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { hasRelease } from '../../input/config/setting';
 import { tomlHostOf } from '../../input/formats/operator/config/config';
-import { inBothLanguages } from '../../input/schemas/config/chinese';
+import { catalogueText } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
 import { eachSetting, exampleWith } from './judge';
 import { isReplaced, renameFixes } from './renamed';
@@ -11,12 +11,10 @@ export const deprecated: Rule = {
   code: 'config/deprecated',
   severity: 'information',
   onFragments: true,
-  title: { en: 'A deprecated configuration key', 'zh-cn': '已弃用的配置项' },
-  why: {
-    en: 'The key is still read, or its value no longer used, and later versions may drop it. An upgrade is \
-easier when the file has the new names only.',
-    'zh-cn': '该配置项仍可读取或其值已不再使用，后续版本可能移除。配置文件只用新名称可使升级更顺利。',
-  },
+  title: tr('A deprecated configuration key'),
+  why: tr(
+    'The key is still read, or its value no longer used, and later versions may drop it. An upgrade is easier when the file has the new names only.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tikv-configuration-file'],
   example: {
     bad: exampleWith('v8.5.7', 'tikv:\n  log-level: warn'),
@@ -34,12 +32,9 @@ easier when the file has the new names only.',
       at: entry.pair.key,
       template:
         key.replacedBy === undefined
-          ? { en: '{key} is deprecated since {since}.', 'zh-cn': '{key} 自 {since} 起已弃用。' }
-          : {
-              en: '{key} is deprecated since {since}: use {instead}.',
-              'zh-cn': '{key} 自 {since} 起已弃用：请使用 {instead}。',
-            },
-      args: { key: entry.key, since, instead: message(inBothLanguages(key.replacedBy ?? '')) },
+          ? tr('{key} is deprecated since {since}.')
+          : tr('{key} is deprecated since {since}: use {instead}.'),
+      args: { key: entry.key, since, instead: message(catalogueText(key.replacedBy ?? '')) },
       tags: ['deprecated'],
       fixes: isReplaced(setting, config) ? removalFixes(setting, config) : renameFixes(setting, config),
     };

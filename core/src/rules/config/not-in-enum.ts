@@ -1,4 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
+import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar, asSequence } from '../../base/text/tree/walk';
@@ -13,13 +14,10 @@ export const notInEnum: Rule = {
   code: 'config/not-in-enum',
   severity: 'error',
   onFragments: true,
-  title: { en: 'A value that is none of those allowed', 'zh-cn': '不在允许取值之内的配置值' },
-  why: {
-    en: 'TiKV and TiFlash Proxy refuse to start with it. So does PD, for the settings whose word it checks. \
-Elsewhere a server refuses it or takes another value: there this is a warning.',
-    'zh-cn':
-      'TiKV 和 TiFlash Proxy 会拒绝启动；PD 对其会校验的配置项也是如此。其他情况下服务会拒绝或改用其他值：此时为警告。',
-  },
+  title: tr('A value that is none of those allowed'),
+  why: tr(
+    'TiKV and TiFlash Proxy refuse to start with it. So does PD, for the settings whose word it checks. Elsewhere a server refuses it or takes another value: there this is a warning.',
+  ),
   sources: ['tikv/tikv: src/config/mod.rs', 'tikv/pd: server/config/config.go'],
   example: {
     bad: exampleWith('v8.5.7', 'tikv:\n  storage.engine: raft-kvs'),
@@ -48,14 +46,8 @@ Elsewhere a server refuses it or takes another value: there this is a warning.',
         inPd !== undefined && since === undefined
           ? consequences[inPd]
           : since === undefined
-            ? {
-                en: '{program} accepts only {allowed} for {key}.',
-                'zh-cn': '{program} 的 {key} 只能取 {allowed}。',
-              }
-            : {
-                en: '{program} {version} accepts only {allowed} for {key}: {value} came with {since}.',
-                'zh-cn': '{program} {version} 的 {key} 只能取 {allowed}：{value} 自 {since} 起才有。',
-              },
+            ? tr('{program} accepts only {allowed} for {key}.')
+            : tr('{program} {version} accepts only {allowed} for {key}: {value} came with {since}.'),
       args: {
         program: programName(config.component),
         key: entry.key,
@@ -68,11 +60,7 @@ Elsewhere a server refuses it or takes another value: there this is a warning.',
       fixes:
         meant === undefined
           ? []
-          : [
-              safeFix({ en: 'Change it to {meant}', 'zh-cn': '改为 {meant}' }, { meant }, [
-                ...replaceScalar(value, meant),
-              ]),
-            ],
+          : [safeFix(tr('Change it to {meant}'), { meant }, [...replaceScalar(value, meant)])],
     };
   }),
 };
@@ -83,15 +71,10 @@ const synonyms = new Map([
 ]);
 
 const consequences = {
-  refuses: {
-    en: '{program} accepts only {allowed} for {key}, and refuses to start with “{value}”.',
-    'zh-cn': '{program} 的 {key} 只能取 {allowed}，取值为“{value}”时拒绝启动。',
-  },
-  crashes: {
-    en: '{program} accepts only {allowed} for {key}. {version} starts with “{value}”, and crashes when it uses it.',
-    'zh-cn':
-      '{program} 的 {key} 只能取 {allowed}。取值为“{value}”时 {version} 可以启动，但用到该值时会崩溃。',
-  },
+  refuses: tr('{program} accepts only {allowed} for {key}, and refuses to start with “{value}”.'),
+  crashes: tr(
+    '{program} accepts only {allowed} for {key}. {version} starts with “{value}”, and crashes when it uses it.',
+  ),
 };
 
 /** TiKV reads these in any case (`to_lowercase` in components/engine_rocks/src/config.rs and log_wrappers). */

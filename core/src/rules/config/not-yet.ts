@@ -1,4 +1,5 @@
 import { atLeast } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import { hasRelease } from '../../input/config/setting';
 import type { Rule } from '../rule';
 import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
@@ -8,19 +9,11 @@ import { removalFixes } from './value-fixes';
 const ofDisaggregation = /^(?:disaggregated-tiflash|storage\.remote\..+|use-autoscaler|autoscaler-.+)$/;
 
 const messages = {
-  unknown: {
-    en: '{program} {version} does not have {key} yet.',
-    'zh-cn': '{program} {version} 尚没有 {key}。',
-  },
-  later: {
-    en: '{program} {version} does not have {key} yet: it came with {since}.',
-    'zh-cn': '{program} {version} 尚没有 {key}：自 {since} 起才有。',
-  },
-  patch: {
-    en: '{program} {version} does not have {key}: {since} brought it to an older line, and a later release to the newer ones.',
-    'zh-cn':
-      '{program} {version} 没有 {key}：{since} 只为更早的系列加入了该配置项，较新的系列在更晚的版本才有。',
-  },
+  unknown: tr('{program} {version} does not have {key} yet.'),
+  later: tr('{program} {version} does not have {key} yet: it came with {since}.'),
+  patch: tr(
+    '{program} {version} does not have {key}: {since} brought it to an older line, and a later release to the newer ones.',
+  ),
 } as const;
 
 function originOf(since: string | undefined, version: string): keyof typeof messages {
@@ -32,19 +25,10 @@ export const notYet: Rule = {
   code: 'config/not-yet',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'A configuration key that this version does not have yet',
-    'zh-cn': '当前版本尚不支持的配置项',
-  },
-  why: {
-    en: 'The key came with a later release, or with a later patch of this line: to this version it is unknown. \
-TiKV (and TiDB before v6.2) refuses it in TiUP’s config check, except below `raftstore` and `raft-engine`; the others ignore it, but for TiFlash, \
-which does not start with an unknown setting in its default profile. If the version is unknown, this is \
-information.',
-    'zh-cn':
-      '该配置项由更晚的版本（或同系列更晚的补丁版本）引入，对当前版本来说是未知的。TiUP 检查配置时 TiKV\
-（以及 v6.2 之前的 TiDB）会拒绝（`raftstore` 和 `raft-engine` 下的除外）；其他组件忽略，但 TiFlash 默认 profile 中有未知设置时无法启动。没有文件说明版本时仅作提示。',
-  },
+  title: tr('A configuration key that this version does not have yet'),
+  why: tr(
+    'The key came with a later release, or with a later patch of this line: to this version it is unknown. TiKV (and TiDB before v6.2) refuses it in TiUP’s config check, except below `raftstore` and `raft-engine`; the others ignore it, but for TiFlash, which does not start with an unknown setting in its default profile. If the version is unknown, this is information.',
+  ),
   sources: ['tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config'],
   example: {
     bad: exampleWith('v6.1.0', 'tikv:\n  memory-usage-limit: 8GiB\n  in-memory-engine.enable: true'),

@@ -1,4 +1,4 @@
-import { message } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { boundsText, isWithin } from '../../input/config/bounds';
 import { amountOf, isRust } from '../../input/config/value';
 import { isRangeValidated, isUnsigned, refusesRange } from '../../input/schemas/config/reactions';
@@ -11,16 +11,10 @@ export const outOfRange: Rule = {
   code: 'config/out-of-range',
   severity: 'error',
   onFragments: true,
-  title: { en: 'A configuration value out of its bounds', 'zh-cn': '配置值超出允许范围' },
-  why: {
-    en: 'A server checks the bounds of many values at its start and refuses to run, or silently takes another \
-value. Where it takes another value, this is a warning.\n\nTiKV bounds its thread pools by the cores that it sees. They come from the Pod’s \
-limits, `resource_control` or the plan; without them there is no finding. It checks the bounds of a read pool, of buckets and of the in-memory \
-engine only while they are in use.',
-    'zh-cn':
-      '服务启动时会检查许多配置值的范围，超出则拒绝启动，或静默改用其他值。改用其他值时为警告。\n\nTiKV 按可见的 CPU 核数限制线程池大小。核数取自 Pod 的 limits、\
-`resource_control` 或规划文件；核数未知时不报告。读线程池、bucket 和内存引擎的取值范围只在启用时检查。',
-  },
+  title: tr('A configuration value out of its bounds'),
+  why: tr(
+    'A server checks the bounds of many values at its start and refuses to run, or silently takes another value. Where it takes another value, this is a warning.\n\nTiKV bounds its thread pools by the cores that it sees. They come from the Pod’s limits, `resource_control` or the plan; without them there is no finding. It checks the bounds of a read pool, of buckets and of the in-memory engine only while they are in use.',
+  ),
   sources: [
     'tikv/tikv: components/raftstore/src/store/config.rs, validate',
     'tikv/pd: pkg/schedule/config/config.go, Validate',
@@ -52,14 +46,8 @@ const ofCatalogue = eachValue((setting, config) => {
   return {
     at: entry.value,
     template: isRefused
-      ? {
-          en: '{key} must be {bounds}: {program} refuses to start.',
-          'zh-cn': '{key} 必须为 {bounds}：否则 {program} 拒绝启动。',
-        }
-      : {
-          en: '{key} should be {bounds}: {program} does not work with this value as written.',
-          'zh-cn': '{key} 应为 {bounds}：{program} 不会按所写的值工作。',
-        },
+      ? tr('{key} must be {bounds}: {program} refuses to start.')
+      : tr('{key} should be {bounds}: {program} does not work with this value as written.'),
     args: { program: programName(config.component), key: entry.key, bounds: message(bounds) },
     severity: isRefused ? 'error' : 'warning',
     fixes: boundFixes(setting, config, amount),

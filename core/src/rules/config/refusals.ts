@@ -1,5 +1,7 @@
 /** The validation of the servers over all instances of a cluster. Each distinct configuration is judged once. */
+
 import { once, remembered } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asMap, asScalar, resolve } from '../../base/text/tree/walk';
@@ -210,9 +212,9 @@ interface Judged {
 }
 
 const places = {
-  compared: { en: 'Compared with this.', 'zh-cn': '与此处比较。' },
-  cores: { en: 'The cores that {program} sees.', 'zh-cn': '{program} 可见的 CPU 核数。' },
-  memory: { en: 'The memory that {program} sees.', 'zh-cn': '{program} 可见的内存。' },
+  compared: tr('Compared with this.'),
+  cores: tr('The cores that {program} sees.'),
+  memory: tr('The memory that {program} sees.'),
 };
 
 function placed(refused: Refused, at: ConfigEntry, { values, member, mapOf }: Judged): Found {

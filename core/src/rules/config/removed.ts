@@ -1,8 +1,8 @@
 import type { Severity } from '../../base/findings/finding';
-import { message } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { hasRelease, type Setting } from '../../input/config/setting';
-import { inBothLanguages } from '../../input/schemas/config/chinese';
+import { catalogueText } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
 import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
 import { renameFixes } from './renamed';
@@ -12,19 +12,10 @@ export const removed: Rule = {
   code: 'config/removed',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'A configuration key that this version no longer has',
-    'zh-cn': '当前版本已移除的配置项',
-  },
-  why: {
-    en: 'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it in TiUP’s config \
-check (except below `raftstore` and `raft-engine`), TiFlash does not start with a vanished setting in its default profile, and the others ignore it. \
-TiDB knows the names that it dropped and only warns of them. If the version is unknown, this is \
-information.',
-    'zh-cn':
-      '被移除的配置项与拼写错误的一样未知：TiUP 检查配置时 TiKV 会拒绝（`raftstore` 和 `raft-engine` 下的除外）；默认 profile 中有已移除的设置时 \
-TiFlash 无法启动；其他组件忽略。TiDB 认识已移除的名称，仅告警。没有文件说明版本时仅作提示。',
-  },
+  title: tr('A configuration key that this version no longer has'),
+  why: tr(
+    'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it in TiUP’s config check (except below `raftstore` and `raft-engine`), TiFlash does not start with a vanished setting in its default profile, and the others ignore it. TiDB knows the names that it dropped and only warns of them. If the version is unknown, this is information.',
+  ),
   sources: [
     'tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config',
     'pingcap/tiflash: dbms/src/Interpreters/Settings.h',
@@ -43,19 +34,13 @@ TiFlash 无法启动；其他组件忽略。TiDB 认识已移除的名称，仅�
       at: entry.pair.key,
       template:
         key.replacedBy === undefined
-          ? {
-              en: '{program} {version} no longer has {key}.',
-              'zh-cn': '{program} {version} 已没有 {key}。',
-            }
-          : {
-              en: '{program} {version} no longer has {key}: use {instead}.',
-              'zh-cn': '{program} {version} 已没有 {key}：请使用 {instead}。',
-            },
+          ? tr('{program} {version} no longer has {key}.')
+          : tr('{program} {version} no longer has {key}: use {instead}.'),
       args: {
         program: programName(config.component),
         version: config.version,
         key: entry.key,
-        instead: message(inBothLanguages(key.replacedBy ?? '')),
+        instead: message(catalogueText(key.replacedBy ?? '')),
       },
       severity: byVersion(config, severity),
       tags: ['deprecated'],

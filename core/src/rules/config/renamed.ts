@@ -1,6 +1,7 @@
 /** The fix that both deprecated and removed keys have: the new name of the same setting. */
 
 import type { Edit } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { appendYaml, editsOverlap, removePair, replaceScalar } from '../../base/text/edit/edit';
 import { renameTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
 import { booleanOf } from '../../base/text/tree/scalar';
@@ -16,8 +17,8 @@ import { choiceFix, safeFix } from '../messages';
 import type { Fix } from '../rule';
 
 const titles = {
-  rename: { en: 'Rename {key} to {to}', 'zh-cn': '将 {key} 改为 {to}' },
-  replace: { en: 'Replace {key} with {to}: {value}', 'zh-cn': '将 {key} 替换为 {to}: {value}' },
+  rename: tr('Rename {key} to {to}'),
+  replace: tr('Replace {key} with {to}: {value}'),
 };
 
 /** Whether the file also sets the key that took this one's place. */

@@ -3,6 +3,7 @@
  * unless a list of directories of the same length stands beside it. Source: TiFlash, StorageConfigParser.cpp.
  */
 
+import { tr } from '../../base/messages/message';
 import { editsOverlap, setValue } from '../../base/text/edit/edit';
 import { setTomlValue } from '../../base/text/edit/toml-edit';
 import { asScalar } from '../../base/text/tree/walk';
@@ -14,7 +15,7 @@ import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
 import { renameEdits } from './renamed';
 
-const title = { en: 'Replace {key} with {to}: [{bytes}]', 'zh-cn': '将 {key} 替换为 {to}: [{bytes}]' };
+const title = tr('Replace {key} with {to}: [{bytes}]');
 
 /** Returns the key of the directories that `to` limits, if `to` is a list of capacities and the entry has a single value. */
 export function dirsOfCapacity(

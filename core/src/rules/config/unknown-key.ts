@@ -1,5 +1,6 @@
 import { oldestKnown } from '../../base/facts/versions';
 import { nearest, surely } from '../../base/findings/nearest';
+import { tr } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue } from '../../input/config/pd-decoding';
 import { isBeforeCatalogue, isFree } from '../../input/config/setting';
@@ -22,20 +23,10 @@ export const unknownKey: Rule = {
   code: 'config/unknown-key',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'A configuration key that no version of the component has',
-    'zh-cn': '组件的任何版本都没有的配置项',
-  },
-  why: {
-    en: 'When TiUP deploys or reloads, TiKV (and TiDB before v6.2) checks its file and refuses unknown \
-keys, except below `raftstore` and `raft-engine`. TiDB Operator does not let servers check their files. There, and in the other programs, an unknown \
-key is ignored, and the intended setting keeps its default. TiFlash does not start with unknown settings in \
-its default profile.',
-    'zh-cn':
-      'TiUP 部署或 reload 时，TiKV（以及 v6.2 之前的 TiDB）会检查配置文件并拒绝未知的配置项（`raftstore` 和 `raft-engine` 下的除外）。TiDB Operator \
-不做此检查：在这种情况下以及在其他组件中，未知的配置项会被忽略，本来要设置的项仍为默认值。只有 TiFlash 默认 \
-profile 中的未知设置会使其无法启动。',
-  },
+  title: tr('A configuration key that no version of the component has'),
+  why: tr(
+    'When TiUP deploys or reloads, TiKV (and TiDB before v6.2) checks its file and refuses unknown keys, except below `raftstore` and `raft-engine`. TiDB Operator does not let servers check their files. There, and in the other programs, an unknown key is ignored, and the intended setting keeps its default. TiFlash does not start with unknown settings in its default profile.',
+  ),
   sources: [
     'tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config',
     'pingcap/tidb: pkg/config/config.go, Load',
@@ -87,29 +78,18 @@ function namesOf(component: ConfigComponent): string[] {
 }
 
 const messages = {
-  refused: {
-    en: '{program} has no key {key}, so TiUP’s config check fails.',
-    'zh-cn': '{program} 没有配置项 {key}，TiUP 的配置检查会失败。',
-  },
-  profile: {
-    en: 'TiFlash has no setting {key}: it does not start with an unknown one in its default profile.',
-    'zh-cn': 'TiFlash 没有设置项 {key}：默认 profile 中有未知设置时无法启动。',
-  },
-  ignored: {
-    en: '{program} has no key {key}: it has no effect.',
-    'zh-cn': '{program} 没有配置项 {key}：不起作用。',
-  },
-  notLater: {
-    en: '{program} has no key {key} from {oldest} on, and the keys of {version} are not known. Did you mean {meant}?',
-    'zh-cn': '{program} 自 {oldest} 起没有配置项 {key}，{version} 的配置项未知。是否应为 {meant}？',
-  },
-  meant: { en: ' Did you mean {meant}?', 'zh-cn': '是否应为 {meant}？' },
-  meantCapacity: {
-    en: ' Did you mean {meant}? It takes a list of bytes, one for each entry of the `dir` beside it, which must be set too.',
-    'zh-cn': '是否应为 {meant}？它需要以字节为单位的列表，与同级的 `dir` 逐项对应，且必须同时设置 `dir`。',
-  },
-  elsewhere: { en: ' {other} has it.', 'zh-cn': '{other} 有此配置项。' },
-  rename: { en: 'Rename {key} to {meant}', 'zh-cn': '将 {key} 改为 {meant}' },
+  refused: tr('{program} has no key {key}, so TiUP’s config check fails.'),
+  profile: tr('TiFlash has no setting {key}: it does not start with an unknown one in its default profile.'),
+  ignored: tr('{program} has no key {key}: it has no effect.'),
+  notLater: tr(
+    '{program} has no key {key} from {oldest} on, and the keys of {version} are not known. Did you mean {meant}?',
+  ),
+  meant: tr(' Did you mean {meant}?'),
+  meantCapacity: tr(
+    ' Did you mean {meant}? It takes a list of bytes, one for each entry of the `dir` beside it, which must be set too.',
+  ),
+  elsewhere: tr(' {other} has it.'),
+  rename: tr('Rename {key} to {meant}'),
 };
 
 /** The one key that only lacks its section: `replication.max-replicas` for `max-replicas`. */
@@ -155,8 +135,7 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
   const stated = refused ? (component === 'tiflash' ? messages.profile : messages.refused) : messages.ignored;
   const capacityDirs = meant === undefined ? undefined : dirsOfCapacity(meant, entry, config);
   const question = capacityDirs === undefined ? messages.meant : messages.meantCapacity;
-  const more =
-    other !== undefined ? messages.elsewhere : meant !== undefined ? question : { en: '', 'zh-cn': '' };
+  const more = other !== undefined ? messages.elsewhere : meant !== undefined ? question : '';
   const isThere = configEntries(config.map).some((each) => each.key === meant);
   const make = sectioned !== undefined || (meant !== undefined && surely(key, meant)) ? safeFix : choiceFix;
   const renameFixes = (): readonly Fix[] => {
@@ -168,7 +147,7 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
   const fixes = renameFixes();
   return {
     at: pair.key,
-    template: { en: stated.en + more.en, 'zh-cn': stated['zh-cn'] + more['zh-cn'] },
+    template: tr('{stated}{more}', { stated, more }),
     args: {
       program: programName(component),
       key,

@@ -1,6 +1,7 @@
 /** Fixes that change a setting's value, in YAML and in the TOML of a manifest. */
 
 import type { Edit } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { insertKey, removePair, replaceScalar, setValue } from '../../base/text/edit/edit';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import { removeTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
@@ -16,7 +17,7 @@ import type { ConfigType } from '../../input/schemas/config/catalogue';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix } from '../rule';
 
-const change = { en: 'Change it to {value}', 'zh-cn': '改为 {value}' };
+const change = tr('Change it to {value}');
 
 /** The value that was meant, where its text leaves no doubt: quotes too many or too few, one item for a list. */
 export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
@@ -167,13 +168,13 @@ export function changeFixes(
     return config.deployer === 'tiup' ? insertKey(config.map, key, value) : [];
   };
   const edits = host === undefined ? inYaml() : setTomlValue(host, key.split('.'), value);
-  const title = { en: 'Set {key} to {value}', 'zh-cn': '将 {key} 设为 {value}' };
+  const title = tr('Set {key} to {value}');
   return edits.length === 0 ? [] : [choiceFix(title, { key, value: String(value) }, edits)];
 }
 
 /** Without the setting the default holds. */
 export function removalFixes({ entry }: { readonly entry: ConfigEntry }, config: ConfigMap): readonly Fix[] {
-  const title = { en: 'Remove {key}', 'zh-cn': '删除 {key}' };
+  const title = tr('Remove {key}');
   if (entry.value?.kind === 'map') return [];
   const host = tomlHostOf(config.map);
   const edits = host === undefined ? without(entry, config) : removeTomlKey(host, entry.key.split('.'));
@@ -185,7 +186,7 @@ export function keepFixes(kept: ConfigEntry, other: ConfigEntry, config: ConfigM
   // In TOML both have one path, which cannot tell them apart.
   if (kept.value?.kind !== 'scalar' || other.value?.kind === 'map') return [];
   if (tomlHostOf(config.map) !== undefined) return [];
-  const title = { en: 'Keep {value} and remove the other spelling', 'zh-cn': '保留 {value}，删除另一种写法' };
+  const title = tr('Keep {value} and remove the other spelling');
   const edits = without(other, config);
   return edits.length === 0 ? [] : [choiceFix(title, { value: kept.value.text }, edits)];
 }

@@ -1,4 +1,4 @@
-import type { Template } from '../../base/messages/message';
+import { type Template, tr, trAs } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import { needsDecimalPoint } from '../../input/config/pd-decoding';
@@ -13,17 +13,10 @@ export const wrongType: Rule = {
   code: 'config/wrong-type',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'A configuration value of another type than its key',
-    'zh-cn': '配置值的类型与配置项不符',
-  },
-  why: {
-    en: 'TiKV, PD, TiDB and TiProxy decode their files strictly: text instead of a number, a number \
-instead of text, or one value instead of a list keeps the server from starting.',
-    'zh-cn':
-      'TiKV、PD、TiDB 和 TiProxy 严格解析配置文件：需要数字却写了文本、需要文本却写了数字，或需要列表却只写\
-了一个值，都会使服务无法启动。',
-  },
+  title: tr('A configuration value of another type than its key'),
+  why: tr(
+    'TiKV, PD, TiDB and TiProxy decode their files strictly: text instead of a number, a number instead of text, or one value instead of a list keeps the server from starting.',
+  ),
   sources: ['tikv/tikv: src/config/mod.rs, from_file', 'pingcap/tidb: pkg/config/config.go, Load'],
   example: {
     bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: "4"'),
@@ -36,20 +29,14 @@ instead of text, or one value instead of a list keeps the server from starting.'
     const wanted = needsDecimalPoint(key, config) ? withDecimalPoint : wantedOf(key.type, isRust(config));
     return {
       at: entry.value?.kind === 'scalar' && entry.value.to > entry.value.from ? entry.value : entry.pair.key,
-      template: {
-        en: `{program} wants ${wanted.en} for {key} and does not start with this value.`,
-        'zh-cn': `{program} 的 {key} 需要${wanted['zh-cn']}，以此值无法启动。`,
-      },
+      template: tr('{program} wants {wanted} for {key} and does not start with this value.', { wanted }),
       args: { program: programName(config.component), key: entry.key },
       fixes: typeFixes(setting, config),
     };
   }),
 };
 
-const withDecimalPoint: Template = {
-  en: 'a number with a decimal point and without quotes',
-  'zh-cn': '带小数点、不加引号的数字',
-};
+const withDecimalPoint = tr('a number with a decimal point and without quotes');
 
 /** Lists of a fixed shape. Source: TiKV, compression_type_level_serde and ReadableOffsetTime. */
 function wrongList({ entry }: Setting, config: ConfigMap): Violation | undefined {
@@ -65,37 +52,33 @@ function wrongList({ entry }: Setting, config: ConfigMap): Violation | undefined
 }
 
 const lists = {
-  levels: {
-    en: '{program} wants 7 items for {key}, one for each level, and does not start with {count}.',
-    'zh-cn': '{program} 的 {key} 需要 7 项（每层一项），写 {count} 项时无法启动。',
-  },
-  times: {
-    en: '{program} wants times such as "03:00" or "03:00 +0800" for {key} and does not start with this value.',
-    'zh-cn': '{program} 的 {key} 需要 "03:00" 或 "03:00 +0800" 这样的时间，以此值无法启动。',
-  },
+  levels: tr('{program} wants 7 items for {key}, one for each level, and does not start with {count}.'),
+  times: tr(
+    '{program} wants times such as "03:00" or "03:00 +0800" for {key} and does not start with this value.',
+  ),
 };
 
 function wantedOf(type: ConfigType, isTiKV: boolean): Template {
   switch (type) {
     case 'string':
     case 'enum':
-      return { en: 'text (in quotes)', 'zh-cn': '文本（加引号）' };
+      return tr('text (in quotes)');
     case 'int':
-      return { en: 'an integer without a unit and without quotes', 'zh-cn': '不带单位、不加引号的整数' };
+      return tr('an integer without a unit and without quotes');
     case 'float':
     case 'int|float':
-      return { en: 'a number without quotes', 'zh-cn': '不加引号的数字' };
+      return tr('a number without quotes');
     case 'bool':
-      return { en: 'true or false', 'zh-cn': ' true 或 false' };
+      return trAs('after a verb', 'true or false');
     case 'size':
-      return { en: 'a size such as 64MiB', 'zh-cn': '大小，如 64MiB' };
+      return tr('a size such as 64MiB');
     case 'duration':
-      return { en: `a duration such as ${isTiKV ? '10s' : '30m'}`, 'zh-cn': '时长，如 10s' };
+      return isTiKV ? tr('a duration such as 10s') : tr('a duration such as 30m');
     case 'enum[]':
     case 'string[]':
     case 'int[]':
-      return { en: 'a list', 'zh-cn': '列表' };
+      return tr('a list');
     case 'object':
-      return { en: 'a map of keys and values', 'zh-cn': '键值映射' };
+      return tr('a map of keys and values');
   }
 }

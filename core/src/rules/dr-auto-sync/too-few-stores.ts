@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
@@ -7,17 +8,10 @@ import { drAutoSyncOf, storesOf } from './mode';
 export const tooFewStores: Rule = {
   code: 'dr-auto-sync/too-few-stores',
   severity: 'warning',
-  title: {
-    en: 'A site with fewer stores than copies',
-    'zh-cn': '区域内的 TiKV 少于副本数',
-  },
-  why: {
-    en: 'PD puts one copy of a Region on a store at most. A site with fewer stores than its replicas never gets \
-them all, and placement rules that ask for them stay unmet.',
-    'zh-cn':
-      '同一个 Region 在一个 TiKV 上最多有一个副本。区域内 TiKV 少于其副本数时，副本永远无法补齐，相应的 Placement \
-Rules 也无法满足。',
-  },
+  title: tr('A site with fewer stores than copies'),
+  why: tr(
+    'PD puts one copy of a Region on a store at most. A site with fewer stores than its replicas never gets them all, and placement rules that ask for them stay unmet.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
     'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
@@ -40,17 +34,14 @@ Rules 也无法满足。',
       if (stores.length === 0 || stores.length >= replicas.value) continue;
       yield {
         at: replicas.at,
-        template: {
-          en: '{replicas} replicas in {key}={site}, which has {stores} TiKV: the copies that are missing cannot be \
-placed. Add stores.',
-          'zh-cn':
-            '{key}={site} 需要 {replicas} 个副本，但只有 {stores} 个 TiKV：缺少的副本无法放置。请增加 TiKV。',
-        },
+        template: tr(
+          '{replicas} replicas in {key}={site}, which has {stores} TiKV: the copies that are missing cannot be placed. Add stores.',
+        ),
         args: { replicas: replicas.value, key, site: site.text, stores: stores.length },
         related: relatedAll(
           stores,
           ({ head }) => head,
-          { en: '{store} is there.', 'zh-cn': '{store} 位于该区域。' },
+          tr('{store} is there.'),
           ({ id }) => ({ store: id }),
         ),
       };

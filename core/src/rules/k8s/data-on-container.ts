@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { find } from '../../base/text/tree/walk';
 import { dataVolume } from '../../input/formats/operator/resources';
 import { itemsOf, textOf } from '../../input/formats/operator/validate/component';
@@ -8,15 +9,10 @@ import { podSetsOf } from './pod-sets';
 export const dataOnContainer: Rule = {
   code: 'k8s/data-on-container',
   severity: 'error',
-  title: { en: 'Data in the container instead of the volume', 'zh-cn': '数据位于容器而不是存储卷中' },
-  why: {
-    en: 'TiDB Operator v2 needs a volume named “data”, and the API server checks only the name. A mount of \
-`type: data` decides where the data goes. Without one the process writes into the container’s own file \
-system, and the data is lost at the next restart of the Pod.',
-    'zh-cn':
-      'TiDB Operator v2 要求有名为“data”的卷，但 API Server 只检查名称。数据写到哪里由 `type: data` 的挂载决定。没有它时，进程写入容器自身的\
-文件系统，Pod 下次重启后数据全部丢失。',
-  },
+  title: tr('Data in the container instead of the volume'),
+  why: tr(
+    'TiDB Operator v2 needs a volume named “data”, and the API server checks only the name. A mount of `type: data` decides where the data goes. Without one the process writes into the container’s own file system, and the data is lost at the next restart of the Pod.',
+  ),
   sources: [
     'pingcap/tidb-operator main: api/core/v1alpha1, VolumeMountType',
     'https://docs.pingcap.com/tidb-in-kubernetes/dev/',
@@ -37,12 +33,9 @@ system, and the data is lost at the next restart of the Pod.',
       if (at === undefined) continue;
       yield {
         at,
-        template: {
-          en: 'No volume of {name} has a mount of “type: data”: the data is written into the container and gone with its next restart. Add \
-“type: data” to the mount.',
-          'zh-cn':
-            '{name} 的卷都没有“type: data”的挂载：数据写入容器，重启后丢失。请为挂载添加“type: data”。',
-        },
+        template: tr(
+          'No volume of {name} has a mount of “type: data”: the data is written into the container and gone with its next restart. Add “type: data” to the mount.',
+        ),
         args: { name },
       };
     }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { readInteger } from '../../base/text/tree/scalar';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -13,17 +14,10 @@ const failoverByDefault = 3;
 export const failoverCannotSchedule: Rule = {
   code: 'k8s/failover-cannot-schedule',
   severity: 'information',
-  title: { en: 'Replacements that cannot be scheduled', 'zh-cn': '无法调度的故障转移 Pod' },
-  why: {
-    en: 'When stores are down for long (35 minutes by default), TiDB Operator adds as many Pods, up to \
-`maxFailoverCount` (3 by default), with the constraints of the others. With a strict spread over zones the \
-failed zone still counts as long as its Nodes are known, and it is the only one with room, so the new Pods \
-stay Pending. Nothing is lost, but nothing is repaired either, and TiKV is not scaled in again by itself.',
-    'zh-cn':
-      'TiKV 长时间宕机（默认 35 分钟）后，TiDB Operator 会新增同样数量的 Pod，最多 `maxFailoverCount`（默认 3）个，其约\
-束与其他 Pod 相同。严格按可用区分布时，只要故障可用区的 Node 仍在，它就参与计算，而且是唯一可调度的区域：新 Pod 会一直\
-处于 Pending。数据不会丢失，但也不会因此恢复，TiKV 之后也不会自动缩回。',
-  },
+  title: tr('Replacements that cannot be scheduled'),
+  why: tr(
+    'When stores are down for long (35 minutes by default), TiDB Operator adds as many Pods, up to `maxFailoverCount` (3 by default), with the constraints of the others. With a strict spread over zones the failed zone still counts as long as its Nodes are known, and it is the only one with room, so the new Pods stay Pending. Nothing is lost, but nothing is repaired either, and TiKV is not scaled in again by itself.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb-in-kubernetes/stable/use-auto-failover',
     'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
@@ -48,16 +42,12 @@ stay Pending. Nothing is lost, but nothing is repaired either, and TiKV is not s
       if (count <= 0 || hasRoom(set, zone.maxSkew)) continue;
       yield {
         at: written ?? set.countAt,
-        template: {
-          en: 'When a zone is down, up to {count} replacements are made for {name}, and the spread over {key} leaves \
-them Pending. Set maxFailoverCount: 0, or a larger maxSkew.',
-          'zh-cn':
-            '可用区故障时，TiDB Operator 会为 {name} 新增最多 {count} 个 Pod，而按 {key} 分布的约束使其一直处于 \
-Pending。请设置 maxFailoverCount: 0，或调大 maxSkew。',
-        },
+        template: tr(
+          'When a zone is down, up to {count} replacements are made for {name}, and the spread over {key} leaves them Pending. Set maxFailoverCount: 0, or a larger maxSkew.',
+        ),
         args: { count, name: set.name, key: zone.topologyKey },
         fixes: settingFix(set.pods, ['maxFailoverCount'], 0),
-        related: [related(zone.at, { en: 'The constraint.', 'zh-cn': '分布约束。' })],
+        related: [related(zone.at, tr('The constraint.'))],
         topic: 'k8s/failover-cannot-schedule',
       };
     }

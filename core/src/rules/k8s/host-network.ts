@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar, find } from '../../base/text/tree/walk';
@@ -14,15 +15,10 @@ const cluster = (name: string, hostNetwork: boolean) =>
 export const hostNetwork: Rule = {
   code: 'k8s/host-network',
   severity: 'information',
-  title: { en: 'Two clusters on the network of the Nodes', 'zh-cn': '两个集群都使用 Node 的网络' },
-  why: {
-    en: 'With `hostNetwork` a Pod takes the ports of its Node. TiDB Operator gives every cluster the same ports, so no Node has room for Pods of \
-one kind from two clusters: the second stays Pending. Where the clusters have Nodes of their own, all is well; where they share them, \
-there must be as many Nodes as Pods of that kind in all.',
-    'zh-cn':
-      '使用 `hostNetwork` 的 Pod 会占用 Node 的端口。TiDB Operator 为每个集群使用相同的端口，因此同一个 Node 无法同时运行两个集群的同类 Pod：后者会一直\
-处于 Pending。两个集群各有独立的 Node 时没有问题；共用 Node 时，Node 的数量不能少于同类 Pod 的总数。',
-  },
+  title: tr('Two clusters on the network of the Nodes'),
+  why: tr(
+    'With `hostNetwork` a Pod takes the ports of its Node. TiDB Operator gives every cluster the same ports, so no Node has room for Pods of one kind from two clusters: the second stays Pending. Where the clusters have Nodes of their own, all is well; where they share them, there must be as many Nodes as Pods of that kind in all.',
+  ),
   sources: [
     'https://kubernetes.io/docs/concepts/configuration/overview/',
     'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
@@ -49,14 +45,11 @@ there must be as many Nodes as Pods of that kind in all.',
       stated.add(at);
       yield {
         at,
-        template: {
-          en: '{name} and that of cluster {other} take the same ports of their Nodes: no Node has room for both. Give each cluster its own Nodes, or \
-leave hostNetwork out.',
-          'zh-cn':
-            '{name} 与集群 {other} 的同类 Pod 占用 Node 的相同端口：同一个 Node 无法同时运行两者。请为两个集群使用不同的 Node，或不使用 hostNetwork。',
-        },
+        template: tr(
+          '{name} and that of cluster {other} take the same ports of their Nodes: no Node has room for both. Give each cluster its own Nodes, or leave hostNetwork out.',
+        ),
         args: { name: set.name, other: other.name },
-        related: [related(other.at, { en: 'The other one.', 'zh-cn': '另一个。' })],
+        related: [related(other.at, tr('The other one.'))],
       };
     }
   },

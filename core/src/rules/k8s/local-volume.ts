@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -10,16 +11,10 @@ import { podSetsOf } from './pod-sets';
 export const localVolume: Rule = {
   code: 'k8s/local-volume',
   severity: 'information',
-  title: { en: 'A volume that belongs to one Node', 'zh-cn': '绑定在单个 Node 上的卷' },
-  why: {
-    en: 'A local volume is fast, but it belongs to its Node. When the Node is gone, the data is gone, and \
-the Pod stays Pending until you delete its claim. A Pod that asks for more CPU or memory than its Node has \
-left cannot move either. Disks of cloud machines are empty after a stop. The name of the storage class \
-suggests that the volume is local.',
-    'zh-cn':
-      '本地卷速度快，但属于所在的 Node。Node 丢失时数据也随之丢失，Pod 会一直处于 Pending，直到手动删除其 PVC。Pod 申请的 CPU 或内存超过该 \
-Node 的剩余资源时也无法迁移。云主机的本地盘在停机后会被清空。是否为本地卷是根据存储类名称推测的。',
-  },
+  title: tr('A volume that belongs to one Node'),
+  why: tr(
+    'A local volume is fast, but it belongs to its Node. When the Node is gone, the data is gone, and the Pod stays Pending until you delete its claim. A Pod that asks for more CPU or memory than its Node has left cannot move either. Disks of cloud machines are empty after a stop. The name of the storage class suggests that the volume is local.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-storage-class',
     'https://kubernetes.io/docs/concepts/storage/volumes/#local',
@@ -37,12 +32,9 @@ Node 的剩余资源时也无法迁移。云主机的本地盘在停机后会被
       if (at === undefined) continue;
       yield {
         at,
-        template: {
-          en: '“{text}” looks like local disks: when a Node is lost, its Pod of {name} stays Pending until you delete its claim, and the data on \
-it is gone. Have enough other copies.',
-          'zh-cn':
-            '“{text}”看起来是本地盘：Node 丢失后，其上的 {name} Pod 会一直处于 Pending，直到删除其 PVC，数据也随之丢失。请确保其他副本足够。',
-        },
+        template: tr(
+          '“{text}” looks like local disks: when a Node is lost, its Pod of {name} stays Pending until you delete its claim, and the data on it is gone. Have enough other copies.',
+        ),
         args: { text: at.text, name: set.name },
       };
     }

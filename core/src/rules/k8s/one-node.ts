@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/collections/maps';
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { majorityGroup, quorumOf } from '../majority';
 import { listed } from '../messages';
@@ -13,15 +14,10 @@ const onNodes = (...nodes: readonly string[]) =>
 export const oneNode: Rule = {
   code: 'k8s/one-node',
   severity: 'warning',
-  title: { en: 'One Node runs a majority of PD or of the copies', 'zh-cn': 'PD 或副本的多数位于同一个 Node' },
-  why: {
-    en: 'The cluster stops when that Node fails or is drained. The Node of each Pod comes from the output of \
-`kubectl get pods -o wide`, or from the label `kubernetes.io/hostname` under `hosts` in the plan.\n\nA Pod with a local \
-volume stays on its Node. To move it, add a Pod elsewhere and then remove this one.',
-    'zh-cn':
-      '该 Node 故障或被排空时，集群停止服务。各 Pod 所在的 Node 取自 `kubectl get pods -o wide` 的输出，或规划文件 `hosts` 中的 \
-`kubernetes.io/hostname` 标签。\n\n使用本地卷的 Pod 无法离开所在的 Node：如需迁移，请先在别处扩容，再缩容此 Pod。',
-  },
+  title: tr('One Node runs a majority of PD or of the copies'),
+  why: tr(
+    'The cluster stops when that Node fails or is drained. The Node of each Pod comes from the output of `kubectl get pods -o wide`, or from the label `kubernetes.io/hostname` under `hosts` in the plan.\n\nA Pod with a local volume stays on its Node. To move it, add a Pod elsewhere and then remove this one.',
+  ),
   sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster'],
   liveCheck: 'kubectl get pod -o wide',
   example: {
@@ -46,13 +42,9 @@ function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
   if (group === undefined) return;
   yield {
     at: group[0].head,
-    template: {
-      en: '{count} of {all} PD run on the Node {node}: {pods}. If it fails, PD has no majority and the whole cluster stops. \
-Spread them with topologySpreadConstraints or anti-affinity.',
-      'zh-cn':
-        '{all} 个 PD 中有 {count} 个位于 Node {node}：{pods}。该 Node 故障后 PD 失去多数派，整个集群停止服务。请用 \
-topologySpreadConstraints 或反亲和将它们打散。',
-    },
+    template: tr(
+      '{count} of {all} PD run on the Node {node}: {pods}. If it fails, PD has no majority and the whole cluster stops. Spread them with topologySpreadConstraints or anti-affinity.',
+    ),
     args: argumentsOf(group, members),
   };
 }
@@ -64,13 +56,9 @@ function* storesTogether({ replication }: Cluster, stores: readonly Instance[]):
     if (node === undefined || group.length < 2 || stores.length - group.length >= quorum) continue;
     yield {
       at: group[0].head,
-      template: {
-        en: '{count} of {all} TiKV run on the Node {node}: {pods}. If it fails, no Region has a quorum. Spread them with \
-topologySpreadConstraints or anti-affinity.',
-        'zh-cn':
-          '{all} 个 TiKV 中有 {count} 个位于 Node {node}：{pods}。该 Node 故障后所有 Region 都失去多数派。请用 \
-topologySpreadConstraints 或反亲和将它们打散。',
-      },
+      template: tr(
+        '{count} of {all} TiKV run on the Node {node}: {pods}. If it fails, no Region has a quorum. Spread them with topologySpreadConstraints or anti-affinity.',
+      ),
       args: argumentsOf(group, stores),
     };
   }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { choiceFix, valueFix } from '../messages';
@@ -13,16 +14,10 @@ const coresMost = 1000;
 export const resourceUnit: Rule = {
   code: 'k8s/resource-unit',
   severity: 'warning',
-  title: { en: 'Memory or CPU in the wrong unit', 'zh-cn': '内存或 CPU 的单位写错' },
-  why: {
-    en: 'Kubernetes takes memory in bytes and CPU in cores: `memory: 16` are 16 bytes, and `cpu: 8000` are 8,000 cores, not 8. With a \
-limit below 64 MiB no server of TiDB starts. With such a request it starts, but a full Node evicts it first. A Pod that asks for more \
-cores than any Node has stays Pending.\n\nBeside a request of less than one core, a tiny request of memory is taken as intended. \
-The fix then requests the limit, or without a limit what `size` expects the Pod to use.',
-    'zh-cn':
-      'Kubernetes 中内存以字节、CPU 以核为单位：`memory: 16` 是 16 字节，`cpu: 8000` 是 8000 核而不是 8 核。limits 不足 64 MiB 时 TiDB 的任何组件都无法启动；requests 过小时可以启动，但 Node 内存不足时会最先被驱逐；\
-请求的核数超过所有 Node 时，Pod 会一直处于 Pending。\n\n如果 CPU 的 requests 也不足 1 核，则认为极小的内存 requests 是有意为之，修复时改为 limits 的值；没有 limits 时改为 `size` 预计的用量。',
-  },
+  title: tr('Memory or CPU in the wrong unit'),
+  why: tr(
+    'Kubernetes takes memory in bytes and CPU in cores: `memory: 16` are 16 bytes, and `cpu: 8000` are 8,000 cores, not 8. With a limit below 64 MiB no server of TiDB starts. With such a request it starts, but a full Node evicts it first. A Pod that asks for more cores than any Node has stays Pending.\n\nBeside a request of less than one core, a tiny request of memory is taken as intended. The fix then requests the limit, or without a limit what `size` expects the Pod to use.',
+  ),
   sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
   liveCheck: 'kubectl describe pod',
   example: {
@@ -41,23 +36,12 @@ The fix then requests the limit, or without a limit what `size` expects the Pod 
 };
 
 const messages = {
-  memory: {
-    en: '{text} of memory is too little for any server of TiDB to start. Did you mean {meant}?',
-    'zh-cn': '内存 {text} 太小，TiDB 的任何组件都无法启动。是否应为 {meant}？',
-  },
-  request: {
-    en: 'A request of {text} reserves almost no memory. The Pod starts, but a full Node evicts it first. Did you mean {meant}?',
-    'zh-cn':
-      'requests 为 {text}，几乎没有预留内存。Pod 可以启动，但 Node 内存不足时会最先被驱逐。是否应为 {meant}？',
-  },
-  cpu: {
-    en: '{text} means that many whole cores, which no Node has. Did you mean {meant}?',
-    'zh-cn': '{text} 表示整核数，没有 Node 有这么多核。是否应为 {meant}？',
-  },
-  both: {
-    en: 'Request {request}, with a limit of {limit}',
-    'zh-cn': '将 requests 改为 {request}，limits 改为 {limit}',
-  },
+  memory: tr('{text} of memory is too little for any server of TiDB to start. Did you mean {meant}?'),
+  request: tr(
+    'A request of {text} reserves almost no memory. The Pod starts, but a full Node evicts it first. Did you mean {meant}?',
+  ),
+  cpu: tr('{text} means that many whole cores, which no Node has. Did you mean {meant}?'),
+  both: tr('Request {request}, with a limit of {limit}'),
 };
 
 type Resource = 'memory' | 'cpu';

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
 import { removalFix } from '../messages';
@@ -11,17 +12,10 @@ const timeoutMinMs = 10 * 60_000;
 export const shortEvictTimeout: Rule = {
   code: 'k8s/short-evict-timeout',
   severity: 'information',
-  title: { en: 'Little time to move leaders before a restart', 'zh-cn': '重启前迁移 leader 的时间过短' },
-  why: {
-    en: 'Before TiDB Operator restarts a TiKV, it lets PD move the leaders away, and waits for \
-`evictLeaderTimeout`, 1500 minutes by default. Then it restarts the Pod in any case. Each Region that the \
-store still leads has no leader until another member is elected, ten seconds or more. PD moves a few \
-leaders at a time, so this takes long for tens of thousands of Regions or for large ones.\n\nThis does not \
-apply to a cluster with one TiKV: its leaders have nowhere to go.',
-    'zh-cn':
-      '重启 TiKV 之前，TiDB Operator 让 PD 迁走 leader，最多等待 `evictLeaderTimeout`，默认 1500 分钟。超时后无论如何都会重启：仍在其上的 Region \
-leader 会丢失，直到其他成员发起选举，需要十秒以上。PD 每次只迁移少量 leader，leader 数以万计或 Region 很大时需要很长时间。\n\n只有一个 TiKV 的集群不报告：其 leader 无处可迁。',
-  },
+  title: tr('Little time to move leaders before a restart'),
+  why: tr(
+    'Before TiDB Operator restarts a TiKV, it lets PD move the leaders away, and waits for `evictLeaderTimeout`, 1500 minutes by default. Then it restarts the Pod in any case. Each Region that the store still leads has no leader until another member is elected, ten seconds or more. PD moves a few leaders at a time, so this takes long for tens of thousands of Regions or for large ones.\n\nThis does not apply to a cluster with one TiKV: its leaders have nowhere to go.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb-in-kubernetes/v1.2/release-1.2.0',
     'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
@@ -43,12 +37,9 @@ leader 会丢失，直到其他成员发起选举，需要十秒以上。PD 每�
         continue;
       yield {
         at,
-        template: {
-          en: 'After {timeout} TiDB Operator restarts a TiKV with the leaders that it still has, and their Regions wait for an election. Give \
-it 10 minutes or more, or leave the default of 1500.',
-          'zh-cn':
-            '{timeout} 之后，即使 TiKV 上还有 leader，TiDB Operator 也会将其重启，相应的 Region 需等待选举。请设为 10 分钟以上，或使用默认的 1500 分钟。',
-        },
+        template: tr(
+          'After {timeout} TiDB Operator restarts a TiKV with the leaders that it still has, and their Regions wait for an election. Give it 10 minutes or more, or leave the default of 1500.',
+        ),
         args: { timeout: at.text },
         fixes: removalFix(set.pods, 'evictLeaderTimeout'),
       };

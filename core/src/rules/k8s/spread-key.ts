@@ -1,5 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import type { TopologyKey } from '../../input/cluster/pod-set';
 import { choiceFix, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
@@ -28,16 +28,10 @@ const places = [
 export const spreadKey: Rule = {
   code: 'k8s/spread-key',
   severity: 'warning',
-  title: { en: 'A spread over a label that no Node has', 'zh-cn': '按 Node 没有的标签分布 Pod' },
-  why: {
-    en: 'Kubernetes places a Pod with a strict spread only on Nodes that have the label of its \
-`topologyKey`, and TiDB Operator makes every spread strict. `zone` and `host` are names of PD’s \
-`location-labels`, and TiDB Operator translates them only there. Unless you gave the Nodes such a label, \
-all Pods stay Pending. Anti-affinity over such a label has no effect.',
-    'zh-cn':
-      '严格分布的 Pod 只会调度到带有 `topologyKey` 标签的 Node 上，而 TiDB Operator 设置的分布约束都是严格的。`zone` 和 `host` 是 PD \
-`location-labels` 中的名称，TiDB Operator 只在那里转换。除非为 Node 设置了这样的标签，否则所有 Pod 都会一直处于 Pending。按这种标签设置的反亲和不会分开任何 Pod。',
-  },
+  title: tr('A spread over a label that no Node has'),
+  why: tr(
+    'Kubernetes places a Pod with a strict spread only on Nodes that have the label of its `topologyKey`, and TiDB Operator makes every spread strict. `zone` and `host` are names of PD’s `location-labels`, and TiDB Operator translates them only there. Unless you gave the Nodes such a label, all Pods stay Pending. Anti-affinity over such a label has no effect.',
+  ),
   sources: [
     'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
     'pingcap/tidb-operator release-1.6: pkg/apis/pingcap/v1alpha1/component_spec.go, TopologySpreadConstraints',
@@ -62,17 +56,13 @@ all Pods stay Pending. Anti-affinity over such a label has no effect.',
 };
 
 const messages = {
-  pending: {
-    en: 'Nodes do not have the label {key} unless you set it, and without it all these Pods stay Pending. \
-Use {meant}.',
-    'zh-cn': 'Node 默认没有标签 {key}，没有它这些 Pod 会一直处于 Pending。请使用 {meant}。',
-  },
-  together: {
-    en: 'Nodes do not have the label {key} unless you set it, and without it this anti-affinity has no \
-effect. Use {meant}.',
-    'zh-cn': 'Node 默认没有标签 {key}，没有它该反亲和不会分开任何 Pod。请使用 {meant}。',
-  },
-} satisfies Record<string, Template>;
+  pending: tr(
+    'Nodes do not have the label {key} unless you set it, and without it all these Pods stay Pending. Use {meant}.',
+  ),
+  together: tr(
+    'Nodes do not have the label {key} unless you set it, and without it this anti-affinity has no effect. Use {meant}.',
+  ),
+};
 
 function* strangeKeys(keys: readonly TopologyKey[], template: Template): Generator<Violation> {
   // What the cluster says holds for every component.
@@ -101,10 +91,10 @@ function violation(
     at: first.at,
     template,
     args: { key: first.topologyKey, meant },
-    related: relatedAll(others, ({ at }) => at, { en: 'Here too.', 'zh-cn': '此处相同。' }),
+    related: relatedAll(others, ({ at }) => at, tr('Here too.')),
     fixes: [
       choiceFix(
-        { en: 'Change it to {meant}', 'zh-cn': '改为 {meant}' },
+        tr('Change it to {meant}'),
         { meant },
         all.map(({ at }) => ({ at, newText: meant })),
       ),

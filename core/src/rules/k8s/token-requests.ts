@@ -1,6 +1,7 @@
 /** Pods that request almost nothing on purpose, so that they fit on any Node. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
+import { tr } from '../../base/messages/message';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -13,14 +14,11 @@ import { memoryLeast } from '../resources/memory/settings';
 import type { Violation } from '../rule';
 
 const messages = {
-  token: {
-    en: 'A request of {text} reserves almost no memory. The Pods start, but a full Node evicts them first. Request what they \
-are expected to use, or their limit: {sizes}.',
-    'zh-cn':
-      'requests 为 {text}，几乎没有预留内存。Pod 可以启动，但 Node 内存不足时会最先被驱逐。请按预计用量或 limits 设置 requests：{sizes}。',
-  },
-  fix: { en: 'Request the memory that the Pods need', 'zh-cn': '按 Pod 所需的内存设置 requests' },
-  same: { en: '{name} requests as little.', 'zh-cn': '{name} 的 requests 同样过小。' },
+  token: tr(
+    'A request of {text} reserves almost no memory. The Pods start, but a full Node evicts them first. Request what they are expected to use, or their limit: {sizes}.',
+  ),
+  fix: tr('Request the memory that the Pods need'),
+  same: tr('{name} requests as little.'),
 };
 
 /** Says whether both requests are tiny. Nobody mistypes two units that way, so the small memory is no typo. */

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Instance } from '../../input/cluster/cluster';
@@ -15,15 +16,10 @@ const withVolume = (size: string) => tidbCluster({}).replace('storage: 1Ti', `st
 export const volumeTooSmall: Rule = {
   code: 'k8s/volume-too-small',
   severity: 'warning',
-  title: { en: 'A volume smaller than what TiKV keeps free', 'zh-cn': '卷小于 TiKV 的预留空间' },
-  why: {
-    en: 'TiKV keeps `storage.reserve-space` free, 5 GB by default. On a smaller volume it considers its \
-disk full from the start and refuses to write. Often the unit is a typo: `Mi` instead of `Gi`. For a trial \
-on such a volume, set `storage.reserve-space` to 0MB.',
-    'zh-cn':
-      'TiKV 会预留 `storage.reserve-space`，默认 5 GB。卷比它还小时，TiKV 一启动就认为磁盘已满并拒绝写入。常见原因是单位写错，将 `Gi` 写成了 `Mi`。如果只是\
-在很小的卷上试用，请将 `storage.reserve-space` 设为 0MB。',
-  },
+  title: tr('A volume smaller than what TiKV keeps free'),
+  why: tr(
+    'TiKV keeps `storage.reserve-space` free, 5 GB by default. On a smaller volume it considers its disk full from the start and refuses to write. Often the unit is a typo: `Mi` instead of `Gi`. For a trial on such a volume, set `storage.reserve-space` to 0MB.',
+  ),
   sources: [
     'tikv/tikv: components/server/src/server.rs, already_full_threshold',
     'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
@@ -43,20 +39,14 @@ on such a volume, set `storage.reserve-space` to 0MB.',
       const meant = text.replace(/M(i?)/, 'G$1');
       yield {
         at: disk.at,
-        template: {
-          en: 'TiKV keeps {reserved} free, and this volume has {text}: it refuses to write from the start. \
-Did you mean another unit?',
-          'zh-cn': 'TiKV 会预留 {reserved}，而此卷只有 {text}：一启动就会拒绝写入。单位是否写错？',
-        },
+        template: tr(
+          'TiKV keeps {reserved} free, and this volume has {text}: it refuses to write from the start. Did you mean another unit?',
+        ),
         args: { reserved, text },
         fixes:
           meant === text
             ? []
-            : [
-                choiceFix({ en: 'Change it to {meant}', 'zh-cn': '改为 {meant}' }, { meant }, [
-                  { at: disk.at, newText: meant },
-                ]),
-              ],
+            : [choiceFix(tr('Change it to {meant}'), { meant }, [{ at: disk.at, newText: meant }])],
       };
     }
   },

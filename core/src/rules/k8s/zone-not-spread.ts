@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -10,18 +11,10 @@ const over = (...keys: readonly string[]) =>
 export const zoneNotSpread: Rule = {
   code: 'k8s/zone-not-spread',
   severity: 'information',
-  title: {
-    en: 'Zones that PD counts on and the Pods ignore',
-    'zh-cn': 'PD 依赖可用区，而 Pod 未按可用区分布',
-  },
-  why: {
-    en: '`location-labels` tell PD in which zone a store is; they do not put it there. If the Pods are \
-kept apart only by Node, all may run in one zone, as far as the scheduler and the zones of the volumes \
-allow. PD then has only one zone for all copies, and reports nothing.',
-    'zh-cn':
-      '`location-labels` 只告诉 PD 各 TiKV 位于哪个可用区，并不决定它们在哪里。如果 Pod 只按 Node 分开，调度器自身的分散倾向又很弱，它们可能全部位于同一\
-可用区。此时 PD 只能把所有副本放在同一可用区，且不会报错。',
-  },
+  title: tr('Zones that PD counts on and the Pods ignore'),
+  why: tr(
+    '`location-labels` tell PD in which zone a store is; they do not put it there. If the Pods are kept apart only by Node, all may run in one zone, as far as the scheduler and the zones of the volumes allow. PD then has only one zone for all copies, and reports nothing.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
     'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
@@ -45,15 +38,11 @@ allow. PD then has only one zone for all copies, and reports nothing.',
     if (spread.some(({ topologyKey }) => isZoneKey(topologyKey))) return;
     yield {
       at: set.countAt,
-      template: {
-        en: 'PD has to keep copies in different zones ({level}), but nothing spreads the {count} stores \
-over zones: all may run in one. Spread them over the same key.',
-        'zh-cn':
-          'PD 要将副本放在不同可用区（{level}），但没有任何约束将 {count} 个 TiKV 分布到多个可用区：它们可能全部位于同一可用区。请按相同的标签分布。',
-      },
+      template: tr(
+        'PD has to keep copies in different zones ({level}), but nothing spreads the {count} stores over zones: all may run in one. Spread them over the same key.',
+      ),
       args: { level, count: set.instances.length },
-      related:
-        first === undefined ? [] : [related(first.at, { en: 'The constraint.', 'zh-cn': '分布约束。' })],
+      related: first === undefined ? [] : [related(first.at, tr('The constraint.'))],
     };
   },
 };

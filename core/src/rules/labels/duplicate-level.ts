@@ -1,4 +1,5 @@
 import type { Fix } from '../../base/findings/finding';
+import { tr, trAs } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asSequence } from '../../base/text/tree/walk';
 import { byZoneAndHost, exampleTopology, grid } from '../example';
@@ -11,12 +12,10 @@ const topology = (levels: string) => exampleTopology({ levels, tikv: grid(byZone
 export const duplicateLevel: Rule = {
   code: 'labels/duplicate-level',
   severity: 'information',
-  title: { en: 'A location label is listed twice', 'zh-cn': 'location-labels 中有重复项' },
-  why: {
-    en: 'PD compares stores level by level, so a level has no effect the second time. Perhaps another \
-level was meant.',
-    'zh-cn': 'PD 逐级比较，第一次没有区别的标签第二次也不会有区别，重复项不起作用。也许本来想写另一级。',
-  },
+  title: tr('A location label is listed twice'),
+  why: tr(
+    'PD compares stores level by level, so a level has no effect the second time. Perhaps another level was meant.',
+  ),
   sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
   example: { bad: topology('zone, host, host'), good: topology('zone, host') },
   check: function* (cluster, context) {
@@ -30,15 +29,12 @@ level was meant.',
         else {
           yield {
             at: item,
-            template: {
-              en: '{level} is in location-labels already, and has no effect again. Remove it, or write the \
-level that you meant.',
-              'zh-cn':
-                '{level} 在 location-labels 中已经存在，重复项不起作用。请删除，或改为本来想写的一级。',
-            },
+            template: tr(
+              '{level} is in location-labels already, and has no effect again. Remove it, or write the level that you meant.',
+            ),
             args: { level: item.text },
             fixes: withoutItem(items, index),
-            related: [related(first, { en: 'The first one.', 'zh-cn': '第一次出现。' })],
+            related: [related(first, trAs('occurrence', 'The first one.'))],
           };
         }
       }
@@ -55,5 +51,5 @@ function withoutItem(items: readonly YamlNode[], index: number): Fix[] {
   if (before === undefined || item === undefined || before.block !== item.block) return [];
   const at = { block: item.block, from: before.to, to: item.to };
   if (/[#\\]/.test(at.block.text.slice(at.from, at.to))) return [];
-  return [safeFix({ en: 'Remove the repetition', 'zh-cn': '删除重复项' }, {}, [{ at, newText: '' }])];
+  return [safeFix(tr('Remove the repetition'), {}, [{ at, newText: '' }])];
 }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { exampleTopology, storesAt } from '../example';
@@ -21,18 +22,10 @@ const topology = (fourth: string) =>
 export const hostReused: Rule = {
   code: 'labels/host-reused',
   severity: 'warning',
-  title: {
-    en: 'Different machines have the same host label',
-    'zh-cn': '不同机器使用了相同的 host 标签',
-  },
-  why: {
-    en: 'PD treats the machines as one: it avoids putting two copies of a Region on them, and counts one \
-failure domain too few. Balance suffers, and a copy may have no place although there is one. The same value \
-under another parent (`h1` in `z1` and in `z2`) is another place, and is correct.',
-    'zh-cn':
-      'PD 会把这些机器当作同一台：尽量不在其中放置同一个 Region 的两个副本，可用的故障域也少算一个。数据均\
-衡会受影响，副本可能找不到本来存在的位置。上级不同时（`z1` 和 `z2` 中都有 `h1`）使用相同的值是正确的。',
-  },
+  title: tr('Different machines have the same host label'),
+  why: tr(
+    'PD treats the machines as one: it avoids putting two copies of a Region on them, and counts one failure domain too few. Balance suffers, and a copy may have no place although there is one. The same value under another parent (`h1` in `z1` and in `z2`) is another place, and is correct.',
+  ),
   sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
   liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
   example: { bad: topology('h1'), good: topology('h2') },
@@ -69,14 +62,10 @@ function labelled(store: Instance, label: Label | undefined): readonly Labelled[
 }
 
 const messages = {
-  reused: {
-    en: '{count} machines ({machines}) have {key}: {value} in one place, so PD treats them as one machine. \
-Give each its own value.',
-    'zh-cn':
-      '同一处的 {count} 台机器（{machines}）的 {key} 都为 {value}：PD 会把它们当作同一台机器。请为每台机器\
-设置不同的值。',
-  },
-  other: { en: '{machine} has it too.', 'zh-cn': '{machine} 也使用该值。' },
+  reused: tr(
+    '{count} machines ({machines}) have {key}: {value} in one place, so PD treats them as one machine. Give each its own value.',
+  ),
+  other: tr('{machine} has it too.'),
 };
 
 function* violation(finest: Level, machines: readonly Labelled[]): Generator<Violation> {

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { byZone, exampleTopology, grid, serverAt, withLabels } from '../example';
 import { domainName } from '../locations';
 import { related, relatedAll } from '../messages';
@@ -17,17 +18,10 @@ const topology = (replicas: number) =>
 export const isolationDomains: Rule = {
   code: 'labels/isolation-domains',
   severity: 'error',
-  title: {
-    en: 'Fewer places at the isolation level than replicas',
-    'zh-cn': '隔离级别上的位置少于副本数',
-  },
-  why: {
-    en: 'With an `isolation-level` PD puts at most one copy of a Region into each place of that level. \
-Where there are fewer places than `max-replicas`, some copies are never made.',
-    'zh-cn':
-      '设置 `isolation-level` 后，PD 在该级别的每个位置最多放置同一个 Region 的一个副本。位置少于 \
-`max-replicas` 时，部分副本永远不会创建。',
-  },
+  title: tr('Fewer places at the isolation level than replicas'),
+  why: tr(
+    'With an `isolation-level` PD puts at most one copy of a Region into each place of that level. Where there are fewer places than `max-replicas`, some copies are never made.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
     'tikv/pd: pkg/schedule/filter/filters.go, isolationFilter',
@@ -64,13 +58,9 @@ Where there are fewer places than `max-replicas`, some copies are never made.',
 };
 
 const messages = {
-  few: {
-    en: 'isolation-level {level} allows one copy a {level}, and there are {count} for {replicas} replicas: \
-{missing} of the copies of every Region will always be missing. Add places, or take a finer level.',
-    'zh-cn':
-      'isolation-level {level} 要求每个 {level} 最多一个副本，但只有 {count} 个 {level}，而副本数为 \
-{replicas}：每个 Region 始终缺少 {missing} 个副本。请增加位置，或改用更细的级别。',
-  },
-  replicas: { en: '{replicas} replicas.', 'zh-cn': '副本数为 {replicas}。' },
-  domain: { en: '{domain}', 'zh-cn': '{domain}' },
+  few: tr(
+    'isolation-level {level} allows one copy a {level}, and there are {count} for {replicas} replicas: {missing} of the copies of every Region will always be missing. Add places, or take a finer level.',
+  ),
+  replicas: tr('{replicas} replicas.'),
+  domain: tr('{domain}'),
 };

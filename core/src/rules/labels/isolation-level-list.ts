@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { SequenceNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
@@ -17,15 +18,10 @@ export const isolationLevelList: Rule = {
   code: 'labels/isolation-level-list',
   severity: 'error',
   onFragments: true,
-  title: { en: 'isolation-level is not a single name', 'zh-cn': 'isolation-level 不是单个名称' },
-  why: {
-    en: '`isolation-level` is one string, the name of one location label: PD does not start with a list or \
-a map. All coarser levels are isolated too. (One page of the documentation calls it an array, but it never \
-was.)',
-    'zh-cn':
-      '`isolation-level` 是一个字符串，即某一个 location label 的名称；若为列表或映射，PD 无法启动。比它更\
-粗的各级会一并隔离。（有一处文档称其为数组，实际并非如此。）',
-  },
+  title: tr('isolation-level is not a single name'),
+  why: tr(
+    '`isolation-level` is one string, the name of one location label: PD does not start with a list or a map. All coarser levels are isolated too. (One page of the documentation calls it an array, but it never was.)',
+  ),
   sources: ['tikv/pd: pkg/schedule/config/config.go, ReplicationConfig (IsolationLevel is a string)'],
   example: { bad: topology('[zone]'), good: topology('zone') },
   check: function* (cluster) {
@@ -34,19 +30,16 @@ was.)',
     const only = node.kind === 'sequence' ? onlyItem(node) : undefined;
     yield {
       at: node,
-      template: {
-        en: 'isolation-level must be the name of one location label, not a list or a map: PD does not start.',
-        'zh-cn': 'isolation-level 应为单个 location label 的名称，不能是列表或映射，否则 PD 无法启动。',
-      },
+      template: tr(
+        'isolation-level must be the name of one location label, not a list or a map: PD does not start.',
+      ),
       fixes:
         only === undefined || !isTiUP(cluster)
           ? []
           : [
-              safeFix(
-                { en: 'Write {level} without the list', 'zh-cn': '改为单个名称 {level}' },
-                { level: only },
-                [{ at: node, newText: stringText(only) }],
-              ),
+              safeFix(tr('Write {level} without the list'), { level: only }, [
+                { at: node, newText: stringText(only) },
+              ]),
             ],
     };
   },

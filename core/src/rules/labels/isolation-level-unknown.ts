@@ -1,4 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import { byZoneAndHost, exampleTopology, grid } from '../example';
@@ -16,14 +17,10 @@ const topology = (level: string) =>
 export const isolationLevelUnknown: Rule = {
   code: 'labels/isolation-level-unknown',
   severity: 'error',
-  title: {
-    en: 'isolation-level is none of the location-labels',
-    'zh-cn': 'isolation-level 不在 location-labels 中',
-  },
-  why: {
-    en: 'PD does not start with an `isolation-level` that `location-labels` does not list, letter by letter.',
-    'zh-cn': '`isolation-level` 必须与 `location-labels` 中的某一项完全一致，否则 PD 无法启动。',
-  },
+  title: tr('isolation-level is none of the location-labels'),
+  why: tr(
+    'PD does not start with an `isolation-level` that `location-labels` does not list, letter by letter.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
     'tikv/pd: pkg/schedule/config/config.go, ReplicationConfig.Validate',
@@ -50,23 +47,15 @@ export const isolationLevelUnknown: Rule = {
 };
 
 const messages = {
-  none: {
-    en: 'isolation-level is {level}, but location-labels is not set: PD does not start. List the levels, \
-coarse to fine, or remove isolation-level.',
-    'zh-cn':
-      'isolation-level 为 {level}，但未设置 location-labels，PD 无法启动。请按从粗到细列出各级标签，或移除 \
-isolation-level。',
-  },
-  unknown: {
-    en: 'isolation-level {level} is none of the location-labels ({levels}): PD does not start. Name one of \
-them.',
-    'zh-cn': 'isolation-level {level} 不在 location-labels（{levels}）中，PD 无法启动。请使用其中之一。',
-  },
-  misspelt: {
-    en: 'isolation-level {level} is none of the location-labels ({levels}): PD does not start. Did you mean \
-{meant}?',
-    'zh-cn': 'isolation-level {level} 不在 location-labels（{levels}）中，PD 无法启动。是否应为 {meant}？',
-  },
-  levels: { en: 'The location labels.', 'zh-cn': 'location-labels 在此设置。' },
-  rename: { en: 'Change {level} to {meant}', 'zh-cn': '将 {level} 改为 {meant}' },
+  none: tr(
+    'isolation-level is {level}, but location-labels is not set: PD does not start. List the levels, coarse to fine, or remove isolation-level.',
+  ),
+  unknown: tr(
+    'isolation-level {level} is none of the location-labels ({levels}): PD does not start. Name one of them.',
+  ),
+  misspelt: tr(
+    'isolation-level {level} is none of the location-labels ({levels}): PD does not start. Did you mean {meant}?',
+  ),
+  levels: tr('The location labels.'),
+  rename: tr('Change {level} to {meant}'),
 };

@@ -1,4 +1,5 @@
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -25,18 +26,10 @@ export const keyPattern: Rule = {
   code: 'labels/key-pattern',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'A label key that TiKV or PD refuses',
-    'zh-cn': 'TiKV 或 PD 不接受的标签名',
-  },
-  why: {
-    en: 'TiKV does not start with a label key that does not match \
-`^[$]?[A-Za-z0-9]([-A-Za-z0-9_./]*[A-Za-z0-9])?$`, and PD does not start with such a location label: \
-letters, digits, and inside also `-`, `_`, `.` and `/`.',
-    'zh-cn':
-      '标签名必须匹配 `^[$]?[A-Za-z0-9]([-A-Za-z0-9_./]*[A-Za-z0-9])?$`：字母、数字，中间还可使用 `-`、`_`、\
-`.` 和 `/`。否则 TiKV（标签）或 PD（location-labels）无法启动。',
-  },
+  title: tr('A label key that TiKV or PD refuses'),
+  why: tr(
+    'TiKV does not start with a label key that does not match `^[$]?[A-Za-z0-9]([-A-Za-z0-9_./]*[A-Za-z0-9])?$`, and PD does not start with such a location label: letters, digits, and inside also `-`, `_`, `.` and `/`.',
+  ),
   sources: [
     'tikv/tikv: src/server/config.rs, validate_label_key',
     'tikv/pd: pkg/schedule/config/util.go, ValidateLabels',
@@ -75,7 +68,7 @@ letters, digits, and inside also `-`, `_`, `.` and `/`.',
         at,
         template: meant === undefined ? messages.refused : messages.meant,
         args: { key, meant: meant ?? '' },
-        related: relatedAll(others, (place) => place, { en: 'Here too.', 'zh-cn': '此处相同。' }),
+        related: relatedAll(others, (place) => place, tr('Here too.')),
         fixes: meant === undefined ? [] : [safeFix(messages.replace, { key, meant }, edits)],
       };
     }
@@ -95,16 +88,10 @@ function meantBy(key: string, used: ReadonlySet<string>): string | undefined {
   return same ?? (isLabelKey(key.trim()) ? key.trim() : undefined);
 }
 
-const refusal = {
-  en: '“{key}” cannot be a label key: TiKV and PD do not start with it.',
-  'zh-cn': '“{key}”不能用作标签名，TiKV 和 PD 会拒绝启动。',
-};
+const refusal = tr('“{key}” cannot be a label key: TiKV and PD do not start with it.');
 
 const messages = {
-  refused: {
-    en: `${refusal.en} Use letters and digits, with - _ . / inside.`,
-    'zh-cn': `${refusal['zh-cn']}请使用字母和数字，中间可用 - _ . /。`,
-  },
-  meant: { en: `${refusal.en} Did you mean {meant}?`, 'zh-cn': `${refusal['zh-cn']}是否应为 {meant}？` },
-  replace: { en: 'Replace “{key}” by {meant}', 'zh-cn': '将“{key}”改为 {meant}' },
+  refused: tr('{refusal} Use letters and digits, with - _ . / inside.', { refusal }),
+  meant: tr('{refusal} Did you mean {meant}?', { refusal }),
+  replace: tr('Replace “{key}” by {meant}'),
 };

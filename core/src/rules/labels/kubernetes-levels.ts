@@ -1,4 +1,5 @@
 /** Location labels of a TidbCluster, whose stores get their labels from the Nodes. */
+import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
@@ -7,30 +8,17 @@ import type { Violation } from '../rule';
 import { countPlace, findSetting, sectionKey } from '../settings';
 
 const messages = {
-  spread: {
-    en: 'TiKV Pods are spread over {keys}, but PD has no `replication.location-labels`: TiDB Operator \
-labels no store, and PD may put two copies of a Region into one of these places.',
-    'zh-cn':
-      'TiKV Pod 按 {keys} 分布，但 PD 未设置 `replication.location-labels`：TiDB Operator 不会为 TiKV 设置\
-标签，PD 可能把同一个 Region 的两个副本放在同一处。',
-  },
-  several: {
-    en: 'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD \
-may put two copies of a Region on one Node or in one zone.',
-    'zh-cn':
-      'PD 未设置 `replication.location-labels`：TiDB Operator 不会为 {count} 个 TiKV 设置标签，PD 可能把同\
-一个 Region 的两个副本放在同一个 Node 或可用区。',
-  },
-  few: {
-    en: 'PD has no `replication.location-labels`. With {count} stores for {replicas} replicas each store \
-holds a copy anyway. Set them now if the cluster will grow, because PD reads them from the file only at its \
-first start.',
-    'zh-cn':
-      'PD 未设置 `replication.location-labels`。{count} 个 TiKV 对应 {replicas} 个副本时，每个 TiKV 都会持\
-有一个副本；但 PD 只在首次启动时读取配置文件，如果以后要扩容，请现在设置。',
-  },
-  constraint: { en: 'The spread constraint.', 'zh-cn': '分布约束。' },
-  stores: { en: 'The number of stores.', 'zh-cn': 'TiKV 数量。' },
+  spread: tr(
+    'TiKV Pods are spread over {keys}, but PD has no `replication.location-labels`: TiDB Operator labels no store, and PD may put two copies of a Region into one of these places.',
+  ),
+  several: tr(
+    'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region on one Node or in one zone.',
+  ),
+  few: tr(
+    'PD has no `replication.location-labels`. With {count} stores for {replicas} replicas each store holds a copy anyway. Set them now if the cluster will grow, because PD reads them from the file only at its first start.',
+  ),
+  constraint: tr('The spread constraint.'),
+  stores: tr('The number of stores.'),
 };
 
 /** The finding of a TidbCluster without location labels. */

@@ -1,4 +1,5 @@
 /** Fixes for a store that lacks location labels and has no neighbour on its machine to take them from. */
+import { tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { addLabels } from '../label-edits';
@@ -10,7 +11,7 @@ import { subnetOf } from './subnet-zones';
 /** More choices than that are no help. */
 const choicesMost = 5;
 
-const title = { en: 'Add the labels {labels}', 'zh-cn': '添加标签 {labels}' };
+const title = tr('Add the labels {labels}');
 
 /**
  * One choice for each place that agrees with the labels the store has: those of its IPv4 /24 if other stores are there.

@@ -1,4 +1,5 @@
 import type { Fix } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Pair } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
@@ -15,15 +16,10 @@ export const locationLabelsOnInstance: Rule = {
   code: 'labels/location-labels-on-instance',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'location-labels in the config of a single PD',
-    'zh-cn': '在单个 PD 实例的 config 中设置 location-labels',
-  },
-  why: {
-    en: 'The location labels belong to the cluster, not to one member: TiUP refuses them in the `config` of \
-an instance.',
-    'zh-cn': 'location-labels 属于整个集群，而不是某个 PD 成员：TiUP 会拒绝写在实例 `config` 中的设置。',
-  },
+  title: tr('location-labels in the config of a single PD'),
+  why: tr(
+    'The location labels belong to the cluster, not to one member: TiUP refuses them in the `config` of an instance.',
+  ),
   sources: ['pingcap/tiup: pkg/cluster/spec/spec.go, LocationLabels'],
   example: {
     bad: exampleTopology({
@@ -38,10 +34,9 @@ an instance.',
       for (const { pair } of findAll(asMap(pd.config), 'replication.location-labels')) {
         yield {
           at: pair.key,
-          template: {
-            en: 'TiUP refuses location-labels in the config of a single PD. Move them to `server_configs.pd`.',
-            'zh-cn': 'TiUP 会拒绝单个 PD 实例 config 中的 location-labels。请移至 `server_configs.pd`。',
-          },
+          template: tr(
+            'TiUP refuses location-labels in the config of a single PD. Move them to `server_configs.pd`.',
+          ),
           fixes: moved(cluster, context, pd, pair),
         };
       }
@@ -56,5 +51,5 @@ function moved(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair)
   if (config?.kind !== 'map' || !config.pairs.includes(pair) || levels.length === 0) return [];
   if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 1) return [];
   const edits = [...removeBranch(config, pair), ...setLocationLabels(cluster, levels)];
-  return [choiceFix({ en: 'Move them to server_configs.pd', 'zh-cn': '移至 server_configs.pd' }, {}, edits)];
+  return [choiceFix(tr('Move them to server_configs.pd'), {}, edits)];
 }

@@ -1,4 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
+import { tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
@@ -17,15 +18,10 @@ export const locationLabelsShape: Rule = {
   code: 'labels/location-labels-shape',
   severity: 'error',
   onFragments: true,
-  title: { en: 'location-labels is not a list of names', 'zh-cn': 'location-labels 不是名称列表' },
-  why: {
-    en: '`location-labels` is a list of strings. TiUP crashes on one string with commas (`zone,host`) and \
-refuses items that are not strings, and PD does not start with either in its file. Only pd-ctl accepts the \
-form with commas.',
-    'zh-cn':
-      '`location-labels` 是字符串列表。写成逗号分隔的字符串（`zone,host`）会使 TiUP 崩溃，非字符串的列表项\
-会被 TiUP 拒绝；配置文件中的这两种写法也会使 PD 无法启动。只有 pd-ctl 接受逗号形式。',
-  },
+  title: tr('location-labels is not a list of names'),
+  why: tr(
+    '`location-labels` is a list of strings. TiUP crashes on one string with commas (`zone,host`) and refuses items that are not strings, and PD does not start with either in its file. Only pd-ctl accepts the form with commas.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/spec.go, LocationLabels',
     'tikv/pd: pkg/utils/typeutil, StringSlice (JSON alone takes a string)',
@@ -42,20 +38,13 @@ form with commas.',
 };
 
 const messages = {
-  list: {
-    en: 'location-labels must be a list, coarse to fine: TiUP crashes on this, and PD does not start with it.',
-    'zh-cn': 'location-labels 应为从粗到细的列表：TiUP 会因此崩溃，PD 也无法启动。',
-  },
-  item: {
-    en: 'A location label must be a string, and {value} is none: TiUP refuses it. Put it in quotes.',
-    'zh-cn': 'location-labels 的每一项都应为字符串，{value} 不是字符串，TiUP 会拒绝。请加引号。',
-  },
-  itemShape: {
-    en: 'A location label must be a name, not a list or a map: TiUP refuses it.',
-    'zh-cn': 'location-labels 的每一项都应为名称，不能是列表或映射，TiUP 会拒绝。',
-  },
-  write: { en: 'Write it as a list: {levels}', 'zh-cn': '改为列表：{levels}' },
-  quote: { en: 'Put {value} in quotes', 'zh-cn': '为 {value} 加引号' },
+  list: tr(
+    'location-labels must be a list, coarse to fine: TiUP crashes on this, and PD does not start with it.',
+  ),
+  item: tr('A location label must be a string, and {value} is none: TiUP refuses it. Put it in quotes.'),
+  itemShape: tr('A location label must be a name, not a list or a map: TiUP refuses it.'),
+  write: tr('Write it as a list: {levels}'),
+  quote: tr('Put {value} in quotes'),
 };
 
 function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): Violation {

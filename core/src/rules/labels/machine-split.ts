@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { exampleTopology, ports, serverAt, storesAt, withLabels } from '../example';
@@ -21,20 +22,10 @@ export const machineSplit: Rule = {
   code: 'labels/machine-split',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'Stores of one machine have different location labels',
-    'zh-cn': '同一台机器上的存储节点设置了不同的位置标签',
-  },
-  why: {
-    en: 'For PD the stores are in different places, so two copies of a Region may share this machine. When \
-it fails, they fail together. Neither TiUP nor PD compares labels with addresses.\n\nWhere all stores of \
-the cluster share one machine (a trial that imitates several machines) it is information; for TiFlash, whose \
-copies hold no votes, it is a warning.',
-    'zh-cn':
-      'PD 认为它们位于不同位置，因此同一个 Region 的两个副本可能落在这台机器上，并随其故障一起失效。TiUP 和\
- PD 都不会将标签与地址对照。\n\n如果集群所有存储节点都在同一台机器上（用一台机器模拟多台），仅作提示；\
-TiFlash 的副本不参与投票，为警告。',
-  },
+  title: tr('Stores of one machine have different location labels'),
+  why: tr(
+    'For PD the stores are in different places, so two copies of a Region may share this machine. When it fails, they fail together. Neither TiUP nor PD compares labels with addresses.\n\nWhere all stores of the cluster share one machine (a trial that imitates several machines) it is information; for TiFlash, whose copies hold no votes, it is a warning.',
+  ),
   sources: [
     'https://github.com/tikv/pd/issues/1571',
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
@@ -85,18 +76,11 @@ function isPart(level: string, levels: readonly string[], stores: readonly Insta
 }
 
 const messages = {
-  split: {
-    en: '{store} has {key}: {value}, but {other} on the same machine ({machine}) has {expected}: PD may put \
-two copies of a Region there.',
-    'zh-cn':
-      '{store} 的 {key} 为 {value}，而同一台机器（{machine}）上的 {other} 为 {expected}：PD 可能把同一个 \
-Region 的两个副本放在这台机器上。',
-  },
-  other: { en: '{other} on the same machine.', 'zh-cn': '{other} 位于同一台机器。' },
-  set: {
-    en: 'Set {labels}, as {other} has it',
-    'zh-cn': '设置 {labels}，与 {other} 一致',
-  },
+  split: tr(
+    '{store} has {key}: {value}, but {other} on the same machine ({machine}) has {expected}: PD may put two copies of a Region there.',
+  ),
+  other: tr('{other} on the same machine.'),
+  set: tr('Set {labels}, as {other} has it'),
 };
 
 /** A label that differs from that of the other stores of its machine. */

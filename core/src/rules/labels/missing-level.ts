@@ -1,4 +1,5 @@
 import type { Fix } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { asMap, resolve } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
@@ -27,21 +28,10 @@ export const missingLevel: Rule = {
   code: 'labels/missing-level',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'A store lacks one of the location labels',
-    'zh-cn': '存储节点缺少某一级 location label',
-  },
-  why: {
-    en: 'PD treats a store without a value at a level as if it were in the same place as every other \
-store, so no copy there is isolated at that level. With an `isolation-level` it is the reverse: the empty \
-value counts as its own place, so a copy on this store and one in the real zone next to it count as \
-isolated.\n\nFor TiFlash (a warning) it matters once a table’s TiFlash replicas are placed by `LOCATION \
-LABELS`.',
-    'zh-cn':
-      '某一级没有值的 TiKV 会被 PD 视为与所有其他 TiKV 处于同一位置，因此该处的副本在这一级得不到隔离。设置\
-了 `isolation-level` 时则相反：空值被当作一个独立的位置，该节点上的副本与同一可用区内的另一个副本会被误认为\
-已隔离。\n\n对 TiFlash（警告），当表的 TiFlash 副本使用 `LOCATION LABELS` 放置时会受影响。',
-  },
+  title: tr('A store lacks one of the location labels'),
+  why: tr(
+    'PD treats a store without a value at a level as if it were in the same place as every other store, so no copy there is isolated at that level. With an `isolation-level` it is the reverse: the empty value counts as its own place, so a copy on this store and one in the real zone next to it count as isolated.\n\nFor TiFlash (a warning) it matters once a table’s TiFlash replicas are placed by `LOCATION LABELS`.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
     'tikv/pd: pkg/core/store.go, CompareLocation; pkg/schedule/filter/filters.go, isolationFilter',
@@ -85,12 +75,11 @@ function hasNoMap({ config }: Instance): boolean {
 }
 
 const messages = {
-  some: {
-    en: '{store} has no {levels}: PD treats it as in the same place as every other store. Give it a value.',
-    'zh-cn': '{store} 没有 {levels} 标签：PD 会把它视为与所有其他节点处于同一位置。请为其设置该标签。',
-  },
-  add: { en: 'Set {labels}, as {other} has it', 'zh-cn': '设置 {labels}，与 {other} 一致' },
-  place: { en: '{store} has {key}: {value}.', 'zh-cn': '{store} 的 {key} 为 {value}。' },
+  some: tr(
+    '{store} has no {levels}: PD treats it as in the same place as every other store. Give it a value.',
+  ),
+  add: tr('Set {labels}, as {other} has it'),
+  place: tr('{store} has {key}: {value}.'),
 };
 
 function violation(store: Instance, missing: readonly Level[], stores: readonly Instance[]): Violation {
@@ -106,7 +95,7 @@ function violation(store: Instance, missing: readonly Level[], stores: readonly 
       ...examples.map(({ at, label }) =>
         related(label.valueAt, messages.place, { store: at.id, key: label.key, value: label.value }),
       ),
-      ...missing.map((level) => related(level.at, { en: 'The level.', 'zh-cn': '该级标签。' })),
+      ...missing.map((level) => related(level.at, tr('The level.'))),
     ],
     fixes: [...inferred(store, missing, stores), ...likelyLabelFixes(store, missing, stores)],
   };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
@@ -13,24 +14,10 @@ import { coarseToFine } from './nesting';
 export const missingLocationLabels: Rule = {
   code: 'labels/missing-location-labels',
   severity: 'error',
-  title: {
-    en: 'Stores have labels, but PD has no location-labels',
-    'zh-cn': 'TiKV 设置了标签，但 PD 没有设置 location-labels',
-  },
-  why: {
-    en: 'PD reads only the labels that `replication.location-labels` lists, and the list is empty by \
-default. Every store then counts as its own place: two copies of a Region can be in one zone or on one \
-machine, and its failure takes their quorum. TiUP refuses to deploy labels that `location-labels` does not \
-list.\n\nPD reads its file only at its first start. On a running cluster, set the labels with pd-ctl \
-too.\n\nOn Kubernetes, TiDB Operator labels the stores only by these keys. There it is a warning if there \
-are more Pods than replicas, otherwise information.',
-    'zh-cn':
-      'PD 只使用 `replication.location-labels` 中列出的标签，而它默认为空。此时每个 TiKV 都被视为独立的位置：\
-同一个 Region 的两个副本可能位于同一个可用区甚至同一台机器，该处故障会使 Region 失去多数派。TiUP 会拒绝部署\
-未在 `location-labels` 中列出的标签。\n\nPD 只在首次启动时读取配置文件。集群已在运行时，还需通过 pd-ctl 设\
-置。\n\n在 Kubernetes 上，TiDB Operator 只按这些标签名为 TiKV 设置标签。TiKV 多于副本数时为警告，\
-否则仅作提示。',
-  },
+  title: tr('Stores have labels, but PD has no location-labels'),
+  why: tr(
+    'PD reads only the labels that `replication.location-labels` lists, and the list is empty by default. Every store then counts as its own place: two copies of a Region can be in one zone or on one machine, and its failure takes their quorum. TiUP refuses to deploy labels that `location-labels` does not list.\n\nPD reads its file only at its first start. On a running cluster, set the labels with pd-ctl too.\n\nOn Kubernetes, TiDB Operator labels the stores only by these keys. There it is a warning if there are more Pods than replicas, otherwise information.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
     'https://github.com/tikv/pd/issues/1544',
@@ -54,30 +41,22 @@ are more Pods than replicas, otherwise information.',
   },
 };
 
-const ignored = {
-  en: 'PD ignores the labels ({keys}) of {count} TiKV: `replication.location-labels` is not set.',
-  'zh-cn': 'PD 会忽略 {count} 个 TiKV 的标签（{keys}）：未设置 `replication.location-labels`。',
-};
+const ignored = tr(
+  'PD ignores the labels ({keys}) of {count} TiKV: `replication.location-labels` is not set.',
+);
 
 const messages = {
-  suggest: {
-    en: `${ignored.en} Copies of a Region may stand together in one of these places. Set it to {levels}.`,
-    'zh-cn': `${ignored['zh-cn']}Region 的多个副本可能位于同一处。请将其设置为 {levels}。`,
-  },
-  few: {
-    en: `${ignored.en} TiUP refuses labels that it does not list. Set it to {levels}.`,
-    'zh-cn': `${ignored['zh-cn']}TiUP 会拒绝未列出的标签。请将其设置为 {levels}。`,
-  },
-  unnamed: {
-    en: `${ignored.en} TiUP refuses labels that it does not list. List those that name places, coarse to fine.`,
-    'zh-cn': `${ignored['zh-cn']}TiUP 会拒绝未列出的标签。请按从粗到细的顺序列出表示位置的标签。`,
-  },
-  set: {
-    en: 'Set replication.location-labels: {levels}',
-    'zh-cn': '设置 replication.location-labels: {levels}',
-  },
-  pd: { en: 'No location-labels for PD.', 'zh-cn': 'PD 未设置 location-labels。' },
-  more: { en: 'Ignored too.', 'zh-cn': '同样被忽略。' },
+  suggest: tr('{ignored} Copies of a Region may stand together in one of these places. Set it to {levels}.', {
+    ignored,
+  }),
+  few: tr('{ignored} TiUP refuses labels that it does not list. Set it to {levels}.', { ignored }),
+  unnamed: tr(
+    '{ignored} TiUP refuses labels that it does not list. List those that name places, coarse to fine.',
+    { ignored },
+  ),
+  set: tr('Set replication.location-labels: {levels}'),
+  pd: tr('No location-labels for PD.'),
+  more: tr('Ignored too.'),
 };
 
 function violation(

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { byZoneAndHost, exampleTopology, grid, serverAt } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
@@ -17,18 +18,10 @@ export const misspeltLabel: Rule = {
   code: 'labels/misspelt-key',
   severity: 'warning',
   onFragments: true,
-  title: {
-    en: 'A misspelt label of TiFlash or TiDB',
-    'zh-cn': 'TiFlash 或 TiDB 的标签名拼写有误',
-  },
-  why: {
-    en: 'TiUP compares only the labels of TiKV with `location-labels`. With a misspelt key on TiFlash, PD \
-does not know where it is; with one on TiDB, reads from the closest replica have no effect. Both start \
-without an error.',
-    'zh-cn':
-      'TiUP 只会将 TiKV 的标签与 `location-labels` 比较。TiFlash 的标签名拼错时 PD 无法得知其位置，TiDB 的标签名拼错时就近\
-读取不起作用，而两者都能正常启动。',
-  },
+  title: tr('A misspelt label of TiFlash or TiDB'),
+  why: tr(
+    'TiUP compares only the labels of TiKV with `location-labels`. With a misspelt key on TiFlash, PD does not know where it is; with one on TiDB, reads from the closest replica have no effect. Both start without an error.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
@@ -58,16 +51,11 @@ function misspelt(instance: Instance, label: Label, level: Level): Violation {
   const args = { key: label.key, meant: level.name, instance: instance.id };
   return {
     at: keyPlace(label),
-    template: {
-      en: 'Label {key} of {instance} is not among the location-labels, and it has no {meant}. Did you mean {meant}?',
-      'zh-cn': '{instance} 的标签 {key} 不在 location-labels 中，而它没有 {meant} 标签。是否应为 {meant}？',
-    },
+    template: tr(
+      'Label {key} of {instance} is not among the location-labels, and it has no {meant}. Did you mean {meant}?',
+    ),
     args,
-    related: [related(level.at, { en: 'The level.', 'zh-cn': '该级标签。' })],
-    fixes: [
-      safeFix({ en: 'Rename {key} to {meant}', 'zh-cn': '将 {key} 改为 {meant}' }, args, [
-        renameKey(label, level.name),
-      ]),
-    ],
+    related: [related(level.at, tr('The level.'))],
+    fixes: [safeFix(tr('Rename {key} to {meant}'), args, [renameKey(label, level.name)])],
   };
 }

@@ -1,6 +1,6 @@
 import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
-import { message } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { flowText } from '../../base/text/edit/render';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
@@ -27,13 +27,10 @@ export const labelsNotAMap: Rule = {
   code: 'labels/not-a-map',
   severity: 'error',
   onFragments: true,
-  title: { en: 'Labels written as one text', 'zh-cn': '标签写成了一段文本' },
-  why: {
-    en: 'Labels are a map of keys and values. `zone=z1,host=h1` is the form of old inventories and of flags: TiUP lets it pass, and the server \
-does not start with it.',
-    'zh-cn':
-      '标签是键值映射。`zone=z1,host=h1` 是旧版 inventory 和命令行参数的写法：TiUP 不会拒绝，但服务无法以此启动。',
-  },
+  title: tr('Labels written as one text'),
+  why: tr(
+    'Labels are a map of keys and values. `zone=z1,host=h1` is the form of old inventories and of flags: TiUP lets it pass, and the server does not start with it.',
+  ),
   sources: ['tikv/tikv: src/server/config.rs, labels', 'pingcap/tidb: pkg/config/config.go, Labels'],
   example: { bad: topology((zone) => `"zone=${zone}"`), good: topology((zone) => `{ zone: ${zone} }`) },
   check: function* (cluster, context) {
@@ -88,16 +85,10 @@ function mapOf(text: YamlNode): string | undefined {
 }
 
 const messages = {
-  text: {
-    en: '{key} must be a map of keys and values, and this is {kind}: the server does not start with it.',
-    'zh-cn': '{key} 应为键值映射，此处是{kind}，服务无法以此启动。',
-  },
-  meant: {
-    en: '{key} must be a map, and this is {kind}: the server does not start with it. Write {meant}.',
-    'zh-cn': '{key} 应为映射，此处是{kind}，服务无法以此启动。请写成 {meant}。',
-  },
-  plain: { en: 'text', 'zh-cn': '文本' },
-  list: { en: 'a list', 'zh-cn': '列表' },
-  more: { en: 'No map either.', 'zh-cn': '同样不是映射。' },
-  write: { en: 'Write the labels as maps ({count})', 'zh-cn': '将标签改写为映射（{count} 处）' },
+  text: tr('{key} must be a map of keys and values, and this is {kind}: the server does not start with it.'),
+  meant: tr('{key} must be a map, and this is {kind}: the server does not start with it. Write {meant}.'),
+  plain: tr('text'),
+  list: tr('a list'),
+  more: tr('No map either.'),
+  write: tr('Write the labels as maps ({count})'),
 };

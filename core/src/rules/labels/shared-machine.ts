@@ -1,4 +1,5 @@
 import type { Edit } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
@@ -13,22 +14,10 @@ export const sharedMachine: Rule = {
   code: 'labels/shared-machine',
   severity: 'error',
   onFragments: true,
-  title: {
-    en: 'Several stores on one machine, and PD cannot know it',
-    'zh-cn': '多个 TiKV 位于同一台机器，而 PD 无法得知',
-  },
-  why: {
-    en: 'PD does not compare addresses. Without a label for the machine, it treats each store as its own \
-machine and may put two of three copies on one. When the machine fails, those Regions have no quorum: 20 % \
-of the Regions, with six stores on three machines.\n\nTiUP refuses stores without any label that share a \
-machine. Where coarser labels keep the copies of a Region apart as long as every place is up, it is a \
-warning: after the loss of a place, PD may rebuild two copies on one machine.',
-    'zh-cn':
-      'PD 不比较地址。没有标识机器的标签时，它把每个 TiKV 当作独立的机器，可能把三个副本中的两个放在同一台\
-机器上；该机器故障后，这些 Region 失去多数派。六个 TiKV 位于三台机器时，比例为 20%。\n\n同一台机器上有多个\
-没有标签的 TiKV 时，TiUP 会拒绝部署。如果更粗的标签在各处正常时足以分开副本，则为警告：某处故障后，PD 可能\
-在同一台机器上补出两个副本。',
-  },
+  title: tr('Several stores on one machine, and PD cannot know it'),
+  why: tr(
+    'PD does not compare addresses. Without a label for the machine, it treats each store as its own machine and may put two of three copies on one. When the machine fails, those Regions have no quorum: 20 % of the Regions, with six stores on three machines.\n\nTiUP refuses stores without any label that share a machine. Where coarser labels keep the copies of a Region apart as long as every place is up, it is a warning: after the loss of a place, PD may rebuild two copies on one machine.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
     'https://docs.pingcap.com/tidb/stable/tidb-troubleshooting-map',
@@ -56,33 +45,18 @@ warning: after the loss of a place, PD may rebuild two copies on one machine.',
 const newLevel = 'host';
 
 const messages = {
-  label: {
-    en: 'Label every TiKV with its address as host, and tell PD',
-    'zh-cn': '以地址作为 host 标签标记每个 TiKV，并设置 location-labels',
-  },
-  none: {
-    en: '{count} TiKV share a machine with another one, and no label says so: PD may put two copies of a \
-Region on one machine. Add `host` labels and `replication.location-labels`.',
-    'zh-cn':
-      '有 {count} 个 TiKV 与其他 TiKV 位于同一台机器，但没有标签说明：PD 可能把同一个 Region 的两个副本放在\
-同一台机器上。请添加 `host` 标签并设置 `replication.location-labels`。',
-  },
-  coarse: {
-    en: '{count} TiKV share a machine with another one, and the location labels end at {level}: with \
-{replicas} copies and {domains} of these PD may put two copies on one machine. Add a `host` level.',
-    'zh-cn':
-      '有 {count} 个 TiKV 与其他 TiKV 位于同一台机器，而 location-labels 只到 {level} 一级：{replicas} 个副\
-本、{domains} 个 {level}，PD 可能把两个副本放在同一台机器上。请增加 `host` 一级。',
-  },
-  later: {
-    en: '{count} TiKV share a machine with another one, and the location labels end at {level}: once a \
-{level} is lost, PD may rebuild two copies of a Region on one machine. Add a `host` level.',
-    'zh-cn':
-      '有 {count} 个 TiKV 与其他 TiKV 位于同一台机器，而 location-labels 只到 {level} 一级：失去一个 \
-{level} 后，PD 可能在同一台机器上补出同一个 Region 的两个副本。请增加 `host` 一级。',
-  },
-  other: { en: '{store} on the same machine.', 'zh-cn': '{store} 位于同一台机器。' },
-  shared: { en: '{store} shares a machine too.', 'zh-cn': '{store} 也与其他 TiKV 共用机器。' },
+  label: tr('Label every TiKV with its address as host, and tell PD'),
+  none: tr(
+    '{count} TiKV share a machine with another one, and no label says so: PD may put two copies of a Region on one machine. Add `host` labels and `replication.location-labels`.',
+  ),
+  coarse: tr(
+    '{count} TiKV share a machine with another one, and the location labels end at {level}: with {replicas} copies and {domains} of these PD may put two copies on one machine. Add a `host` level.',
+  ),
+  later: tr(
+    '{count} TiKV share a machine with another one, and the location labels end at {level}: once a {level} is lost, PD may rebuild two copies of a Region on one machine. Add a `host` level.',
+  ),
+  other: tr('{store} on the same machine.'),
+  shared: tr('{store} shares a machine too.'),
 };
 
 /** Stores to be added: whatever the cluster is like, they share a machine and one of them says nothing. */

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { engineKey, engineRoleKey } from '../../engines/placement/store/label';
 import { refusedLabelKeys } from '../../model/description/stores';
 import { byZone, exampleTopology, grid, serverAt } from '../example';
@@ -14,35 +15,21 @@ const topology = (...fields: readonly string[]) =>
   });
 
 const messages = {
-  differ: {
-    en: 'PD refuses {store}: strictly-match-label is on, and its labels differ from location-labels in {keys}. Give it exactly the location labels.',
-    'zh-cn':
-      'PD 会拒绝 {store}：已开启 strictly-match-label，而其标签与 location-labels 在 {keys} 上不一致。请为其设置完全一致的标签。',
-  },
-  own: {
-    en: 'PD refuses {store}: its labels differ from location-labels in {keys}, and this version also counts those that TiFlash gives itself. Switch strictly-match-label off.',
-    'zh-cn':
-      'PD 会拒绝 {store}：其标签与 location-labels 在 {keys} 上不一致，且此版本会校验 TiFlash 自带的标签。请关闭 strictly-match-label。',
-  },
+  differ: tr(
+    'PD refuses {store}: strictly-match-label is on, and its labels differ from location-labels in {keys}. Give it exactly the location labels.',
+  ),
+  own: tr(
+    'PD refuses {store}: its labels differ from location-labels in {keys}, and this version also counts those that TiFlash gives itself. Switch strictly-match-label off.',
+  ),
 };
 
 export const strictMatch: Rule = {
   code: 'labels/strict-match',
   severity: 'error',
-  title: {
-    en: 'PD refuses a store because of strictly-match-label',
-    'zh-cn': '开启 strictly-match-label 后，PD 会拒绝该 store',
-  },
-  why: {
-    en: 'With `replication.strictly-match-label`, PD accepts a store only if it has a value for each of the \
-`location-labels`, and no other label. This holds for TiFlash too, whose labels stand in `learner_config`. A store \
-that is refused does not start.\n\nTiFlash adds the label `engine`, which PD overlooks only since v6.5.11, v7.1.6, v7.5.4, \
-v8.1.2 and v8.3.0. A Write Node also adds `engine_role`, which no release before v9.0 overlooks.',
-    'zh-cn':
-      '开启 `replication.strictly-match-label` 后，store 必须设置 `location-labels` 中的每个标签，且不能有其他标签，\
-否则会被 PD 拒绝而无法启动。TiFlash 同样受此限制，其标签写在 `learner_config` 中。\n\nTiFlash 自带 `engine` 标签，PD 自 v6.5.11、v7.1.6、\
-v7.5.4、v8.1.2 和 v8.3.0 起才忽略它。Write Node 还自带 `engine_role` 标签，v9.0 之前的版本均不会忽略。',
-  },
+  title: tr('PD refuses a store because of strictly-match-label'),
+  why: tr(
+    'With `replication.strictly-match-label`, PD accepts a store only if it has a value for each of the `location-labels`, and no other label. This holds for TiFlash too, whose labels stand in `learner_config`. A store that is refused does not start.\n\nTiFlash adds the label `engine`, which PD overlooks only since v6.5.11, v7.1.6, v7.5.4, v8.1.2 and v8.3.0. A Write Node also adds `engine_role`, which no release before v9.0 overlooks.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/pd-configuration-file#strictly-match-label',
     'tikv/pd: server/cluster/cluster.go, checkStoreLabels',
@@ -65,8 +52,7 @@ v7.5.4、v8.1.2 和 v8.3.0 起才忽略它。Write Node 还自带 `engine_role` 
         at: head,
         template: isOwn ? messages.own : messages.differ,
         args: { store: id, keys: listed(keys) },
-        related:
-          at === undefined ? [] : [related(at, { en: 'It is switched on here.', 'zh-cn': '在此处开启。' })],
+        related: at === undefined ? [] : [related(at, tr('It is switched on here.'))],
       };
     }
   },

@@ -3,6 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { Edit } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { setPath } from '../../base/text/edit/edit';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -37,10 +38,7 @@ export function subnetOf(host: string): string | undefined {
   return /^(\d+\.\d+\.\d+)\.\d+$/.exec(host)?.[1];
 }
 
-const title = {
-  en: 'Take the zones from the stores in the same subnet',
-  'zh-cn': '按同一子网内的 TiKV 填写可用区',
-};
+const title = tr('Take the zones from the stores in the same subnet');
 
 /** Writes the guesses into the plan, if they place one of `needed`. */
 export function subnetFix(

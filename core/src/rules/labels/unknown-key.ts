@@ -1,6 +1,7 @@
 import { append } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import { exampleTopology, grid } from '../example';
@@ -20,20 +21,10 @@ const topology = (key: string) =>
 export const unknownKey: Rule = {
   code: 'labels/unknown-key',
   severity: 'error',
-  title: {
-    en: 'A TiKV label that location-labels does not list',
-    'zh-cn': 'TiKV 的标签不在 location-labels 中',
-  },
-  why: {
-    en: 'TiUP refuses to deploy a TiKV with a label key that `location-labels` does not list, since such a \
-label has no effect on the placement of copies. A label that serves placement rules only is legitimate: \
-`tiup cluster deploy --no-labels` skips the check. In a `meta.yaml`, of a cluster that is deployed already, \
-this is information.',
-    'zh-cn':
-      'TiUP 会拒绝部署带有未在 `location-labels` 中列出的标签的 TiKV，因为这样的标签不参与副本放置。仅供 \
-Placement Rules 使用的标签是合理的，可用 `tiup cluster deploy --no-labels` 跳过检查。对于已部署集群的 \
-`meta.yaml`，仅作提示。',
-  },
+  title: tr('A TiKV label that location-labels does not list'),
+  why: tr(
+    'TiUP refuses to deploy a TiKV with a label key that `location-labels` does not list, since such a label has no effect on the placement of copies. A label that serves placement rules only is legitimate: `tiup cluster deploy --no-labels` skips the check. In a `meta.yaml`, of a cluster that is deployed already, this is information.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
     'https://github.com/pingcap/tiup/issues/1884',
@@ -79,20 +70,15 @@ function unknownByKey(stores: readonly Instance[], locations: Locations): readon
 const eachStore = rememberedEach<Instance, boolean>();
 
 const messages = {
-  unknown: {
-    en: 'Label {key} is not among the location-labels ({levels}): TiUP refuses it, and PD does not place \
-copies by it.',
-    'zh-cn': '标签 {key} 不在 location-labels（{levels}）中：TiUP 会拒绝部署，PD 也不会按它放置副本。',
-  },
-  misspelt: {
-    en: 'Label {key} is not among the location-labels ({levels}), and {store} has no {meant}. Did you mean \
-{meant}?',
-    'zh-cn':
-      '标签 {key} 不在 location-labels（{levels}）中，而 {store} 没有 {meant} 标签。是否应为 {meant}？',
-  },
-  more: { en: '{store} has it too.', 'zh-cn': '{store} 也设置了该标签。' },
-  levels: { en: 'The location labels.', 'zh-cn': 'location-labels 在此设置。' },
-  rename: { en: 'Rename {key} to {meant}', 'zh-cn': '将 {key} 改为 {meant}' },
+  unknown: tr(
+    'Label {key} is not among the location-labels ({levels}): TiUP refuses it, and PD does not place copies by it.',
+  ),
+  misspelt: tr(
+    'Label {key} is not among the location-labels ({levels}), and {store} has no {meant}. Did you mean {meant}?',
+  ),
+  more: tr('{store} has it too.'),
+  levels: tr('The location labels.'),
+  rename: tr('Rename {key} to {meant}'),
 };
 
 function violation(

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -9,20 +10,10 @@ import { findSetting, isTiUP, sectionKey } from '../settings';
 export const unlabelledStores: Rule = {
   code: 'labels/unlabelled-stores',
   severity: 'error',
-  title: {
-    en: 'PD has location-labels, but no store has a label',
-    'zh-cn': 'PD 设置了 location-labels，但 TiKV 没有标签',
-  },
-  why: {
-    en: 'Without labels on the stores `location-labels` has no effect: PD cannot tell one place from \
-another. With an `isolation-level` it does harm: all stores count as one place, and PD adds no copy \
-anywhere. TiUP refuses stores without labels that share a machine. Both are errors; otherwise it is a \
-warning.',
-    'zh-cn':
-      'TiKV 没有标签时，`location-labels` 不起作用：PD 无法区分不同位置。如果还设置了 `isolation-level`，所\
-有 TiKV 会被视为同一处，PD 无法添加任何副本。同一台机器上有多个没有标签的 TiKV 时，TiUP 会拒绝部署。这两种\
-情况是错误，其他情况为警告。',
-  },
+  title: tr('PD has location-labels, but no store has a label'),
+  why: tr(
+    'Without labels on the stores `location-labels` has no effect: PD cannot tell one place from another. With an `isolation-level` it does harm: all stores count as one place, and PD adds no copy anywhere. TiUP refuses stores without labels that share a machine. Both are errors; otherwise it is a warning.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
     'tikv/pd: pkg/core/store.go, CompareLocation; pkg/schedule/filter/filters.go, isolationFilter',
@@ -67,22 +58,14 @@ function isText(node: YamlNode | undefined): boolean {
 }
 
 const messages = {
-  unlabelled: {
-    en: 'None of the {count} TiKV has a label, so location-labels isolates nothing. Set `server.labels` on \
-each of them.',
-    'zh-cn': '{count} 个 TiKV 都没有标签，location-labels 不起作用。请为每个 TiKV 设置 `server.labels`。',
-  },
-  isolated: {
-    en: 'None of the {count} TiKV has a label: with the isolation-level all of them count as one place, and \
-PD adds no copy anywhere. Set `server.labels` on each of them.',
-    'zh-cn':
-      '{count} 个 TiKV 都没有标签：在当前 isolation-level 下它们被视为同一处，PD 无法添加任何副本。请为每个\
- TiKV 设置 `server.labels`。',
-  },
-  notYet: {
-    en: 'PD does not know the labels that the {count} TiKV have in the file: until a restart tells it, location-labels isolates nothing. Run `tiup cluster reload` with `-R tikv`.',
-    'zh-cn':
-      'PD 尚不知道文件中 {count} 个 TiKV 的标签：在重启上报之前，location-labels 不起作用。请执行 `tiup cluster reload` 并加上 `-R tikv`。',
-  },
-  stores: { en: 'No TiKV here has labels.', 'zh-cn': '此处的 TiKV 都没有标签。' },
+  unlabelled: tr(
+    'None of the {count} TiKV has a label, so location-labels isolates nothing. Set `server.labels` on each of them.',
+  ),
+  isolated: tr(
+    'None of the {count} TiKV has a label: with the isolation-level all of them count as one place, and PD adds no copy anywhere. Set `server.labels` on each of them.',
+  ),
+  notYet: tr(
+    'PD does not know the labels that the {count} TiKV have in the file: until a restart tells it, location-labels isolates nothing. Run `tiup cluster reload` with `-R tikv`.',
+  ),
+  stores: tr('No TiKV here has labels.'),
 };

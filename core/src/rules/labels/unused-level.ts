@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import { exampleTopology, grid } from '../example';
 import { replaceWord } from '../label-edits';
@@ -14,17 +15,10 @@ const topology = (level: string) =>
 export const unusedLevel: Rule = {
   code: 'labels/unused-level',
   severity: 'error',
-  title: { en: 'A location label that no store has', 'zh-cn': '没有任何 TiKV 使用的 location label' },
-  why: {
-    en: 'PD finds no value at this level on any store and skips it: it isolates nothing. With an \
-`isolation-level` of that name all stores count as one place, and PD no longer restores copies. If the \
-stores have another key that is not in the list, TiUP refuses the topology. Otherwise it does no harm, and \
-is a warning.',
-    'zh-cn':
-      'PD 在这一级找不到任何值，会直接跳过，因此不会按它隔离副本。如果 `isolation-level` 正是这一级，所有 \
-TiKV 会被视为同一处，PD 将不再补齐副本。如果 TiKV 使用的是另一个未列出的标签名，TiUP 会拒绝该拓扑；否则没有\
-坏处，仅为警告。',
-  },
+  title: tr('A location label that no store has'),
+  why: tr(
+    'PD finds no value at this level on any store and skips it: it isolates nothing. With an `isolation-level` of that name all stores count as one place, and PD no longer restores copies. If the stores have another key that is not in the list, TiUP refuses the topology. Otherwise it does no harm, and is a warning.',
+  ),
   sources: [
     'tikv/pd: pkg/core/store.go, CompareLocation; pkg/schedule/filter/filters.go, isolationFilter',
     'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
@@ -46,21 +40,14 @@ TiKV 会被视为同一处，PD 将不再补齐副本。如果 TiKV 使用的是
 };
 
 const messages = {
-  unused: {
-    en: 'No TiKV has the label {level}: PD skips the level, and isolates nothing by it. Label the stores, \
-or remove it.',
-    'zh-cn':
-      '没有任何 TiKV 设置了标签 {level}：PD 会跳过这一级，不按它隔离副本。请为 TiKV 设置该标签，或移除这一\
-级。',
-  },
-  renamed: {
-    en: 'No TiKV has the label {level}; all have {key} instead, which PD ignores and TiUP refuses. Did you \
-mean {key}?',
-    'zh-cn':
-      '没有任何 TiKV 设置了标签 {level}，它们都使用 {key}，PD 会忽略它，TiUP 会拒绝它。是否应为 {key}？',
-  },
-  key: { en: '{store} has {key}.', 'zh-cn': '{store} 使用的是 {key}。' },
-  rename: { en: 'Replace {level} by {key}', 'zh-cn': '将 {level} 改为 {key}' },
+  unused: tr(
+    'No TiKV has the label {level}: PD skips the level, and isolates nothing by it. Label the stores, or remove it.',
+  ),
+  renamed: tr(
+    'No TiKV has the label {level}; all have {key} instead, which PD ignores and TiUP refuses. Did you mean {key}?',
+  ),
+  key: tr('{store} has {key}.'),
+  rename: tr('Replace {level} by {key}'),
 };
 
 function violation(level: Level, locations: Locations, tikv: readonly Instance[]): Violation {

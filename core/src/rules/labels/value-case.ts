@@ -1,5 +1,6 @@
 import { append, groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { exampleTopology, storesAt } from '../example';
@@ -24,15 +25,10 @@ const topology = (zone: string) =>
 export const valueCase: Rule = {
   code: 'labels/value-case',
   severity: 'warning',
-  title: { en: 'Label values that differ in case only', 'zh-cn': '仅大小写不同的标签值' },
-  why: {
-    en: 'PD is of two minds about them. When it scores how far copies are apart, `Z1` and `z1` are one \
-place; for the isolation level and for placement rules they are two. A copy may then pass as isolated that \
-is not, and a rule for `z1` does not find the stores of `Z1`.',
-    'zh-cn':
-      'PD 对此的处理并不一致：计算副本距离时，`Z1` 和 `z1` 是同一处；在 isolation-level 和 Placement Rules \
-中却是两处。未隔离的副本可能被误认为已隔离，针对 `z1` 的规则也匹配不到 `Z1` 的节点。',
-  },
+  title: tr('Label values that differ in case only'),
+  why: tr(
+    'PD is of two minds about them. When it scores how far copies are apart, `Z1` and `z1` are one place; for the isolation level and for placement rules they are two. A copy may then pass as isolated that is not, and a rule for `z1` does not find the stores of `Z1`.',
+  ),
   sources: [
     'tikv/pd: pkg/core/store.go, CompareLocation (without case)',
     'tikv/pd: pkg/schedule/filter/filters.go, isolationFilter; placement/label_constraint.go (with case)',
@@ -83,16 +79,12 @@ const capitals = rememberedEach<Instance, readonly string[]>();
 const none: readonly string[] = [];
 
 const messages = {
-  mixed: {
-    en: '{key} is {value} on {count} of its instances and {usual} on the others: one place where PD scores \
-copies, two for isolation-level and placement rules. Write it one way.',
-    'zh-cn':
-      '{key} 在 {count} 个实例上为 {value}，在其他实例上为 {usual}：PD 计算副本距离时视为同一处，\
-isolation-level 和 Placement Rules 则视为两处。请统一写法。',
-  },
-  usual: { en: '{usual} on {store}.', 'zh-cn': '{store} 使用 {usual}。' },
-  more: { en: '{value} on {store}, too.', 'zh-cn': '{store} 也使用 {value}。' },
-  rename: { en: 'Write {usual} for {value} ({count})', 'zh-cn': '将 {value} 改为 {usual}（{count} 处）' },
+  mixed: tr(
+    '{key} is {value} on {count} of its instances and {usual} on the others: one place where PD scores copies, two for isolation-level and placement rules. Write it one way.',
+  ),
+  usual: tr('{usual} on {store}.'),
+  more: tr('{value} on {store}, too.'),
+  rename: tr('Write {usual} for {value} ({count})'),
 };
 
 function* checkGroup(group: readonly Owned[]): Generator<Violation> {

@@ -1,4 +1,5 @@
 import type { Edit } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import type { Label } from '../../input/cluster/cluster';
 import { exampleTopology, grid } from '../example';
 import { relatedAll, safeFix } from '../messages';
@@ -12,14 +13,10 @@ export const valueNotString: Rule = {
   code: 'labels/value-not-string',
   severity: 'error',
   onFragments: true,
-  title: { en: 'A label value that is not a string', 'zh-cn': '标签值不是字符串' },
-  why: {
-    en: 'Without quotes `30`, `01` or `true` are numbers and booleans. TiUP refuses them as labels, and \
-TiKV could not read them: its labels are strings.',
-    'zh-cn':
-      '不加引号的 `30`、`01`、`true` 是数字或布尔值。TiUP 会拒绝这样的标签，TiKV 也无法读取，因为标签值必须\
-是字符串。',
-  },
+  title: tr('A label value that is not a string'),
+  why: tr(
+    'Without quotes `30`, `01` or `true` are numbers and booleans. TiUP refuses them as labels, and TiKV could not read them: its labels are strings.',
+  ),
   sources: ['pingcap/tiup: pkg/cluster/spec/tikv.go, Labels', 'tikv/tikv: src/server/config.rs, labels'],
   example: { bad: topology('01'), good: topology('"01"') },
   check: function* (cluster, context) {
@@ -41,13 +38,11 @@ TiKV could not read them: its labels are strings.',
 };
 
 const messages = {
-  message: {
-    en: 'The value {value} of label {key} is not a string here, and TiUP refuses it. Put it in quotes: \
-"{value}".',
-    'zh-cn': '标签 {key} 的值 {value} 在此不是字符串，TiUP 会拒绝。请加引号："{value}"。',
-  },
-  more: { en: 'No string either.', 'zh-cn': '同样不是字符串。' },
-  quote: { en: 'Put label values in quotes ({count})', 'zh-cn': '为标签值加引号（{count} 处）' },
+  message: tr(
+    'The value {value} of label {key} is not a string here, and TiUP refuses it. Put it in quotes: "{value}".',
+  ),
+  more: tr('No string either.'),
+  quote: tr('Put label values in quotes ({count})'),
 };
 
 /** The text as written: `01` is not to become `1`. */

@@ -1,5 +1,6 @@
 import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { exampleTopology, storesAt } from '../example';
@@ -26,14 +27,10 @@ export const valuePattern: Rule = {
   code: 'labels/value-pattern',
   severity: 'error',
   onFragments: true,
-  title: { en: 'A label value that TiKV refuses', 'zh-cn': 'TiKV 不接受的标签值' },
-  why: {
-    en: 'TiKV does not start with a label value that does not match `^[-A-Za-z0-9_./]*$`: letters, digits, \
-`-`, `_`, `.` and `/`; no blanks, commas or letters of other scripts.',
-    'zh-cn':
-      '标签值必须匹配 `^[-A-Za-z0-9_./]*$`：字母、数字、`-`、`_`、`.` 和 `/`，不能有空格、逗号或其他文字。\
-否则 TiKV 无法启动。',
-  },
+  title: tr('A label value that TiKV refuses'),
+  why: tr(
+    'TiKV does not start with a label value that does not match `^[-A-Za-z0-9_./]*$`: letters, digits, `-`, `_`, `.` and `/`; no blanks, commas or letters of other scripts.',
+  ),
   sources: ['tikv/tikv: src/server/config.rs, validate_label_value'],
   example: { bad: topology('"far east"'), good: topology('far-east') },
   check: function* (_, context) {
@@ -41,11 +38,9 @@ export const valuePattern: Rule = {
     for (const label of concat(eachStore(stores, '', invalidLabels))) {
       yield {
         at: label.valueAt,
-        template: {
-          en: '“{value}” cannot be the value of label {key}: TiKV does not start with it. Use letters, \
-digits and - _ . /',
-          'zh-cn': '“{value}”不能用作标签 {key} 的值，TiKV 会拒绝启动。请使用字母、数字和 - _ . /。',
-        },
+        template: tr(
+          '“{value}” cannot be the value of label {key}: TiKV does not start with it. Use letters, digits and - _ . /',
+        ),
         args: { value: label.value, key: label.key },
       };
     }

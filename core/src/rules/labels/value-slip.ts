@@ -1,5 +1,6 @@
 import { groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { exampleTopology, grid } from '../example';
 import { setValue } from '../label-edits';
@@ -17,17 +18,10 @@ const topology = (last: string) =>
 export const valueSlip: Rule = {
   code: 'labels/value-slip',
   severity: 'warning',
-  title: { en: 'A label value that looks like a typo', 'zh-cn': '疑似误写的标签值' },
-  why: {
-    en: 'No server refuses a typo in a label value. The typo creates a place that does not exist: a store \
-alone in its zone, or a host that no placement rule matches.\n\nThe rule compares a value with those of its \
-neighbours, and reports it if it is one letter off. Numbers and single letters are never typos: `h1` and \
-`h2`, `rack-a` and `rack-b` are a series.',
-    'zh-cn':
-      '误写的标签值不会被拒绝，却会产生一个不存在的位置：例如独自处于某个“可用区”的 TiKV，或 Placement \
-Rules 匹配不到的主机。\n\n当一个值与两个以上同级位置都使用、而此处缺少的值只差一个字符，或单个节点的值与相\
-邻节点只差一个字符时报告。数字和单个字母不视为误写：`h1` 与 `h2`、`rack-a` 与 `rack-b` 是正常的序列。',
-  },
+  title: tr('A label value that looks like a typo'),
+  why: tr(
+    'No server refuses a typo in a label value. The typo creates a place that does not exist: a store alone in its zone, or a host that no placement rule matches.\n\nThe rule compares a value with those of its neighbours, and reports it if it is one letter off. Numbers and single letters are never typos: `h1` and `h2`, `rack-a` and `rack-b` are a series.',
+  ),
   sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
   example: { bad: topology('h2s'), good: topology('h2') },
   check: function* (_, context) {
@@ -119,12 +113,11 @@ function machineOf({ host, id }: Instance): string {
 }
 
 const messages = {
-  slip: {
-    en: 'The {key} {value} occurs nowhere else, and is one letter off from {meant}. Did you mean {meant}?',
-    'zh-cn': '{key} 的值 {value} 未在别处出现，与 {meant} 只差一个字符。是否应为 {meant}？',
-  },
-  meant: { en: 'The usual value, {meant}.', 'zh-cn': '常用的值 {meant}。' },
-  rename: { en: 'Change {value} to {meant}', 'zh-cn': '将 {value} 改为 {meant}' },
+  slip: tr(
+    'The {key} {value} occurs nowhere else, and is one letter off from {meant}. Did you mean {meant}?',
+  ),
+  meant: tr('The usual value, {meant}.'),
+  rename: tr('Change {value} to {meant}'),
 };
 
 function labelsOf({ stores, level }: Value): readonly Label[] {

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { isRegionKey, unnamedZoneSpread } from '../../input/formats/operator/domains';
@@ -19,17 +20,10 @@ const topology = (pd: readonly string[]) => exampleTopology({ levels: 'zone', pd
 export const zoneUnknown: Rule = {
   code: 'labels/zone-unknown',
   severity: 'information',
-  title: { en: 'It is not known where PD or TiDB is', 'zh-cn': 'PD 或 TiDB 的位置未知' },
-  why: {
-    en: 'The labels of the stores say what survives the loss of a place, if PD keeps a majority and a TiDB \
-is left. The file does not say whether that is so: these members share no machine with a labelled store. \
-Answers on the loss of a place treat them as unknown, never as surviving. The plan’s `hosts` can say where \
-they are. On Kubernetes, the plan’s `sites` names the zones.',
-    'zh-cn':
-      '由 TiKV 的标签可以得知失去一处后数据是否仍可用，但前提是 PD 仍有多数派、至少还有一个 TiDB。这些实例\
-不与任何带标签的 TiKV 位于同一台机器，文件中没有说明它们的位置。在回答某处故障的影响时，它们按“未知”处理，\
-不会假定存活。可在规划文件的 `hosts` 中说明其位置；Kubernetes 集群则用 `sites` 列出可用区。',
-  },
+  title: tr('It is not known where PD or TiDB is'),
+  why: tr(
+    'The labels of the stores say what survives the loss of a place, if PD keeps a majority and a TiDB is left. The file does not say whether that is so: these members share no machine with a labelled store. Answers on the loss of a place treat them as unknown, never as surviving. The plan’s `hosts` can say where they are. On Kubernetes, the plan’s `sites` names the zones.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment'],
   liveCheck: 'pd-ctl member',
   example: {
@@ -72,22 +66,14 @@ they are. On Kubernetes, the plan’s `sites` names the zones.',
 };
 
 const messages = {
-  unnamed: {
-    en: 'The plan asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan.',
-    'zh-cn': '规划要求容忍一个可用区故障，但没有文件给出可用区。请在规划文件的 `sites` 中列出。',
-  },
-  listSites: {
-    en: 'The Nodes are in three zones: list them in the plan',
-    'zh-cn': 'Node 分布在三个可用区：写入规划文件',
-  },
-  unknown: {
-    en: 'The {level} of {count} PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give \
-their hosts labels in the plan: {instances}.',
-    'zh-cn':
-      '有 {count} 个 PD 和 TiDB 的 {level} 未知，无法判断失去一个 {level} 时集群是否停止服务。\
-请在规划文件中为其主机设置标签：{instances}。',
-  },
-  instance: { en: '{instance}', 'zh-cn': '{instance}' },
+  unnamed: tr(
+    'The plan asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan.',
+  ),
+  listSites: tr('The Nodes are in three zones: list them in the plan'),
+  unknown: tr(
+    'The {level} of {count} PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+  ),
+  instance: tr('{instance}'),
 };
 
 /**

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asMap, asScalar } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
@@ -21,21 +22,10 @@ const topology = (...third: readonly string[]) =>
 export const farMember: Rule = {
   code: 'pd/far-member',
   severity: 'information',
-  title: {
-    en: 'A PD in the distant place may become leader',
-    'zh-cn': '远端的 PD 可能成为 leader',
-  },
-  why: {
-    en: 'Raised election ticks keep Region leaders off the distant stores. PD’s own leader is chosen apart \
-from that, and no setting in the file has a say in it: where it lands in the distant place, every \
-transaction fetches its timestamps from there, twice. `pd-ctl member leader_priority` gives the near \
-members the preference.\n\nA place counts as distant if all its stores, and no others, have a raised \
-`raftstore.raft-min-election-timeout-ticks`.',
-    'zh-cn':
-      '调大选举 tick 可避免 Region leader 落在远端 TiKV 上，但 PD leader 的选举与此无关，配置文件中也没有相应设置：PD \
-leader 位于远端时，每个事务都要两次从远端获取时间戳。可用 `pd-ctl member leader_priority` 让近端成员优先。\n\n当某\
-处的全部 TiKV 且只有它们调大了 `raftstore.raft-min-election-timeout-ticks` 时，视为远端。',
-  },
+  title: tr('A PD in the distant place may become leader'),
+  why: tr(
+    'Raised election ticks keep Region leaders off the distant stores. PD’s own leader is chosen apart from that, and no setting in the file has a say in it: where it lands in the distant place, every transaction fetches its timestamps from there, twice. `pd-ctl member leader_priority` gives the near members the preference.\n\nA place counts as distant if all its stores, and no others, have a raised `raftstore.raft-min-election-timeout-ticks`.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/three-data-centers-in-two-cities-deployment',
     'https://docs.pingcap.com/tidb/stable/pd-control',
@@ -65,16 +55,11 @@ leader 位于远端时，每个事务都要两次从远端获取时间戳。可�
     const place = domainName(locations, domain);
     yield {
       at: member.head,
-      template: {
-        en: '{member} is in {place}, whose stores are kept from leading, but it may become PD’s leader \
-itself. Then every timestamp comes from there. Give the near members a higher priority: pd-ctl member \
-leader_priority <name> 5',
-        'zh-cn':
-          '{member} 位于 {place}，该处的 TiKV 不倾向成为 leader，但它自己可能成为 PD leader：此时所有时间戳都来自远端。请\
-提高近端成员的优先级：pd-ctl member leader_priority <name> 5',
-      },
+      template: tr(
+        '{member} is in {place}, whose stores are kept from leading, but it may become PD’s leader itself. Then every timestamp comes from there. Give the near members a higher priority: pd-ctl member leader_priority <name> 5',
+      ),
       args: { member: member.id, place },
-      related: [related(ticks, { en: 'Raised here.', 'zh-cn': '此处调大了 tick。' })],
+      related: [related(ticks, tr('Raised here.'))],
     };
   },
 };

@@ -1,6 +1,7 @@
 /** The placement rules that do what `reject-leader` does, as `pd-ctl` takes them, in comments of the file. */
 
 import type { Fix } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { lineEnd, lineStart } from '../../base/text/yaml/lexical';
@@ -25,10 +26,7 @@ export function insteadOfRejectLeader(cluster: Cluster, config: MapNode): readon
   return [choiceFix(title, {}, [{ at: linesOf(property), newText: comments(property, rules) }])];
 }
 
-const title = {
-  en: 'Comment it out, with a rule bundle for pd-ctl below it',
-  'zh-cn': '将其注释掉，并附上可供 pd-ctl 使用的规则',
-};
+const title = tr('Comment it out, with a rule bundle for pd-ctl below it');
 
 /**
  * Voters wherever they were, and as many followers in the far place as it has of the copies. One group alone: TiFlash’s

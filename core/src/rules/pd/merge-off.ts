@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
 import { exampleTopology } from '../example';
@@ -17,15 +18,10 @@ const switches = [
 export const mergeOff: Rule = {
   code: 'pd/merge-off',
   severity: 'warning',
-  title: { en: 'Empty Regions are never merged', 'zh-cn': '空 Region 不会被合并' },
-  why: {
-    en: 'Every DROP, TRUNCATE and deletion of old rows leaves empty Regions behind. If merging is off, \
-they pile up: each sends heartbeats and takes memory in TiKV and PD, and balancing counts them as Regions. \
-If only merging across tables is off, it is information.',
-    'zh-cn':
-      '每次 DROP、TRUNCATE 或删除旧数据都会留下空 Region。关闭合并后它们会一直累积：继续发送心跳，占用 TiKV 与 PD 的内存，并影响\
-均衡。如果只是不跨表合并，则为信息。',
-  },
+  title: tr('Empty Regions are never merged'),
+  why: tr(
+    'Every DROP, TRUNCATE and deletion of old rows leaves empty Regions behind. If merging is off, they pile up: each sends heartbeats and takes memory in TiKV and PD, and balancing counts them as Regions. If only merging across tables is off, it is information.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/massive-regions-best-practices',
     'https://docs.pingcap.com/tidb/stable/pd-configuration-file',
@@ -40,18 +36,11 @@ If only merging across tables is off, it is information.',
         if (scalar?.text.trim() !== '0') continue;
         yield {
           at: scalar,
-          template: {
-            en: '{key} 0 turns merging off: Regions that DROP and TRUNCATE leave empty stay forever. \
-{usual} is the default.',
-            'zh-cn':
-              '{key} 为 0 会关闭 Region 合并：DROP、TRUNCATE 留下的空 Region 会一直存在。默认值为 {usual}。',
-          },
+          template: tr(
+            '{key} 0 turns merging off: Regions that DROP and TRUNCATE leave empty stay forever. {usual} is the default.',
+          ),
           args: { key, usual },
-          fixes: [
-            choiceFix({ en: 'Set it to {usual}', 'zh-cn': '改为 {usual}' }, { usual }, [
-              { at: scalar, newText: String(usual) },
-            ]),
-          ],
+          fixes: [choiceFix(tr('Set it to {usual}'), { usual }, [{ at: scalar, newText: String(usual) }])],
         };
       }
     }
@@ -61,12 +50,9 @@ If only merging across tables is off, it is information.',
       yield {
         at: scalar,
         severity: 'information',
-        template: {
-          en: 'Regions of different tables are never merged: each table and partition, however empty, keeps a Region. With many of them leave this \
-on, as it is by default.',
-          'zh-cn':
-            '不同表的 Region 不会合并：每张表和每个分区即使为空也会保留一个 Region。表或分区很多时请保持默认的 true。',
-        },
+        template: tr(
+          'Regions of different tables are never merged: each table and partition, however empty, keeps a Region. With many of them leave this on, as it is by default.',
+        ),
         fixes: [valueFix(scalar, 'true')],
       };
     }

@@ -1,5 +1,6 @@
 import { defaultRegionBytes } from '../../base/facts/region-size';
 import { atLeast } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import { regionSplitBytes } from '../../input/config/region-size';
@@ -18,20 +19,10 @@ const topology = (size: number) =>
 export const mergeSizeBehind: Rule = {
   code: 'pd/merge-size-behind',
   severity: 'information',
-  title: {
-    en: 'Regions split at 256 MiB but merge only below 20',
-    'zh-cn': 'Region 按 256 MiB 分裂，但只合并 20 MiB 以下的',
-  },
-  why: {
-    en: 'Since v8.4 TiKV splits Regions at 256 MiB instead of 96, also in a cluster that was upgraded. PD \
-keeps its old limits for merging there: 20 MiB where new clusters have 54. Regions that were made at 96 MiB \
-then never grow together, and their number hardly falls. Raise `max-merge-region-size` to 54 and \
-`max-merge-region-keys` to 540000, or hold the split size at 96 MiB.',
-    'zh-cn':
-      '从 v8.4 起，TiKV 按 256 MiB（原为 96 MiB）分裂 Region，升级的集群也是如此。但 PD 会保留原来的合并阈值：20 MiB，而新集群为 54 \
-MiB。于是原先按 96 MiB 分裂的 Region 不会合并，数量几乎不会减少。请将 `max-merge-region-size` 调为 54，\
-`max-merge-region-keys` 调为 540000；或将分裂大小固定为 96 MiB。',
-  },
+  title: tr('Regions split at 256 MiB but merge only below 20'),
+  why: tr(
+    'Since v8.4 TiKV splits Regions at 256 MiB instead of 96, also in a cluster that was upgraded. PD keeps its old limits for merging there: 20 MiB where new clusters have 54. Regions that were made at 96 MiB then never grow together, and their number hardly falls. Raise `max-merge-region-size` to 54 and `max-merge-region-keys` to 540000, or hold the split size at 96 MiB.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/massive-regions-best-practices',
     'https://docs.pingcap.com/tidb/stable/pd-configuration-file',
@@ -49,16 +40,11 @@ MiB。于是原先按 96 MiB 分裂的 Region 不会合并，数量几乎不会�
     if (inForce === undefined || !isOld(inForce)) return;
     yield {
       at: written ?? sectionKey(cluster, 'pd'),
-      template: {
-        en: 'max-merge-region-size is {size} MiB, as before v8.4, while Regions split at 256 MiB: small ones stay. Set it to \
-54 (`pd-ctl config set max-merge-region-size 54`) and max-merge-region-keys to 540000.',
-        'zh-cn':
-          'max-merge-region-size 为 {size} MiB（v8.4 之前的默认值），而 Region 按 256 MiB 分裂：小 Region 不会合并。请设为 54\
-（`pd-ctl config set max-merge-region-size 54`），并将 max-merge-region-keys 设为 540000。',
-      },
+      template: tr(
+        'max-merge-region-size is {size} MiB, as before v8.4, while Regions split at 256 MiB: small ones stay. Set it to 54 (`pd-ctl config set max-merge-region-size 54`) and max-merge-region-keys to 540000.',
+      ),
       args: { size: inForce.text },
-      related:
-        dumped === undefined ? [] : [related(dumped, { en: 'What PD obeys.', 'zh-cn': 'PD 实际使用的值。' })],
+      related: dumped === undefined ? [] : [related(dumped, tr('What PD obeys.'))],
     };
   },
 };

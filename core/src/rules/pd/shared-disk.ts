@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { exampleTopology, sections, serverAt } from '../example';
 import { related } from '../messages';
@@ -20,16 +21,10 @@ const topology = (disk: string) =>
 export const sharedDisk: Rule = {
   code: 'pd/shared-disk',
   severity: 'information',
-  title: { en: 'PD on the disk of a busy neighbour', 'zh-cn': 'PD 与写入频繁的组件共用磁盘' },
-  why: {
-    en: 'PD syncs every change to disk before it answers. If TiKV or Prometheus writes to the same disk, \
-that can take seconds: PD loses its leadership, and every transaction waits for a timestamp. If the other \
-process fills the disk, PD stops.\n\nDisks are guessed by the first step of the directories, and only on \
-machines that use several.',
-    'zh-cn':
-      'PD 在应答前会把自身的每次变更同步落盘。与 TiKV 或 Prometheus 共用磁盘时，落盘有时需要数秒：PD 会失去 leader，所有事务\
-都要等待时间戳。如果其他组件写满磁盘，PD 会停止服务。\n\n磁盘按目录的第一级推测，且仅针对使用了多个此类目录的机器。',
-  },
+  title: tr('PD on the disk of a busy neighbour'),
+  why: tr(
+    'PD syncs every change to disk before it answers. If TiKV or Prometheus writes to the same disk, that can take seconds: PD loses its leadership, and every transaction waits for a timestamp. If the other process fills the disk, PD stops.\n\nDisks are guessed by the first step of the directories, and only on machines that use several.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
     'https://docs.pingcap.com/tidb/stable/deploy-and-maintain-faq',
@@ -61,15 +56,10 @@ function shared(pd: UsedDir, other: UsedDir): Violation {
   const args = { pd: pd.dir, disk: diskOf(pd.dir), dir: other.dir, other: idOf(other.instance) };
   return {
     at: placeOf(pd.instance, 'data_dir'),
-    template: {
-      en: 'PD’s data ({pd}) is on {disk} like {dir} of {other}, although this machine has other disks: PD \
-waits for the writes of its neighbour. Give PD its own disk.',
-      'zh-cn':
-        'PD 的数据（{pd}）与 {other} 的 {dir} 同在 {disk} 下，而该机器还有其他磁盘：PD 会受其写入影响。请为 PD 使用单独的磁盘。',
-    },
+    template: tr(
+      'PD’s data ({pd}) is on {disk} like {dir} of {other}, although this machine has other disks: PD waits for the writes of its neighbour. Give PD its own disk.',
+    ),
     args,
-    related: [
-      related(placeOf(other.instance, 'data_dir'), { en: 'The neighbour.', 'zh-cn': '共用磁盘的组件。' }),
-    ],
+    related: [related(placeOf(other.instance, 'data_dir'), tr('The neighbour.'))],
   };
 }

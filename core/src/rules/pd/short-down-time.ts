@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
 import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
@@ -10,17 +11,10 @@ const topology = (time: string) => exampleTopology({ pdConfig: [`schedule.max-st
 export const shortDownTime: Rule = {
   code: 'pd/short-down-time',
   severity: 'warning',
-  title: { en: 'A store counts as lost after a few minutes', 'zh-cn': 'store 宕机几分钟后即被视为丢失' },
-  why: {
-    en: 'After `max-store-down-time` PD marks a silent store Down and copies all of its Regions \
-elsewhere. These terabytes load disks and network, and are thrown away when the machine is back from its \
-reboot. TiKV’s leaders report a peer as down only after 10 minutes, so a lower value gains little. The \
-default is 30 minutes. Raise it for planned work.',
-    'zh-cn':
-      '超过 `max-store-down-time` 后，PD 会将没有心跳的 store 标记为 Down，并在其他 store 上重建其全部 Region：大量数据迁移占用磁盘与网络，而机\
-器重启回来后又全部作废。TiKV 的 leader 在 10 分钟后才会将 peer 上报为 down，因此设得更短收效甚微。默认为 30 分钟；计划内\
-维护时应调大。',
-  },
+  title: tr('A store counts as lost after a few minutes'),
+  why: tr(
+    'After `max-store-down-time` PD marks a silent store Down and copies all of its Regions elsewhere. These terabytes load disks and network, and are thrown away when the machine is back from its reboot. TiKV’s leaders report a peer as down only after 10 minutes, so a lower value gains little. The default is 30 minutes. Raise it for planned work.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/pd-configuration-file',
     'tikv/tikv: raftstore.max-peer-down-duration',
@@ -32,11 +26,9 @@ default is 30 minutes. Raise it for planned work.',
     if (time.at === undefined || time.value >= leastMs) return;
     yield {
       at: time.at,
-      template: {
-        en: 'After {time} of silence PD rebuilds a whole store elsewhere: a reboot is enough. Take 10 minutes or more.',
-        'zh-cn':
-          'store 失联 {time} 后 PD 就会在其他地方重建它的全部数据：一次重启就足以触发。请设为 10 分钟以上。',
-      },
+      template: tr(
+        'After {time} of silence PD rebuilds a whole store elsewhere: a reboot is enough. Take 10 minutes or more.',
+      ),
       args: { time: printDuration(time.value) },
     };
   },

@@ -1,5 +1,5 @@
 import { atLeast } from '../../base/facts/versions';
-import { message, type Template } from '../../base/messages/message';
+import { message, type Template, tr, trAs } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, entries, find, resolve } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
@@ -15,15 +15,10 @@ export const unreadableTable: Rule = {
   code: 'pd/unreadable-table',
   severity: 'error',
   onFragments: true,
-  title: { en: 'A list or a map that PD cannot read', 'zh-cn': 'PD 无法解析的列表或映射' },
-  why: {
-    en: 'PD decodes its sections and the inside of `labels`, `label-property`, `schedule.schedulers` and its lists as strictly as \
-single values, and does not start with a wrong type there. It cannot read `schedule.store-limit` from a file at \
-all.',
-    'zh-cn':
-      'PD 对各配置段、`labels`、`label-property`、`schedule.schedulers` 以及各列表的内容同样严格解析，类型不符时无法\
-启动。`schedule.store-limit` 则完全不能写在配置文件中。',
-  },
+  title: tr('A list or a map that PD cannot read'),
+  why: tr(
+    'PD decodes its sections and the inside of `labels`, `label-property`, `schedule.schedulers` and its lists as strictly as single values, and does not start with a wrong type there. It cannot read `schedule.store-limit` from a file at all.',
+  ),
   sources: [
     'tikv/pd: server/config/config.go, Config',
     'tikv/pd: pkg/schedule/config/config.go, ScheduleConfig',
@@ -49,23 +44,16 @@ all.',
 };
 
 const messages = {
-  misfit: {
-    en: 'PD wants {wanted} here for {key} and does not start with this value.',
-    'zh-cn': 'PD 的 {key} 在此处需要{wanted}，以此值无法启动。',
-  },
-  folded: {
-    en: 'TiUP turns the dots in {key} into nested maps, and PD does not start with those. Use a label key without a dot.',
-    'zh-cn': 'TiUP 会把 {key} 中的点展开为嵌套映射，PD 因此无法启动。请使用不含点的标签名。',
-  },
-  scheduler: {
-    en: 'PD {version} has no scheduler of the type {type} and does not start. Write a type such as balance-leader.',
-    'zh-cn': 'PD {version} 没有类型为 {type} 的调度器，因此无法启动。请写 balance-leader 这样的类型名。',
-  },
-  storeLimit: {
-    en: 'PD cannot read schedule.store-limit from its file and does not start. Remove it, and use `pd-ctl store limit`.',
-    'zh-cn':
-      'PD 无法从配置文件读取 schedule.store-limit，因此无法启动。请删除该项，改用 `pd-ctl store limit`。',
-  },
+  misfit: tr('PD wants {wanted} here for {key} and does not start with this value.'),
+  folded: tr(
+    'TiUP turns the dots in {key} into nested maps, and PD does not start with those. Use a label key without a dot.',
+  ),
+  scheduler: tr(
+    'PD {version} has no scheduler of the type {type} and does not start. Write a type such as balance-leader.',
+  ),
+  storeLimit: tr(
+    'PD cannot read schedule.store-limit from its file and does not start. Remove it, and use `pd-ctl store limit`.',
+  ),
 };
 
 /** The type that PD wants, and the words for it. */
@@ -76,16 +64,16 @@ interface Shape {
   readonly fields?: ReadonlyMap<string, Shape>;
 }
 
-const text: Shape = { type: 'string', wanted: { en: 'text (in quotes)', 'zh-cn': '文本（加引号）' } };
-const flag: Shape = { type: 'boolean', wanted: { en: 'true or false', 'zh-cn': ' true 或 false' } };
-const section: Shape = { type: 'map', wanted: { en: 'a map of keys and values', 'zh-cn': '键值映射' } };
-const texts: Shape = { type: 'sequence', wanted: { en: 'a list', 'zh-cn': '列表' }, item: text };
+const text: Shape = { type: 'string', wanted: tr('text (in quotes)') };
+const flag: Shape = { type: 'boolean', wanted: trAs('after a verb', 'true or false') };
+const section: Shape = { type: 'map', wanted: tr('a map of keys and values') };
+const texts: Shape = { type: 'sequence', wanted: tr('a list'), item: text };
 
 function listOfMaps(example: string, fields: Readonly<Record<string, Shape>>): Shape {
-  const wanted = { en: `a map with ${example}`, 'zh-cn': `含 ${example} 的映射` };
+  const wanted = tr('a map with {example}', { example });
   return {
     type: 'sequence',
-    wanted: { en: `a list of maps with ${example}`, 'zh-cn': `由含 ${example} 的映射组成的列表` },
+    wanted: tr('a list of maps with {example}', { example }),
     item: { type: 'map', wanted, fields: new Map(Object.entries(fields)) },
   };
 }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { exampleTopology, storesAt } from '../example';
@@ -25,17 +26,10 @@ const topology = (third: string) =>
 export const zoneMajority: Rule = {
   code: 'pd/zone-majority',
   severity: 'error',
-  title: { en: 'A majority of PD in one zone', 'zh-cn': 'PD 多数成员位于同一可用区' },
-  why: {
-    en: 'The labels spread the copies of every Region so that any one place may fail. But when the place \
-with the majority of PD fails, nobody gets a timestamp, and the whole cluster stops although the stores \
-keep their quorums.\n\nPD is assumed to be where a store on the same address is, or where its own labels or \
-the plan put it. On Kubernetes the Nodes that PD may run on are read from the manifest, and it is a warning.',
-    'zh-cn':
-      '标签已将每个 Region 的副本分散，任意一处都可以故障。但当持有 PD 多数成员的那一处故障时，TiKV 虽有多\
-数派，却无法获取时间戳，整个集群停止服务。\n\nPD 的位置由同一地址上的 TiKV、自身标签或规划文件得知。在 \
-Kubernetes 上由清单中 PD 可运行的节点得知，此时为警告。',
-  },
+  title: tr('A majority of PD in one zone'),
+  why: tr(
+    'The labels spread the copies of every Region so that any one place may fail. But when the place with the majority of PD fails, nobody gets a timestamp, and the whole cluster stops although the stores keep their quorums.\n\nPD is assumed to be where a store on the same address is, or where its own labels or the plan put it. On Kubernetes the Nodes that PD may run on are read from the manifest, and it is a warning.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
     'https://etcd.io/docs/v3.5/faq/',
@@ -52,18 +46,11 @@ Kubernetes 上由清单中 PD 可运行的节点得知，此时为警告。',
 };
 
 const messages = {
-  majority: {
-    en: '{count} of {members} PD members are in {domain}. If it fails, PD has fewer than the {quorum} that \
-it needs, and the whole cluster stops although every Region keeps its quorum. Spread them over three places.',
-    'zh-cn':
-      '{members} 个 PD 成员中有 {count} 个位于 {domain}：该处故障后，剩余成员少于 PD 所需的 {quorum} 个，尽\
-管 Region 仍有多数派，整个集群仍会停止服务。请将其分散到三处。',
-  },
-  member: { en: '{member} in {domain}, too.', 'zh-cn': '{member} 也位于 {domain}。' },
-  label: {
-    en: 'A store on the same machine says where it is.',
-    'zh-cn': '由同一台机器上的 TiKV 标签得知。',
-  },
+  majority: tr(
+    '{count} of {members} PD members are in {domain}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops although every Region keeps its quorum. Spread them over three places.',
+  ),
+  member: tr('{member} in {domain}, too.'),
+  label: tr('A store on the same machine says where it is.'),
 };
 
 /** The coarsest level at which the data survives the loss of a place, and PD does not. */
@@ -132,13 +119,9 @@ function pdZonesOnKubernetes(cluster: Cluster, context: RuleContext): Violation 
   return {
     at: zones.at,
     severity: 'warning',
-    template: {
-      en: 'All {members} PD may run in {zones} only: losing one zone can take the majority, and then the \
-whole cluster stops. Let them run in three zones.',
-      'zh-cn':
-        '全部 {members} 个 PD 只能运行在 {zones}：失去一个可用区就可能失去多数派，整个集群停止服务。请让其\
-分布到三个可用区。',
-    },
+    template: tr(
+      'All {members} PD may run in {zones} only: losing one zone can take the majority, and then the whole cluster stops. Let them run in three zones.',
+    ),
     args: { members, zones: listed(zones.values.map(({ name }) => name)) },
     topic: 'pd/zone-majority',
   };

@@ -1,4 +1,5 @@
 import { sum } from '../../base/collections/sum';
+import { tr } from '../../base/messages/message';
 import type { WrittenRule } from '../../input/cluster/placement';
 import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
@@ -18,18 +19,10 @@ const zones = ['east', 'east', 'east', 'east', 'west', 'west'];
 export const drCounts: Rule = {
   code: 'placement-rules/dr-counts',
   severity: 'warning',
-  title: {
-    en: 'DR auto-sync has other numbers than the placement rules',
-    'zh-cn': '规则的副本数与 DR Auto-Sync 的设置不同',
-  },
-  why: {
-    en: 'PD decides by the placement rules when to leave synchronous replication, and counts only voters: \
-a learner has no vote. `primary-replicas` and `dr-replicas` only repeat what the rules should say. If they \
-differ, one of them is wrong, and the cluster survives another number of failed stores than the file says.',
-    'zh-cn':
-      'PD 依据 Placement Rules 决定何时退出同步复制，且只看 voter：learner 没有投票权。`primary-replicas` 和 `dr-replicas` 只是重复规则的内容。两者\
-不同时，其中之一并非本意，集群能容忍的 TiKV 故障数也与文件所写不同。',
-  },
+  title: tr('DR auto-sync has other numbers than the placement rules'),
+  why: tr(
+    'PD decides by the placement rules when to leave synchronous replication, and counts only voters: a learner has no vote. `primary-replicas` and `dr-replicas` only repeat what the rules should say. If they differ, one of them is wrong, and the cluster survives another number of failed stores than the file says.',
+  ),
   sources: [
     'tikv/pd: pkg/replication/replication_mode.go, checkStoreStatus',
     'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
@@ -69,7 +62,7 @@ differ, one of them is wrong, and the cluster survives another number of failed 
         related: relatedAll(
           own,
           ({ countAt }) => countAt,
-          { en: '{count} voters.', 'zh-cn': '{count} 个 voter。' },
+          tr('{count} voters.'),
           ({ rule }) => ({ count: rule.count }),
         ),
       };
@@ -78,17 +71,12 @@ differ, one of them is wrong, and the cluster survives another number of failed 
 };
 
 const messages = {
-  learner: {
-    en: 'The rules place {count} voters in {key}={site}, and this number includes the learners, which have \
-no vote and which PD ignores. Write {count}.',
-    'zh-cn':
-      '规则在 {key}={site} 放置 {count} 个 voter，而此处把 learner 也计算在内：learner 没有投票权，PD 也不考虑。请改为 {count}。',
-  },
-  other: {
-    en: 'The rules place {count} voters in {key}={site}, and this says {replicas}. PD uses the rules: make \
-both the same.',
-    'zh-cn': '规则在 {key}={site} 放置 {count} 个 voter，而此处为 {replicas}。PD 以规则为准：请使两者一致。',
-  },
+  learner: tr(
+    'The rules place {count} voters in {key}={site}, and this number includes the learners, which have no vote and which PD ignores. Write {count}.',
+  ),
+  other: tr(
+    'The rules place {count} voters in {key}={site}, and this says {replicas}. PD uses the rules: make both the same.',
+  ),
 } as const;
 
 function globalRules(rules: readonly WrittenRule[]): WrittenRule[] {

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { related } from '../messages';
@@ -7,15 +8,10 @@ import type { Rule } from '../rule';
 export const drNotGlobal: Rule = {
   code: 'placement-rules/dr-not-global',
   severity: 'warning',
-  title: { en: 'A rule that DR auto-sync does not see', 'zh-cn': 'DR Auto-Sync 看不到的规则' },
-  why: {
-    en: 'DR auto-sync decides when to leave synchronous replication by the rules over the whole key space \
-and their voters. It ignores rules over a range: Regions there may have no replica in the DR site, or lose \
-their majority, and the mode does not change.',
-    'zh-cn':
-      'DR Auto-Sync 只依据覆盖整个键空间的规则及其 voter 决定何时退出同步复制。只覆盖部分键范围的规则不在考虑之内：其中的 Region \
-可能在灾备站点没有副本，或失去多数派，而模式不会改变。',
-  },
+  title: tr('A rule that DR auto-sync does not see'),
+  why: tr(
+    'DR auto-sync decides when to leave synchronous replication by the rules over the whole key space and their voters. It ignores rules over a range: Regions there may have no replica in the DR site, or lose their majority, and the mode does not change.',
+  ),
   sources: [
     'tikv/pd: pkg/replication/replication_mode.go, checkStoreStatus',
     'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
@@ -44,12 +40,10 @@ their majority, and the mode does not change.',
       if (rule.role === 'learner' || (rule.startKey === '' && rule.endKey === '')) continue;
       yield {
         at,
-        template: {
-          en: 'This rule is for a range of keys. DR auto-sync looks only at rules for all keys, so it does \
-not protect these Regions.',
-          'zh-cn': '此规则只覆盖部分键范围：DR Auto-Sync 只看覆盖全部键的规则，因此不会保护这些 Region。',
-        },
-        related: [related(mode.at, { en: 'DR auto-sync is on here.', 'zh-cn': '此处启用了 DR Auto-Sync。' })],
+        template: tr(
+          'This rule is for a range of keys. DR auto-sync looks only at rules for all keys, so it does not protect these Regions.',
+        ),
+        related: [related(mode.at, tr('DR auto-sync is on here.'))],
       };
     }
   },

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { exampleTopology } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
@@ -9,18 +10,10 @@ const topology = (value: string) =>
 export const offWithTiFlash: Rule = {
   code: 'placement-rules/off-with-tiflash',
   severity: 'warning',
-  title: {
-    en: 'Placement rules switched off with TiFlash',
-    'zh-cn': '使用 TiFlash 时关闭了 Placement Rules',
-  },
-  why: {
-    en: 'A TiFlash replica is a placement rule. TiUP and TiDB Operator therefore enable placement rules \
-through PD’s API before TiFlash starts, whatever the file says. The file and the cluster then differ, which \
-misleads readers of the file.',
-    'zh-cn':
-      'TiFlash 副本由 Placement Rules 实现。因此无论配置文件如何设置，TiUP 和 TiDB Operator 都会在 TiFlash \
-启动前通过 PD API 开启 Placement Rules：配置与集群状态不一致，容易误导读者。',
-  },
+  title: tr('Placement rules switched off with TiFlash'),
+  why: tr(
+    'A TiFlash replica is a placement rule. TiUP and TiDB Operator therefore enable placement rules through PD’s API before TiFlash starts, whatever the file says. The file and the cluster then differ, which misleads readers of the file.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/tiflash.go, PrepareStart',
     'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
@@ -42,28 +35,18 @@ misleads readers of the file.',
     }
     yield {
       at: enablePlacementRules.at,
-      template: {
-        en: 'enable-placement-rules is false, but TiFlash needs placement rules: they are switched on at \
-run time against this file. Remove the setting.',
-        'zh-cn':
-          'enable-placement-rules 为 false，但 TiFlash 依赖 Placement Rules：运行时会被强制开启，与此文件不\
-一致。请删除该设置。',
-      },
-      related: [related(sectionKey(cluster, 'tiflash'), { en: 'TiFlash.', 'zh-cn': 'TiFlash。' })],
-      fixes: [
-        safeFix({ en: 'Set it to true', 'zh-cn': '改为 true' }, {}, [
-          { at: enablePlacementRules.at, newText: 'true' },
-        ]),
-      ],
+      template: tr(
+        'enable-placement-rules is false, but TiFlash needs placement rules: they are switched on at run time against this file. Remove the setting.',
+      ),
+      related: [related(sectionKey(cluster, 'tiflash'), tr('TiFlash.'))],
+      fixes: [safeFix(tr('Set it to true'), {}, [{ at: enablePlacementRules.at, newText: 'true' }])],
       topic: 'placement-rules/off-with-tiflash',
     };
   },
 };
 
 const messages = {
-  running: {
-    en: 'PD has placement rules switched off: TiFlash gets no copy. Switch them on with `pd-ctl config placement-rules enable`.',
-    'zh-cn':
-      'PD 已关闭 Placement Rules：TiFlash 得不到任何副本。请执行 `pd-ctl config placement-rules enable` 开启。',
-  },
+  running: tr(
+    'PD has placement rules switched off: TiFlash gets no copy. Switch them on with `pd-ctl config placement-rules enable`.',
+  ),
 } as const;

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { related } from '../messages';
 import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
@@ -13,18 +14,10 @@ const rules = (count: number) =>
 export const ruleOutranksSettings: Rule = {
   code: 'placement-rules/outranks-settings',
   severity: 'warning',
-  title: {
-    en: 'A rule that outranks max-replicas or isolation-level',
-    'zh-cn': '规则优先于 max-replicas 或 isolation-level',
-  },
-  why: {
-    en: 'If placement rules are on, PD places only by its rules. max-replicas and isolation-level only \
-create the rule pd/default at the first start, and change it later as long as it still matches them. After \
-that PD refuses to change them.',
-    'zh-cn':
-      '启用 Placement Rules 后，PD 只按规则放置副本。max-replicas 和 isolation-level 只在首次启动时生成规则 pd/default，之后仅在\
-规则仍与其一致时随之变更；一旦不一致，PD 会拒绝修改这些设置。',
-  },
+  title: tr('A rule that outranks max-replicas or isolation-level'),
+  why: tr(
+    'If placement rules are on, PD places only by its rules. max-replicas and isolation-level only create the rule pd/default at the first start, and change it later as long as it still matches them. After that PD refuses to change them.',
+  ),
   sources: [
     'tikv/pd: server/server.go, SetReplicationConfig',
     'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
@@ -64,16 +57,11 @@ that PD refuses to change them.',
 };
 
 const messages = {
-  count: {
-    en: 'This rule places {count} replicas, and max-replicas is {wanted}. The rule decides, and the \
-setting has no effect. To get {wanted}, change the rule with `pd-ctl config placement-rules save`.',
-    'zh-cn':
-      '此规则放置 {count} 个副本，而 max-replicas 为 {wanted}：以规则为准，该设置不起作用。如需 {wanted} 个副本，请用 `pd-ctl config placement-rules save` 修改规则。',
-  },
-  isolation: {
-    en: 'This rule has the isolation_level “{own}”, and isolation-level is {level}: the rule decides, the setting does nothing.',
-    'zh-cn':
-      '此规则的 isolation_level 为“{own}”，而 isolation-level 为 {level}：以规则为准，该设置不起作用。',
-  },
-  here: { en: 'It is set here.', 'zh-cn': '在此处设置。' },
+  count: tr(
+    'This rule places {count} replicas, and max-replicas is {wanted}. The rule decides, and the setting has no effect. To get {wanted}, change the rule with `pd-ctl config placement-rules save`.',
+  ),
+  isolation: tr(
+    'This rule has the isolation_level “{own}”, and isolation-level is {level}: the rule decides, the setting does nothing.',
+  ),
+  here: tr('It is set here.'),
 } as const;

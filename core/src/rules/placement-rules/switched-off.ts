@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import { rulesOff } from '../placement-off';
 import type { Rule } from '../rule';
@@ -5,13 +6,10 @@ import type { Rule } from '../rule';
 export const rulesSwitchedOff: Rule = {
   code: 'placement-rules/switched-off',
   severity: 'error',
-  title: { en: 'Rules while placement rules are off', 'zh-cn': '关闭 Placement Rules 时保存规则' },
-  why: {
-    en: 'If enable-placement-rules is off, PD answers every change of rules with an error, and places \
-replicas only by max-replicas and location-labels.',
-    'zh-cn':
-      'enable-placement-rules 关闭时，PD 对任何规则变更都会报错，只按 max-replicas 和 location-labels 放置副本。',
-  },
+  title: tr('Rules while placement rules are off'),
+  why: tr(
+    'If enable-placement-rules is off, PD answers every change of rules with an error, and places replicas only by max-replicas and location-labels.',
+  ),
   sources: ['tikv/pd: server/api/rule.go', 'https://docs.pingcap.com/tidb/stable/configure-placement-rules'],
   liveCheck: 'pd-ctl config show replication',
   example: {

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Rule as PdRule } from '../../engines/placement/model/rule';
 import { exampleTopology, grid } from '../example';
 import { domainName, topLevel } from '../locations';
@@ -21,15 +22,10 @@ const rules = (constraints: string) =>
 export const ruleTwoPlaces: Rule = {
   code: 'placement-rules/two-places',
   severity: 'warning',
-  title: { en: 'Voters without constraints in two places', 'zh-cn': '两处之间未加约束的 voter' },
-  why: {
-    en: 'With an odd number of voters in two places, one place has a majority. Without constraints it is \
-left open which one, and it may differ for each Region. The loss of either place then takes the quorum of \
-some Regions.',
-    'zh-cn':
-      '奇数个 voter 分布在两处时，必有一处持有多数派；没有约束时由 PD 逐个 Region 决定在哪一处。任何一处故障都会使一部分 Region \
-失去多数派。',
-  },
+  title: tr('Voters without constraints in two places'),
+  why: tr(
+    'With an odd number of voters in two places, one place has a majority. Without constraints it is left open which one, and it may differ for each Region. The loss of either place then takes the quorum of some Regions.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment'],
   liveCheck: 'pd-ctl config placement-rules show',
   example: {
@@ -47,12 +43,9 @@ some Regions.',
       if (!isUnconstrained(rule) || rule.count < 3) continue;
       yield {
         at,
-        template: {
-          en: '{count} voters without constraints over {places}: one of the two has {most}, a majority, \
-and PD chooses which. Use constraints to say how many go where.',
-          'zh-cn':
-            '{count} 个没有约束的 voter 分布在 {places}：其中一处会有 {most} 个，即多数派，由 PD 决定在哪一处。请用约束写明各处的数量。',
-        },
+        template: tr(
+          '{count} voters without constraints over {places}: one of the two has {most}, a majority, and PD chooses which. Use constraints to say how many go where.',
+        ),
         args: {
           count: rule.count,
           most: Math.ceil(rule.count / 2),

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import { unknownLabels } from '../placement-labels';
 import type { Rule } from '../rule';
@@ -12,14 +13,10 @@ const rules = (zone: string) =>
 export const ruleUnknownLabel: Rule = {
   code: 'placement-rules/unknown-label',
   severity: 'error',
-  title: { en: 'A rule for labels that no store has', 'zh-cn': '规则使用了任何 store 都没有的标签' },
-  why: {
-    en: 'A rule that no store matches is refused where PD knows its stores; where the stores change later, its peers are \
-placed nowhere, and balancing leaves such Regions out. Values are compared with their case, keys are not.',
-    'zh-cn':
-      '没有 store 匹配的规则会被 PD 拒绝；若之后 store 发生变化，其副本无处放置，均衡调度也会跳过这些 Region。标签值区分\
-大小写，标签名不区分。',
-  },
+  title: tr('A rule for labels that no store has'),
+  why: tr(
+    'A rule that no store matches is refused where PD knows its stores; where the stores change later, its peers are placed nowhere, and balancing leaves such Regions out. Values are compared with their case, keys are not.',
+  ),
   sources: [
     'tikv/pd: pkg/schedule/placement/label_constraint.go; rule_manager.go, AdjustRule',
     'https://github.com/tikv/pd/issues/4883',

@@ -1,4 +1,4 @@
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -21,13 +21,10 @@ import { levelNamed } from './voters';
 export const idleKey: Rule = {
   code: 'plan/idle-key',
   severity: 'information',
-  title: { en: 'A key of the plan that changes no answer', 'zh-cn': '规划中不影响任何结果的键' },
-  why: {
-    en: 'Whoever writes a price or an objective expects that it counts. In this cluster it cannot: the component, the label or the other key \
-that it belongs to is missing. It is a warning for `objectives.survive`, since every answer then counts with the loss of a single machine.',
-    'zh-cn':
-      '写下价格或目标，是期望它起作用。但在此集群中它不起作用：缺少对应的组件、标签或另一个键。对于 `objectives.survive` 为警告，因为所有结果都会退回到单台机器失效。',
-  },
+  title: tr('A key of the plan that changes no answer'),
+  why: tr(
+    'Whoever writes a price or an objective expects that it counts. In this cluster it cannot: the component, the label or the other key that it belongs to is missing. It is a warning for `objectives.survive`, since every answer then counts with the loss of a single machine.',
+  ),
   sources: ['Regionwise: docs/reference/plan.md'],
   example: {
     path: 'topology.plan.yaml',

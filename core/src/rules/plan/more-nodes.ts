@@ -4,12 +4,12 @@ import { addNodes } from '../../answers/size/add-nodes';
 import type { Order } from '../../answers/size/order';
 import { sum } from '../../base/collections/sum';
 import type { Fix } from '../../base/findings/finding';
-import { message, type Template } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import { componentNames, roleOf } from '../../model/sizing/components';
 
-const title: Template = { en: 'Add {nodes} to the topology', 'zh-cn': '在拓扑中增加 {nodes}' };
+const title = tr('Add {nodes} to the topology');
 
 /** An order of more comes from a typing mistake, or calls for a new design. */
 const nodesMost = 100;

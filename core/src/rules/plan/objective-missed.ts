@@ -1,7 +1,7 @@
 /** An objective of the plan that the cluster misses. */
 
 import { ordersOf } from '../../answers/size/needs';
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { RuleContext } from '../context';
 import { related } from '../messages';
@@ -13,19 +13,17 @@ import { p99TooLow } from './p99-too-low';
 import { rpoNotKept } from './rpo-not-kept';
 
 const messages = {
-  missed: { en: '{why}.', 'zh-cn': '{why}。' },
-  section: { en: 'These nodes are too few.', 'zh-cn': '此处的节点数量不足。' },
-} satisfies Record<string, Template>;
+  missed: tr('{why}.'),
+  section: tr('These nodes are too few.'),
+};
 
 export const objectiveMissed: Rule = {
   code: 'plan/objective-missed',
   severity: 'warning',
-  title: { en: 'The cluster misses an objective of its plan', 'zh-cn': '集群未达到规划中的目标' },
-  why: {
-    en: 'The data and the load of the plan are placed on the nodes, with all of them up and after each failure that must be survived. The fix adds the nodes that `regionwise size` orders, with example addresses.\n\nAn objective is also missed where the reserve is used up, or where growth causes the miss within a year. An editor offers the fix on the section of the nodes too.',
-    'zh-cn':
-      '将规划中的数据和负载分配到各节点，分别检查全部在线时和每种须容忍的故障之后的情况。快速修复会添加 `regionwise size` 给出的节点，地址为示例。\n\n预留量不足或一年内因增长而不达标，也视为未达到目标。在编辑器中，节点所在的配置段上同样提供该修复。',
-  },
+  title: tr('The cluster misses an objective of its plan'),
+  why: tr(
+    'The data and the load of the plan are placed on the nodes, with all of them up and after each failure that must be survived. The fix adds the nodes that `regionwise size` orders, with example addresses.\n\nAn objective is also missed where the reserve is used up, or where growth causes the miss within a year. An editor offers the fix on the section of the nodes too.',
+  ),
   sources: ['Regionwise: docs/reference/size.md'],
   example: {
     path: 'topology.plan.yaml',

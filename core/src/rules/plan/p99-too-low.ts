@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
 import type { Network, Plan, Planned, Workload } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
@@ -13,13 +14,10 @@ const planned = (p99: string) => `objectives: { p99: ${p99} }\nnetwork: { zone: 
 export const p99TooLow: Rule = {
   code: 'plan/p99-too-low',
   severity: 'warning',
-  title: { en: 'A latency that no write can have', 'zh-cn': '任何写入都无法达到的延迟' },
-  why: {
-    en: 'A write is confirmed when a majority of the copies has it. If no single place has a majority, that takes a round trip between \
-places at least, mostly more: a timestamp from PD and two phases of the commit. If more than 1 % of the queries write, they are among the 99 %.',
-    'zh-cn':
-      '多数副本写入后才返回成功。若没有任何一处持有多数副本，则至少需要一次跨位置往返；通常更多：PD 时间戳与两阶段提交。写入占比超过 1% 时，写入延迟就会体现在 p99 中。',
-  },
+  title: tr('A latency that no write can have'),
+  why: tr(
+    'A write is confirmed when a majority of the copies has it. If no single place has a majority, that takes a round trip between places at least, mostly more: a timestamp from PD and two phases of the commit. If more than 1 % of the queries write, they are among the 99 %.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
     'https://docs.pingcap.com/tidb/stable/latency-breakdown',
@@ -38,15 +36,11 @@ places at least, mostly more: a timestamp from PD and two phases of the commit. 
     const { time, level } = least;
     yield {
       at: p99.at,
-      template: {
-        en: 'No write takes less than {least}: its majority needs a copy in another {level}, a round trip away. The plan wants {wanted} for 99 % of \
-the queries.',
-        'zh-cn':
-          '任何写入都不会少于 {least}：多数副本必须包含另一个 {level} 的副本，需要一次往返。而规划要求 99% 的查询在 {wanted} 内完成。',
-      },
+      template: tr(
+        'No write takes less than {least}: its majority needs a copy in another {level}, a round trip away. The plan wants {wanted} for 99 % of the queries.',
+      ),
       args: { least: printQuantity(time.value), level, wanted: printQuantity(p99.value) },
-      related:
-        time.at === undefined ? [] : [related(time.at, { en: 'The round trip.', 'zh-cn': '往返延迟。' })],
+      related: time.at === undefined ? [] : [related(time.at, tr('The round trip.'))],
     };
   },
 };

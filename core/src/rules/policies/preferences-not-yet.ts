@@ -1,4 +1,5 @@
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import { relatedAll } from '../messages';
 import { placementCluster, policyPath } from '../placement-example';
 import type { Rule } from '../rule';
@@ -10,16 +11,10 @@ const policy = 'CREATE PLACEMENT POLICY app FOLLOWERS=2 SURVIVAL_PREFERENCES="[z
 export const preferencesNotYet: Rule = {
   code: 'policies/preferences-not-yet',
   severity: 'error',
-  title: {
-    en: 'SURVIVAL_PREFERENCES before the version that knows them',
-    'zh-cn': '当前版本尚不支持 SURVIVAL_PREFERENCES',
-  },
-  why: {
-    en: 'TiDB has `SURVIVAL_PREFERENCES` since v6.6.0. An older TiDB refuses the whole statement, so there \
-is no policy. Upgrade first, then run it.',
-    'zh-cn':
-      'TiDB 自 v6.6.0 起支持 `SURVIVAL_PREFERENCES`。更早的版本会拒绝整条语句，策略不会创建。请先升级再执行。',
-  },
+  title: tr('SURVIVAL_PREFERENCES before the version that knows them'),
+  why: tr(
+    'TiDB has `SURVIVAL_PREFERENCES` since v6.6.0. An older TiDB refuses the whole statement, so there is no policy. Upgrade first, then run it.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/release-6.6.0'],
   example: {
     path: policyPath,
@@ -35,12 +30,11 @@ is no policy. Upgrade first, then run it.',
     if (first === undefined) return;
     yield {
       at: first.at,
-      template: {
-        en: 'TiDB {version} does not know SURVIVAL_PREFERENCES and refuses the statement. They came with {since}.',
-        'zh-cn': 'TiDB {version} 不支持 SURVIVAL_PREFERENCES，会拒绝该语句。该选项自 {since} 起支持。',
-      },
+      template: tr(
+        'TiDB {version} does not know SURVIVAL_PREFERENCES and refuses the statement. They came with {since}.',
+      ),
       args: { version: version.value, since: survivalPreferencesSince },
-      related: relatedAll(others, ({ at }) => at, { en: 'Here too.', 'zh-cn': '此处相同。' }),
+      related: relatedAll(others, ({ at }) => at, tr('Here too.')),
     };
   },
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { placementCluster, policyPath } from '../placement-example';
 import { tooFewStores } from '../placement-room';
 import type { Rule } from '../rule';
@@ -8,14 +9,10 @@ const policy = (count: number) =>
 export const policyTooFewStores: Rule = {
   code: 'policies/too-few-stores',
   severity: 'error',
-  title: { en: 'A policy for more replicas than stores fit', 'zh-cn': '符合条件的 store 少于策略要求的副本' },
-  why: {
-    en: 'A store holds at most one peer of a Region. Peers without a store are never placed: the Regions \
-stay short of replicas, and PD leaves them out of its balancing, so disks fill unevenly.',
-    'zh-cn':
-      '一个 store 最多存放一个 Region 的一个副本。找不到 store 的副本永远无法放置：Region 一直缺副本，PD 也不会对其做均衡\
-调度，磁盘使用会逐渐失衡。',
-  },
+  title: tr('A policy for more replicas than stores fit'),
+  why: tr(
+    'A store holds at most one peer of a Region. Peers without a store are never placed: the Regions stay short of replicas, and PD leaves them out of its balancing, so disks fill unevenly.',
+  ),
   sources: [
     'tikv/pd: pkg/schedule/checker/rule_checker.go, addRulePeer',
     'https://github.com/tikv/pd/issues/4883',

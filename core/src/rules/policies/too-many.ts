@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { placementCluster, policyPath } from '../placement-example';
 import type { Rule } from '../rule';
 
@@ -13,13 +14,10 @@ const policies = (count: number) =>
 export const tooManyPolicies: Rule = {
   code: 'policies/too-many',
   severity: 'information',
-  title: { en: 'Many placement policies', 'zh-cn': '放置策略过多' },
-  why: {
-    en: 'TiDB recommends at most 10 policies, and at most 10,000 tables and partitions with one: PD \
-computes the rules of each again and again, which takes time.',
-    'zh-cn':
-      'TiDB 建议策略不超过 10 个，绑定策略的表和分区不超过 10,000 个：PD 需要为每个对象计算规则，过多会影响性能。',
-  },
+  title: tr('Many placement policies'),
+  why: tr(
+    'TiDB recommends at most 10 policies, and at most 10,000 tables and partitions with one: PD computes the rules of each again and again, which takes time.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/placement-rules-in-sql'],
   liveCheck: 'SELECT COUNT(*) FROM information_schema.placement_policies;',
   example: {
@@ -34,11 +32,9 @@ computes the rules of each again and again, which takes time.',
     if (first === undefined) return;
     yield {
       at: first.at,
-      template: {
-        en: 'The cluster has {count} policies; TiDB recommends at most {most}. Let tables with the same \
-needs share one.',
-        'zh-cn': '集群共有 {count} 个策略；TiDB 建议不超过 {most} 个。要求相同的表请共用一个策略。',
-      },
+      template: tr(
+        'The cluster has {count} policies; TiDB recommends at most {most}. Let tables with the same needs share one.',
+      ),
       args: { count: all.length, most },
     };
   },

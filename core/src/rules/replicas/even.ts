@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { exampleTopology, grid } from '../example';
 import { hasReplicationMode } from '../labels/levels';
@@ -13,15 +14,10 @@ const topology = (replicas: number) =>
 export const evenReplicas: Rule = {
   code: 'replicas/even',
   severity: 'warning',
-  title: { en: 'An even number of replicas', 'zh-cn': '副本数为偶数' },
-  why: {
-    en: 'A Region needs a majority of its copies. Four copies need three, so that they survive one loss, \
-just as three copies do. The extra copy costs disk, network and writes, and one more failure can hit it. \
-Two survive no loss: three are the smallest number that does.',
-    'zh-cn':
-      'Region 需要多数副本存活。4 个副本需要 3 个，因此与 3 个副本一样只能容忍 1 个失效。多出的副本\
-增加磁盘、网络和写入开销，也增加了遇到故障的机会。2 个副本不能容忍失效，至少需要 3 个。',
-  },
+  title: tr('An even number of replicas'),
+  why: tr(
+    'A Region needs a majority of its copies. Four copies need three, so that they survive one loss, just as three copies do. The extra copy costs disk, network and writes, and one more failure can hit it. Two survive no loss: three are the smallest number that does.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
     'tikv/pd: pkg/schedule/config/config.go, MaxReplicas',
@@ -59,26 +55,16 @@ function even(at: Place, replicas: number, stores: number): Violation {
 }
 
 function use(at: Place, count: number) {
-  return choiceFix({ en: 'Use {count} replicas', 'zh-cn': '改为 {count} 个副本' }, { count }, [
-    { at, newText: String(count) },
-  ]);
+  return choiceFix(tr('Use {count} replicas'), { count }, [{ at, newText: String(count) }]);
 }
 
 const messages = {
-  even: {
-    en: '{replicas} replicas survive the loss of {losses}, no more than {fewer} would. Use {fewer} or {more}.',
-    'zh-cn': '{replicas} 个副本能容忍 {losses} 个失效，与 {fewer} 个副本相同。请改为 {fewer} 或 {more}。',
-  },
-  fewer: {
-    en: '{replicas} replicas survive the loss of {losses}, no more than {fewer} would. Use {fewer}.',
-    'zh-cn': '{replicas} 个副本能容忍 {losses} 个失效，与 {fewer} 个副本相同。请改为 {fewer}。',
-  },
-  three: {
-    en: 'With 2 replicas the loss of either leaves no majority, and its Regions stop. Use 3.',
-    'zh-cn': '2 个副本中失去任何一个都会失去多数派，Region 随之不可用。请改为 3。',
-  },
-  addStore: {
-    en: 'With 2 replicas the loss of either leaves no majority, and its Regions stop. Add a third TiKV, then use 3.',
-    'zh-cn': '2 个副本中失去任何一个都会失去多数派，Region 随之不可用。请先增加第三个 TiKV，再改为 3。',
-  },
+  even: tr(
+    '{replicas} replicas survive the loss of {losses}, no more than {fewer} would. Use {fewer} or {more}.',
+  ),
+  fewer: tr('{replicas} replicas survive the loss of {losses}, no more than {fewer} would. Use {fewer}.'),
+  three: tr('With 2 replicas the loss of either leaves no majority, and its Regions stop. Use 3.'),
+  addStore: tr(
+    'With 2 replicas the loss of either leaves no majority, and its Regions stop. Add a third TiKV, then use 3.',
+  ),
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { exampleTopology } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { related } from '../messages';
@@ -10,16 +11,10 @@ const topology = (replicas: number) =>
 export const moreThanStores: Rule = {
   code: 'replicas/more-than-stores',
   severity: 'error',
-  title: { en: 'More replicas than TiKV stores', 'zh-cn': '副本数多于 TiKV 数量' },
-  why: {
-    en: 'PD puts at most one copy of a Region on a store. With fewer stores than replicas every Region \
-lacks copies for good: it survives less than it should, no TiKV can be scaled in, and TiFlash replicas may \
-never become available.\n\nWhere `max-replicas` is not set, or there is a single TiKV, as on a trial cluster, it is a warning.',
-    'zh-cn':
-      'PD 在一个 TiKV 上最多放置同一个 Region 的一个副本。TiKV 少于副本数时，所有 Region 会一直缺少副本：容\
-灾能力不足，TiKV 无法缩容，TiFlash 副本也可能一直不可用。\n\n如果未设置 `max-replicas`，或只有一个 TiKV（\
-例如试用集群），则为警告。',
-  },
+  title: tr('More replicas than TiKV stores'),
+  why: tr(
+    'PD puts at most one copy of a Region on a store. With fewer stores than replicas every Region lacks copies for good: it survives less than it should, no TiKV can be scaled in, and TiFlash replicas may never become available.\n\nWhere `max-replicas` is not set, or there is a single TiKV, as on a trial cluster, it is a warning.',
+  ),
   sources: [
     'tikv/pd: pkg/schedule/checker/rule_checker.go',
     'https://docs.pingcap.com/tidb/stable/troubleshoot-tiflash',
@@ -48,19 +43,11 @@ never become available.\n\nWhere `max-replicas` is not set, or there is a single
 };
 
 const messages = {
-  written: {
-    en: '{replicas} replicas need {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its \
-copies. Add stores, or use fewer replicas.',
-    'zh-cn':
-      '{stores} 个 TiKV 放不下 {replicas} 个副本：每个 Region 会一直缺少 {missing} 个副本。请增加 TiKV 或减\
-少副本数。',
-  },
-  byDefault: {
-    en: 'PD’s default of {replicas} replicas needs {replicas} TiKV, but the cluster has {stores}: every Region lacks \
-{missing} of its copies. Add stores, or set `max-replicas: 1` on a trial cluster.',
-    'zh-cn':
-      '{stores} 个 TiKV 放不下 PD 默认的 {replicas} 个副本：每个 Region 会一直缺少 {missing} 个副本。请增加\
- TiKV；试用集群可设置 `max-replicas: 1`。',
-  },
-  stores: { en: '{stores} TiKV.', 'zh-cn': '{stores} 个 TiKV。' },
+  written: tr(
+    '{replicas} replicas need {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its copies. Add stores, or use fewer replicas.',
+  ),
+  byDefault: tr(
+    'PD’s default of {replicas} replicas needs {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its copies. Add stores, or set `max-replicas: 1` on a trial cluster.',
+  ),
+  stores: tr('{stores} TiKV.'),
 };

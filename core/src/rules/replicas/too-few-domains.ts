@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { exampleTopology, grid } from '../example';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { domainName, survivesOne, topLevel } from '../locations';
@@ -13,20 +14,10 @@ const topology = (zones: readonly string[]) =>
 export const tooFewDomains: Rule = {
   code: 'replicas/too-few-domains',
   severity: 'error',
-  title: {
-    en: 'Too few places at the top level to lose one of them',
-    'zh-cn': '顶层位置太少，无法承受失去其中一处',
-  },
-  why: {
-    en: 'If there are too few places, one of them has a majority of a Region’s copies: with three copies \
-in two zones, one zone has two, and its loss takes the quorum. Finer labels do not help against the loss of \
-a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an error if the plan’s \
-`objectives.survive` names this level, otherwise a warning.',
-    'zh-cn':
-      '位置太少时，必有一处持有 Region 的多数副本：两个可用区放三个副本，其中一个可用区必有两个，失去它就失\
-去多数派。更细的标签无法应对整个可用区故障。增加第三处（可以较小），或使用 DR auto-sync。\n\n如果规划的 \
-`objectives.survive` 指定了这一级，则为错误，否则为警告。',
-  },
+  title: tr('Too few places at the top level to lose one of them'),
+  why: tr(
+    'If there are too few places, one of them has a majority of a Region’s copies: with three copies in two zones, one zone has two, and its loss takes the quorum. Finer labels do not help against the loss of a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an error if the plan’s `objectives.survive` names this level, otherwise a warning.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
     'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
@@ -75,14 +66,10 @@ a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an
 };
 
 const messages = {
-  few: {
-    en: 'By {level} the stores are in only {count} places ({domains}). One of them has {held} of the \
-{replicas} copies of a Region, and if it fails, such Regions lose their quorum. Add another place.',
-    'zh-cn':
-      'TiKV 只分布在 {count} 个 {level}（{domains}）中：每个 Region 的 {replicas} 个副本必有 {held} 个在同\
-一处，该处故障后这些 Region 失去多数派。请增加位置。',
-  },
-  plan: { en: 'The plan asks to survive the loss of one.', 'zh-cn': '规划要求容忍其中一处故障。' },
-  replicas: { en: '{replicas} replicas.', 'zh-cn': '副本数为 {replicas}。' },
-  domain: { en: '{domain}: {count} TiKV.', 'zh-cn': '{domain}：{count} 个 TiKV。' },
+  few: tr(
+    'By {level} the stores are in only {count} places ({domains}). One of them has {held} of the {replicas} copies of a Region, and if it fails, such Regions lose their quorum. Add another place.',
+  ),
+  plan: tr('The plan asks to survive the loss of one.'),
+  replicas: tr('{replicas} replicas.'),
+  domain: tr('{domain}: {count} TiKV.'),
 };

@@ -1,4 +1,5 @@
 import { sum } from '../../base/collections/sum';
+import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { exampleTopology, grid } from '../example';
 import { placedByLabels } from '../labels/levels';
@@ -18,19 +19,10 @@ const minReportedRatio = 1.2;
 export const unequalDomains: Rule = {
   code: 'replicas/unequal-domains',
   severity: 'information',
-  title: {
-    en: 'Places of unequal size, each with a copy of everything',
-    'zh-cn': '各处规模不等，却都持有全部数据',
-  },
-  why: {
-    en: 'With as many places as replicas, each place has one copy of every Region. The smallest one fills \
-first, and its stores take more load. The additional room of the others cannot be used, because PD balances \
-only within a place.\n\nThe disks are compared if all are known from the plan, otherwise the number of \
-stores.',
-    'zh-cn':
-      '位置数等于副本数时，每一处都持有每个 Region 的一个副本。最小的一处最先写满，其 TiKV 负载也更高；其他\
-位置多出的空间无法使用，因为 PD 只能在各处内部均衡。\n\n如果已知全部磁盘大小（来自规划），则比较总容量，否则比较 TiKV 数量。',
-  },
+  title: tr('Places of unequal size, each with a copy of everything'),
+  why: tr(
+    'With as many places as replicas, each place has one copy of every Region. The smallest one fills first, and its stores take more load. The additional room of the others cannot be used, because PD balances only within a place.\n\nThe disks are compared if all are known from the plan, otherwise the number of stores.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/pd-scheduling-best-practices'],
   liveCheck: "pd-ctl store | jq '.stores[] | {labels: .store.labels, used: .status.used_size}'",
   example: { bad: topology(5), good: topology(6) },
@@ -81,20 +73,12 @@ function extremes(
 }
 
 const messages = {
-  unequal: {
-    en: '{small} fills up first: it has {few} TiKV and {large} has {many}, but each holds one of the {replicas} \
-copies of every Region. With disks of equal size, the rest of {large} stays empty.',
-    'zh-cn':
-      '{small} 有 {few} 个 TiKV，{large} 有 {many} 个，而每处都持有每个 Region 的 {replicas} 个副本之一：磁\
-盘大小相同时，{small} 最先写满，{large} 的其余空间用不上。',
-  },
-  bytes: {
-    en: '{small} fills up first: it has disks of {few} and {large} of {many}, but each holds one of the {replicas} copies of \
-every Region. The rest of {large} stays empty.',
-    'zh-cn':
-      '{small} 的磁盘共 {few}，{large} 共 {many}，而每处都持有每个 Region 的 {replicas} 个副本之一：{small} 最先写满，{large} \
-的其余空间用不上。',
-  },
-  largeBytes: { en: '{large}: {many}.', 'zh-cn': '{large}：{many}。' },
-  large: { en: '{large}: {many} TiKV.', 'zh-cn': '{large}：{many} 个 TiKV。' },
+  unequal: tr(
+    '{small} fills up first: it has {few} TiKV and {large} has {many}, but each holds one of the {replicas} copies of every Region. With disks of equal size, the rest of {large} stays empty.',
+  ),
+  bytes: tr(
+    '{small} fills up first: it has disks of {few} and {large} of {many}, but each holds one of the {replicas} copies of every Region. The rest of {large} stays empty.',
+  ),
+  largeBytes: tr('{large}: {many}.'),
+  large: tr('{large}: {many} TiKV.'),
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { relatedAll } from '../messages';
@@ -15,34 +16,21 @@ const topology = (cache: string) =>
   });
 
 const messages = {
-  one: {
-    en: 'The block cache is {share} % of the memory ({cache} of {memory}) on {where}. Set `storage.block-cache.capacity` to at most {each}.',
-    'zh-cn':
-      '{where}：block cache 占内存的 {share}%（{cache}，内存 {memory}）。请将 `storage.block-cache.capacity` 设为不超过 {each}。',
-  },
-  several: {
-    en: 'The block caches of {count} TiKV are {share} % of the memory ({cache} of {memory}) on {where}. Set \
-`storage.block-cache.capacity` to at most {each} each.',
-    'zh-cn':
-      '{where}：{count} 个 TiKV 的 block cache 合计占内存的 {share}%（{cache}，内存 {memory}）。请将 `storage.block-cache.capacity` \
-各设为不超过 {each}。',
-  },
+  one: tr(
+    'The block cache is {share} % of the memory ({cache} of {memory}) on {where}. Set `storage.block-cache.capacity` to at most {each}.',
+  ),
+  several: tr(
+    'The block caches of {count} TiKV are {share} % of the memory ({cache} of {memory}) on {where}. Set `storage.block-cache.capacity` to at most {each} each.',
+  ),
 };
 
 export const blockCaches: Rule = {
   code: 'resources/block-caches',
   severity: 'error',
-  title: { en: 'Block caches beyond the memory of the machine', 'zh-cn': 'block cache 超出机器内存' },
-  why: {
-    en: 'Every TiKV takes 45 % of the memory that it sees for its block cache and knows nothing of its neighbours. \
-Together they must leave room for memtables, Raft, the page cache and the other processes: 45 % of the machine \
-divided by the number of TiKV each. Beyond that the kernel kills one of them under load, and all of a machine soon \
-after.\n\nIt is reported where the memory budget of the machine does not hold and the caches take more than 60 %: as a warning, and above 100 % as an error. The memory comes from the plan. With `partitioned-raft-kv` the default is 30 %.',
-    'zh-cn':
-      '每个 TiKV 默认将所见内存的 45% 用作 block cache，并不知道同机的其他实例。所有实例合计必须为 memtable、Raft、page cache 和\
-其他进程留出空间：各取“整机内存的 45% ÷ TiKV 数量”。否则高负载时会被内核 OOM kill，同机的实例往往接连被杀。\n\n机器的内存预算不足且 block cache 超过\
-整机内存的 60% 时为警告，超过整机内存为错误。内存大小取自 plan。`partitioned-raft-kv` 的默认值为 30%。',
-  },
+  title: tr('Block caches beyond the memory of the machine'),
+  why: tr(
+    'Every TiKV takes 45 % of the memory that it sees for its block cache and knows nothing of its neighbours. Together they must leave room for memtables, Raft, the page cache and the other processes: 45 % of the machine divided by the number of TiKV each. Beyond that the kernel kills one of them under load, and all of a machine soon after.\n\nIt is reported where the memory budget of the machine does not hold and the caches take more than 60 %: as a warning, and above 100 % as an error. The memory comes from the plan. With `partitioned-raft-kv` the default is 30 %.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
     'tikv/tikv: src/config/mod.rs, BLOCK_CACHE_RATE',
@@ -74,7 +62,7 @@ after.\n\nIt is reported where the memory budget of the machine does not hold an
         related: relatedAll(
           stores.filter((store) => typed !== undefined || store !== taker.instance),
           ({ head }) => head,
-          { en: '{store}.', 'zh-cn': '{store}。' },
+          tr('{store}.'),
           ({ id }) => ({ store: id }),
         ),
         fixes: shareOut(cluster, context, shortages),

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -22,15 +23,10 @@ const disk = [1, 2, 3]
 export const diskCountedTwice: Rule = {
   code: 'resources/disk-counted-twice',
   severity: 'warning',
-  title: { en: 'Several TiKV tell PD of one disk', 'zh-cn': '多个 TiKV 向 PD 上报同一块磁盘' },
-  why: {
-    en: 'A TiKV reports the whole file system under its data directory as its own. With two on one disk PD \
-sees twice the space, and keeps placing copies there when the disk is full. `raftstore.capacity` tells each \
-its part.\n\nWhich directories share a disk, the plan says.',
-    'zh-cn':
-      'TiKV 会把数据目录所在文件系统的全部空间作为自己的容量上报。两个 TiKV 共用一块磁盘时，PD 看到的空间是实际的两倍，磁盘写满后\
-仍会继续放置副本。请用 `raftstore.capacity` 说明各自的份额。\n\n哪些目录共用磁盘由 plan 说明。',
-  },
+  title: tr('Several TiKV tell PD of one disk'),
+  why: tr(
+    'A TiKV reports the whole file system under its data directory as its own. With two on one disk PD sees twice the space, and keeps placing copies there when the disk is full. `raftstore.capacity` tells each its part.\n\nWhich directories share a disk, the plan says.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
     'tikv/tikv: components/raftstore/src/store/worker/pd.rs',
@@ -62,14 +58,11 @@ its part.\n\nWhich directories share a disk, the plan says.',
         }
         yield {
           at: asScalar(find(asMap(instance.node), 'data_dir')?.value) ?? instance.head,
-          template: {
-            en: '{store} and {other} both tell PD that all of {mount} is theirs: PD counts the disk twice. Set \
-`raftstore.capacity` of each to its part.',
-            'zh-cn':
-              '{store} 与 {other} 都把 {mount} 的全部空间上报给 PD：PD 会重复计算这块磁盘。请为各实例设置 `raftstore.capacity`。',
-          },
+          template: tr(
+            '{store} and {other} both tell PD that all of {mount} is theirs: PD counts the disk twice. Set `raftstore.capacity` of each to its part.',
+          ),
           args: { store: instance.id, other: other.id, mount },
-          related: [related(other.head, { en: '{store}.', 'zh-cn': '{store}。' }, { store: other.id })],
+          related: [related(other.head, tr('{store}.'), { store: other.id })],
         };
       }
     }

@@ -1,4 +1,4 @@
-import { localized } from '../../base/messages/message';
+import { localized, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { isFilled, monthFilled } from '../../model/capacity/disk-fill';
 import { monthMs, printMonths } from '../../model/results/amounts';
@@ -14,15 +14,10 @@ const monthsAhead = 12;
 export const lowSpaceAhead: Rule = {
   code: 'resources/low-space-ahead',
   severity: 'information',
-  title: { en: 'The disks reach PD’s line within a year', 'zh-cn': '一年内磁盘将达到 PD 的空间下限' },
-  why: {
-    en: 'With the growth of the plan the stores will be fuller than `low-space-ratio`. PD then places \
-nothing more on them, and lost copies are not rebuilt. Start to scale out before that, because it moves \
-data for hours or days.',
-    'zh-cn':
-      '按计划的增长，store 的使用率将超过 `low-space-ratio`：此后 PD 不再向其放置副本，丢失的副本也无处重建。扩容需要数小时\
-至数天迁移数据，应提前进行。',
-  },
+  title: tr('The disks reach PD’s line within a year'),
+  why: tr(
+    'With the growth of the plan the stores will be fuller than `low-space-ratio`. PD then places nothing more on them, and lost copies are not rebuilt. Start to scale out before that, because it moves data for hours or days.',
+  ),
   sources: storageSources,
   example: {
     bad: storesIn(4),
@@ -39,15 +34,12 @@ data for hours or days.',
     if (month === undefined || month === 0) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
-      template: {
-        en: 'The disks reach {share} in about {time}. PD then puts no more copies on them.',
-        'zh-cn': '磁盘使用率约在 {time}后达到 {share}，届时 PD 将停止向其放置副本。',
-      },
+      template: tr('The disks reach {share} in about {time}. PD then puts no more copies on them.'),
       args: {
         time: localized((language) => printMonths(month * monthMs, language)),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
-      related: [related(growth, { en: 'The planned growth.', 'zh-cn': '计划的增长。' })],
+      related: [related(growth, tr('The planned growth.'))],
     };
   },
 };

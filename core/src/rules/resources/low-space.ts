@@ -1,4 +1,5 @@
 import { usableBytes } from '../../answers/size/usable';
+import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -8,15 +9,10 @@ import { dataRelated, fits, sizedOf } from './sized';
 export const lowSpace: Rule = {
   code: 'resources/low-space',
   severity: 'warning',
-  title: { en: 'The planned data fill the disks beyond PD’s line', 'zh-cn': '计划数据量超过 PD 的空间下限' },
-  why: {
-    en: 'A store is low on space for PD once it is fuller than `low-space-ratio`, 80 % by default. PD puts \
-no more copies there, and when all stores are that full, lost copies are not rebuilt. At 95 % TiKV refuses \
-writes. The space that data takes on disk is worked out as in `regionwise size`, with compression.',
-    'zh-cn':
-      'store 使用率超过 `low-space-ratio`（默认 80%）后，PD 认为其空间不足，不再向其放置副本；若所有 store 都如此，丢失的副本\
-无处重建。达到 95% 时 TiKV 拒绝写入。磁盘占用的推算（含压缩）见 `regionwise size`。',
-  },
+  title: tr('The planned data fill the disks beyond PD’s line'),
+  why: tr(
+    'A store is low on space for PD once it is fuller than `low-space-ratio`, 80 % by default. PD puts no more copies there, and when all stores are that full, lost copies are not rebuilt. At 95 % TiKV refuses writes. The space that data takes on disk is worked out as in `regionwise size`, with compression.',
+  ),
   sources: storageSources,
   liveCheck: 'pd-ctl store',
   example: { bad: storesIn(2), good: storesIn(6), beside: planned('6 TB', '1.5 TB') },
@@ -30,13 +26,9 @@ writes. The space that data takes on disk is worked out as in `regionwise size`,
     if (data === undefined || most === undefined) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
-      template: {
-        en: 'The planned {data} do not fit: these stores hold {fits} of data ({low}–{high} by how well they compress) \
-before PD counts them as {share} full and places nothing more. Add stores or disks.',
-        'zh-cn':
-          '计划的 {data} 数据放不下：这些 store 在 PD 认为使用率达到 {share} 并停止放置副本之前，只能容纳 {fits}（视压缩率为 \
-{low}–{high}）。请增加 store 或磁盘。',
-      },
+      template: tr(
+        'The planned {data} do not fit: these stores hold {fits} of data ({low}–{high} by how well they compress) before PD counts them as {share} full and places nothing more. Add stores or disks.',
+      ),
       args: {
         data: print(data.mid),
         fits: print(most.mid),

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -10,19 +11,10 @@ export const regionsMax = 1_000_000;
 export const regionHeartbeats: Rule = {
   code: 'resources/region-heartbeats',
   severity: 'information',
-  title: {
-    en: 'More than a million Regions for one PD leader',
-    'zh-cn': '单个 PD leader 管理超过一百万个 Region',
-  },
-  why: {
-    en: 'Every Region reports to PD’s leader once a minute. With millions, heartbeats wait, operators time out, and a new \
-leader loads all Regions before it serves: 10 to 30 s without timestamps. Larger Regions help most; PD’s followers can \
-answer for Regions (`pd_enable_follower_handle_region`), and its scheduling can run as a service of its own.',
-    'zh-cn':
-      '每个 Region 每分钟向 PD leader 上报一次心跳。达到数百万时，心跳排队、operator 超时，新 leader 需先加载全部 Region 才能服务，\
-期间 10 至 30 秒无法获取时间戳。最有效的办法是调大 Region；也可让 PD follower 处理 Region 查询\
-（`pd_enable_follower_handle_region`），或将调度拆为独立的微服务。',
-  },
+  title: tr('More than a million Regions for one PD leader'),
+  why: tr(
+    'Every Region reports to PD’s leader once a minute. With millions, heartbeats wait, operators time out, and a new leader loads all Regions before it serves: 10 to 30 s without timestamps. Larger Regions help most; PD’s followers can answer for Regions (`pd_enable_follower_handle_region`), and its scheduling can run as a service of its own.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/massive-regions-best-practices',
     'https://github.com/tikv/pd/issues/5596',
@@ -41,12 +33,9 @@ answer for Regions (`pd_enable_follower_handle_region`), and its scheduling can 
     if (sized === undefined || regions === undefined || regions <= regionsMax) return;
     yield {
       at: sectionKey(cluster, 'pd'),
-      template: {
-        en: '{regions} Regions send {rate} heartbeats per second to one PD leader: with more than a million, PD falls behind \
-at times. Make Regions larger.',
-        'zh-cn':
-          '{regions} 个 Region 每秒向单个 PD leader 发送 {rate} 次心跳：超过一百万时 PD 可能处理不及。请调大 Region。',
-      },
+      template: tr(
+        '{regions} Regions send {rate} heartbeats per second to one PD leader: with more than a million, PD falls behind at times. Make Regions larger.',
+      ),
       args: {
         regions: printNumber(Math.round(regions)),
         rate: printNumber(Math.round(heartbeats ?? regions / 60)),

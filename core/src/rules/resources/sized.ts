@@ -1,6 +1,7 @@
 /** A cluster and its plan as sizing sees them, worked out once for all rules. */
 
 import type { Related } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import type { Sheet } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -62,7 +63,7 @@ export function dataRelated({ plan, subject }: Sized): readonly Related[] {
   if (plan === undefined || subject.measured.regions?.isCounted === true) return [];
   const { workload, observed, place } = plan;
   const at = workload.data?.at ?? observed.storeUsed?.at ?? workload.tables[0]?.place ?? place;
-  return [related(at, { en: 'The planned data.', 'zh-cn': '计划的数据量。' })];
+  return [related(at, tr('The planned data.'))];
 }
 
 /** Today's use of a resource on the busiest node of a component, all nodes up. */

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { exampleTopology, hosts, serverAt, withConfig } from '../example';
@@ -18,14 +19,10 @@ const topology = (third: string) =>
 export const unequalDisks: Rule = {
   code: 'resources/unequal-disks',
   severity: 'information',
-  title: { en: 'TiKV disks of very unequal size', 'zh-cn': 'TiKV 磁盘大小差异悬殊' },
-  why: {
-    en: 'While disks are far from full, PD balances by the amount of data and not by how full they are: \
-the small ones fill first. If copies must be apart, the capacity of the cluster is limited by the smallest place. Equal disks, or a `region-weight` in proportion to them (`pd-ctl store weight`), use all of the room.',
-    'zh-cn':
-      '磁盘还很空时，PD 按数据量而不是使用率均衡：小盘会先写满。当副本必须分散放置时，集群容量由最小的位置决定。使用大小相同的磁\
-盘，或按比例设置 `region-weight`（`pd-ctl store weight`），才能用满全部空间。',
-  },
+  title: tr('TiKV disks of very unequal size'),
+  why: tr(
+    'While disks are far from full, PD balances by the amount of data and not by how full they are: the small ones fill first. If copies must be apart, the capacity of the cluster is limited by the smallest place. Equal disks, or a `region-weight` in proportion to them (`pd-ctl store weight`), use all of the room.',
+  ),
   sources: [...storageSources, 'https://github.com/tikv/pd/issues/4805'],
   liveCheck: 'pd-ctl store',
   example: { bad: topology('500GiB'), good: topology('1500GiB') },
@@ -38,13 +35,11 @@ the small ones fill first. If copies must be apart, the capacity of the cluster 
       printBytes(bytesOf(store), store.resources.diskBytes?.origin === 'plan' ? 'decimal' : 'binary');
     yield {
       at: small.head,
-      template: {
-        en: '{small} has {least} and {large} has {most}: the small disks fill first. Give them disks of one size, or weights.',
-        'zh-cn':
-          '{small} 的磁盘为 {least}，而 {large} 为 {most}：小盘会先写满。请使用大小相同的磁盘，或设置权重。',
-      },
+      template: tr(
+        '{small} has {least} and {large} has {most}: the small disks fill first. Give them disks of one size, or weights.',
+      ),
       args: { small: small.id, least: print(small), large: large.id, most: print(large) },
-      related: [related(large.head, { en: 'The largest.', 'zh-cn': '最大的。' })],
+      related: [related(large.head, tr('The largest.'))],
     };
   },
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { printBytes } from '../../model/results/amounts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -11,15 +12,10 @@ const smaller = threeStores.map((store) => ({ ...store, capacity: '800GiB' }));
 export const driftCapacity: Rule = {
   code: 'state/drift-capacity',
   severity: 'warning',
-  title: { en: 'A store has another capacity than planned', 'zh-cn': 'store 的容量与计划不符' },
-  why: {
-    en: 'PD uses the capacity that the store reports: the size of the file system under its data \
-directory, or `raftstore.capacity`. If that is less than planned, the store is low on space sooner. If it \
-is more, the plan is old, or several stores count one disk.',
-    'zh-cn':
-      'PD 使用 store 上报的容量：数据目录所在文件系统的大小，或 `raftstore.capacity`。若小于计划值，空间会更早不足；若大\
-于计划值，则规划文件已过时，或多个 store 重复计算了同一块磁盘。',
-  },
+  title: tr('A store has another capacity than planned'),
+  why: tr(
+    'PD uses the capacity that the store reports: the size of the file system under its data directory, or `raftstore.capacity`. If that is less than planned, the store is low on space sooner. If it is more, the plan is old, or several stores count one disk.',
+  ),
   sources: [...stateSources, 'tikv/tikv: components/raftstore, store/worker/pd.rs'],
   liveCheck: 'pd-ctl store',
   example: {
@@ -50,13 +46,7 @@ is more, the plan is old, or several stores count one disk.',
 };
 
 const messages = {
-  less: {
-    en: '{id} has {found} and not {planned}: it is short of space sooner than planned.',
-    'zh-cn': '{id} 的容量为 {found}，而不是 {planned}：空间会比计划更早不足。',
-  },
-  more: {
-    en: '{id} has {found} and not {planned}: is the plan old, or does another store count the same disk?',
-    'zh-cn': '{id} 的容量为 {found}，而不是 {planned}：规划文件已过时，或其他 store 也计入了同一块磁盘？',
-  },
-  store: { en: 'Store {id} of PD.', 'zh-cn': 'PD 的 store {id}。' },
+  less: tr('{id} has {found} and not {planned}: it is short of space sooner than planned.'),
+  more: tr('{id} has {found} and not {planned}: is the plan old, or does another store count the same disk?'),
+  store: tr('Store {id} of PD.'),
 };

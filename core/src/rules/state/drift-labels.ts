@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Label } from '../../input/cluster/label';
 import { placeLabels, sameLabels } from '../../input/formats/pd/apply';
 import { standingsOf } from '../../model/description/facts';
@@ -8,15 +9,10 @@ import { stateSources, storeDump, threeStores, topologyOf } from './example';
 export const driftLabels: Rule = {
   code: 'state/drift-labels',
   severity: 'warning',
-  title: { en: 'A store has other labels than the file says', 'zh-cn': 'store 的标签与文件不一致' },
-  why: {
-    en: 'PD places copies by the labels that the store reported at its last start, or that `pd-ctl store \
-label` set. The labels of the file have no effect until the store restarts. Then they come into force, and \
-PD may move many Regions.',
-    'zh-cn':
-      'PD 按 store 上次启动时上报的标签（或用 `pd-ctl store label` 设置的标签）放置副本。在用文件中的标签重启之前，\
-文件中的标签不起作用；下次重启时生效，PD 可能因此迁移大量 Region。',
-  },
+  title: tr('A store has other labels than the file says'),
+  why: tr(
+    'PD places copies by the labels that the store reported at its last start, or that `pd-ctl store label` set. The labels of the file have no effect until the store restarts. Then they come into force, and PD may move many Regions.',
+  ),
   sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   liveCheck: 'pd-ctl store',
   example: {
@@ -37,17 +33,14 @@ PD may move many Regions.',
       const differing = written.labels.find((label) => !now.some((other) => isSame(label, other)));
       yield {
         at: differing?.valueAt ?? written.head,
-        template: {
-          en: 'PD knows {id} by {now}, the file says {written}: PD’s labels count until the store is restarted \
-with the file’s.',
-          'zh-cn':
-            'PD 中 {id} 的标签为 {now}，文件中为 {written}：在用文件中的标签重启该 store 之前，以 PD 为准。',
-        },
+        template: tr(
+          'PD knows {id} by {now}, the file says {written}: PD’s labels count until the store is restarted with the file’s.',
+        ),
         args: { id: written.id, now: shown(now), written: shown(written.labels) },
         related: [
           related(
             now.find((label) => !written.labels.some((other) => isSame(label, other)))?.valueAt ?? store.at,
-            { en: 'Store {id} of PD.', 'zh-cn': 'PD 的 store {id}。' },
+            tr('Store {id} of PD.'),
             { id: store.id },
           ),
         ],

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { memberOf } from '../../input/formats/pd/match';
 import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
@@ -18,13 +19,10 @@ ${[1, 2, 3].map((zone) => member(`pd-10.0.${zone}.1-2379`, `10.0.${zone}.1`)).jo
 export const driftMembers: Rule = {
   code: 'state/drift-members',
   severity: 'warning',
-  title: { en: 'PD has other members than the file', 'zh-cn': 'PD 成员与文件不一致' },
-  why: {
-    en: 'A PD in the file that is not a member serves nobody and does not count for the majority. A member \
-that the file does not list still counts for the majority, even when its process is long gone.',
-    'zh-cn':
-      '文件中列出但不是成员的 PD 不提供服务，也不计入多数派；文件未列出的成员仍计入多数派，即使其进程早已不在。',
-  },
+  title: tr('PD has other members than the file'),
+  why: tr(
+    'A PD in the file that is not a member serves nobody and does not count for the majority. A member that the file does not list still counts for the majority, even when its process is long gone.',
+  ),
   sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/pd-control'],
   liveCheck: 'pd-ctl member',
   example: {
@@ -48,22 +46,15 @@ that the file does not list still counts for the majority, even when its process
         at: sectionKey(cluster, 'pd'),
         template: messages.unlisted,
         args: { name: member.name, address: member.address },
-        related: [related(member.at, { en: 'The member.', 'zh-cn': '该成员。' })],
+        related: [related(member.at, tr('The member.'))],
       };
     }
   },
 };
 
 const messages = {
-  noMember: {
-    en: 'PD has no member {id}: start it, or remove it from the file.',
-    'zh-cn': 'PD 中没有成员 {id}：请启动它，或将其从文件中移除。',
-  },
-  unlisted: {
-    en: 'PD has a member {name} ({address}) that the file does not list; it counts for the majority. Add it, or remove it \
-with `pd-ctl member delete name {name}`.',
-    'zh-cn':
-      'PD 有成员 {name}（{address}），文件未列出，但它计入多数派。请将其加入文件，或用 `pd-ctl member delete name \
-{name}` 移除。',
-  },
+  noMember: tr('PD has no member {id}: start it, or remove it from the file.'),
+  unlisted: tr(
+    'PD has a member {name} ({address}) that the file does not list; it counts for the majority. Add it, or remove it with `pd-ctl member delete name {name}`.',
+  ),
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
 import type { Cluster, Replication } from '../../input/cluster/cluster';
@@ -20,17 +21,10 @@ const dumped = `{
 export const driftSetting: Rule = {
   code: 'state/drift-setting',
   severity: 'warning',
-  title: { en: 'PD obeys another setting than the file’s', 'zh-cn': 'PD 实际使用的配置与文件不一致' },
-  why: {
-    en: 'PD reads `schedule`, `replication` and some other sections from its file only when the cluster is \
-founded and keeps them in etcd from then on. A later change of the file does nothing, however often PD is \
-restarted or the file reloaded. Everything that is worked out here uses PD’s values.\n\nSettings that the \
-file leaves at their defaults are information, and so are those that only need a restart of PD.',
-    'zh-cn':
-      'PD 只在集群初始化时从文件读取 `schedule`、`replication` 等配置，之后保存在 etcd 中。此后修改文件不起作用，无论\
-重启 PD 还是 reload。此处的所有推算均使用 PD 中的值。\n\n文件未设置而 PD 中已修改的配置，以及只需重启 PD \
-即可生效的配置，为信息级别。',
-  },
+  title: tr('PD obeys another setting than the file’s'),
+  why: tr(
+    'PD reads `schedule`, `replication` and some other sections from its file only when the cluster is founded and keeps them in etcd from then on. A later change of the file does nothing, however often PD is restarted or the file reloaded. Everything that is worked out here uses PD’s values.\n\nSettings that the file leaves at their defaults are information, and so are those that only need a restart of PD.',
+  ),
   sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/deploy-and-maintain-faq'],
   liveCheck: 'pd-ctl config show all',
   example: {
@@ -116,21 +110,13 @@ function isFromState(setting: Replication[keyof Replication]): boolean {
 }
 
 const messages = {
-  persisted: {
-    en: 'PD uses {key} {found}, not the file’s {wanted}: it read the file only at its first start. Change \
-PD with `pd-ctl config set {name} {wanted}`, or write PD’s value here.',
-    'zh-cn':
-      'PD 使用的 {key} 为 {found}，而不是文件中的 {wanted}：PD 只在集群初始化时读取该项。请执行 `pd-ctl config set \
-{name} {wanted}`，或将此处改为 PD 的值。',
-  },
-  restart: {
-    en: 'PD runs with {key} {found}, not the file’s {wanted}: reload PD to apply the file.',
-    'zh-cn': 'PD 当前的 {key} 为 {found}，而不是文件中的 {wanted}：reload PD 后生效。',
-  },
-  unwritten: {
-    en: 'PD obeys {key} {found}, which the file does not have: it was set while the cluster ran. Write it here too.',
-    'zh-cn': 'PD 使用的 {key} 为 {found}，文件中没有该项：它是在集群运行时设置的。请同时写入此文件。',
-  },
-  inPd: { en: 'What PD obeys.', 'zh-cn': 'PD 实际使用的值。' },
-  take: { en: 'Write PD’s value {found}', 'zh-cn': '改为 PD 的值 {found}' },
+  persisted: tr(
+    'PD uses {key} {found}, not the file’s {wanted}: it read the file only at its first start. Change PD with `pd-ctl config set {name} {wanted}`, or write PD’s value here.',
+  ),
+  restart: tr('PD runs with {key} {found}, not the file’s {wanted}: reload PD to apply the file.'),
+  unwritten: tr(
+    'PD obeys {key} {found}, which the file does not have: it was set while the cluster ran. Write it here too.',
+  ),
+  inPd: tr('What PD obeys.'),
+  take: tr('Write PD’s value {found}'),
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -6,15 +7,10 @@ import { stateSources, storeDump, threeStores, topologyOf } from './example';
 export const driftStoreUnlisted: Rule = {
   code: 'state/drift-store-unlisted',
   severity: 'warning',
-  title: { en: 'A store of PD that the file does not list', 'zh-cn': 'PD 中的 store 未列在文件中' },
-  why: {
-    en: 'PD has a store that the file does not list: the file is old, or the deployer no longer manages \
-that store. It still holds Regions, so it counts in what the cluster survives. An upgrade or a restart by \
-the file skips it.',
-    'zh-cn':
-      'PD 中有文件未列出的 store：文件已过时，或该进程不再由部署工具管理。它仍然持有 Region，因此计入容灾能力的推算；\
-而按文件进行的升级或重启不会包括它。',
-  },
+  title: tr('A store of PD that the file does not list'),
+  why: tr(
+    'PD has a store that the file does not list: the file is old, or the deployer no longer manages that store. It still holds Regions, so it counts in what the cluster survives. An upgrade or a restart by the file skips it.',
+  ),
   sources: stateSources,
   liveCheck: 'pd-ctl store',
   example: {
@@ -31,14 +27,9 @@ the file skips it.',
       if (store === undefined) continue;
       yield {
         at: sectionKey(cluster, instance.role),
-        template: {
-          en: 'PD has a store {id} ({state}) that the file does not list; it is counted in.',
-          'zh-cn': 'PD 中有 store {id}（{state}），文件未列出；推算时计入。',
-        },
+        template: tr('PD has a store {id} ({state}) that the file does not list; it is counted in.'),
         args: { id: instance.id, state: store.state },
-        related: [
-          related(store.at, { en: 'Store {id} of PD.', 'zh-cn': 'PD 的 store {id}。' }, { id: store.id }),
-        ],
+        related: [related(store.at, tr('Store {id} of PD.'), { id: store.id })],
       };
     }
   },

@@ -1,4 +1,5 @@
 import { atLeast, parseVersion } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { RunningStore } from '../../input/cluster/running';
 import { replaceWord } from '../label-edits';
@@ -12,15 +13,10 @@ const version = (text: string) => `# regionwise: version=${text}\n${topologyOf()
 export const driftVersion: Rule = {
   code: 'state/drift-version',
   severity: 'warning',
-  title: { en: 'The stores run a newer version than the file says', 'zh-cn': '运行中的版本高于文件中的版本' },
-  why: {
-    en: 'The checks depend on the version: a setting may be new, renamed or removed. If the file is old, \
-correct it. If it is a goal, it cannot be reached: PD refuses stores that are a minor version behind the \
-cluster, and TiDB does not support going back.',
-    'zh-cn':
-      '检查结果取决于版本：配置项可能是新增、改名或已移除的。如果文件过时，请更正。如果这是目标版本，则无法达到：PD 会拒绝次版本低于集群版本的 store，\
-TiDB 也不支持降级。',
-  },
+  title: tr('The stores run a newer version than the file says'),
+  why: tr(
+    'The checks depend on the version: a setting may be new, renamed or removed. If the file is old, correct it. If it is a goal, it cannot be reached: PD refuses stores that are a minor version behind the cluster, and TiDB does not support going back.',
+  ),
   sources: [...stateSources, 'tikv/pd: server/cluster/cluster.go, checkStoreVersion'],
   liveCheck: 'pd-ctl config show cluster-version',
   example: {
@@ -38,24 +34,19 @@ TiDB 也不支持降级。',
     const found = `v${newer.version?.replace(/^v/, '')}`;
     yield {
       at: said.at ?? sectionKey(cluster, 'tikv'),
-      template: {
-        en: 'The stores run {found}, and this says {version}. If the file is old, correct it; PD lets no store go back.',
-        'zh-cn': '各 store 运行的是 {found}，而此处为 {version}。如果文件过时请更正；PD 不允许 store 降级。',
-      },
+      template: tr(
+        'The stores run {found}, and this says {version}. If the file is old, correct it; PD lets no store go back.',
+      ),
       args: { found, version: said.value },
       fixes: said.at === undefined ? [] : [changed(said.at, said.value, found)],
-      related: [
-        related(newer.at, { en: 'Store {id} of PD.', 'zh-cn': 'PD 的 store {id}。' }, { id: newer.id }),
-      ],
+      related: [related(newer.at, tr('Store {id} of PD.'), { id: newer.id })],
     };
   },
 };
 
 /** The version may stand within a comment, behind `version=`. */
 function changed(at: Place, old: string, version: string): Fix {
-  return choiceFix({ en: 'Change it to {version}', 'zh-cn': '改为 {version}' }, { version }, [
-    replaceWord(at, old, version),
-  ]);
+  return choiceFix(tr('Change it to {version}'), { version }, [replaceWord(at, old, version)]);
 }
 
 /** By a minor version: a patch of the same line may be a slip. */

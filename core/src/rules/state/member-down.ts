@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { memberOf } from '../../input/formats/pd/match';
 import type { Rule } from '../rule';
 import { stateSources, topologyOf } from './example';
@@ -12,12 +13,10 @@ const dump = `[\n${health.join(',\n')}\n]\n`;
 export const memberDown: Rule = {
   code: 'state/member-down',
   severity: 'warning',
-  title: { en: 'A PD member is down', 'zh-cn': 'PD 成员已宕机' },
-  why: {
-    en: 'A member that is down still counts for the majority. With one of three down, the next failure or restart of a \
-member stops the cluster.',
-    'zh-cn': '宕机的成员仍计入成员总数。三个成员中已有一个宕机时，再有成员故障或重启，集群就会停止服务。',
-  },
+  title: tr('A PD member is down'),
+  why: tr(
+    'A member that is down still counts for the majority. With one of three down, the next failure or restart of a member stops the cluster.',
+  ),
   sources: stateSources,
   liveCheck: 'pd-ctl health',
   example: {
@@ -34,10 +33,7 @@ member stops the cluster.',
       const instance = cluster.instances.find((one) => memberOf(cluster, one) === member);
       yield {
         at: member.at,
-        template: {
-          en: 'PD member {id} is down. Start or replace it before you restart another member.',
-          'zh-cn': 'PD 成员 {id} 已宕机。请先启动或替换它，再重启其他成员。',
-        },
+        template: tr('PD member {id} is down. Start or replace it before you restart another member.'),
         args: { id: instance?.id ?? member.address },
       };
     }

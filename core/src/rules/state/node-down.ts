@@ -1,5 +1,5 @@
 import { roleName } from '../../base/facts/roles';
-import type { Template } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { isDownState, isWorse } from '../../input/cluster/shown';
 import { memberOf } from '../../input/formats/pd/match';
 import { related } from '../messages';
@@ -8,25 +8,19 @@ import { topologyOf } from './example';
 import { outageIn } from './offline-now';
 
 const messages = {
-  down: {
-    en: '{program} {id} is shown as {word}, and every answer counts it as down. Bring it back before you stop another node.',
-    'zh-cn': '{program} {id} 的状态为 {word}，所有分析均按其已宕机计算。请先恢复该节点，再停止其他节点。',
-  },
-  source: { en: 'The state comes from here.', 'zh-cn': '状态来自此处。' },
-} satisfies Record<string, Template>;
+  down: tr(
+    '{program} {id} is shown as {word}, and every answer counts it as down. Bring it back before you stop another node.',
+  ),
+  source: tr('The state comes from here.'),
+};
 
 export const nodeDown: Rule = {
   code: 'state/node-down',
   severity: 'warning',
-  title: { en: 'A node is shown as down', 'zh-cn': '节点显示为宕机' },
-  why: {
-    en: '`tiup cluster display`, `pd-ctl health` or the list of Pods shows that this node does not serve. One more failure then hits a \
-cluster that has lost a copy, a PD member or a server already. An import keeps the state in a comment, \
-`# regionwise: state=Down`. Delete the comment when the node is up again.',
-    'zh-cn':
-      '`tiup cluster display`、`pd-ctl health` 或 Pod 列表显示该节点未提供服务。此时集群已少一个副本、PD 成员或 server，再发生故障时影响更大。\
-导入时该状态记录在注释 `# regionwise: state=Down` 中，节点恢复后请删除此注释。',
-  },
+  title: tr('A node is shown as down'),
+  why: tr(
+    '`tiup cluster display`, `pd-ctl health` or the list of Pods shows that this node does not serve. One more failure then hits a cluster that has lost a copy, a PD member or a server already. An import keeps the state in a comment, `# regionwise: state=Down`. Delete the comment when the node is up again.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tiup-component-cluster-display'],
   liveCheck: 'tiup cluster display <name>',
   example: {

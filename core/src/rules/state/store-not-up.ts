@@ -1,5 +1,5 @@
 import type { Severity } from '../../base/findings/finding';
-import type { Template } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import { shownStateOf } from '../../input/cluster/as-running';
 import { isTiKV } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
@@ -14,18 +14,10 @@ const gone = [...threeStores, { id: 4, address: '10.0.4.1:20160', zone: 'z4', st
 export const storeNotUp: Rule = {
   code: 'state/store-not-up',
   severity: 'warning',
-  title: { en: 'A store that is not up', 'zh-cn': '未处于 Up 状态的 store' },
-  why: {
-    en: 'A store that is Disconnected or Down has already failed: one more failure hits Regions that have \
-lost a copy. A store that is Offline moves its Regions away and becomes Tombstone when it has none. It \
-stays Offline forever if the other stores have no room or too few are left. A Tombstone is no longer part \
-of the cluster.\n\nOffline and Tombstone are information: they are intended. If fewer stores are up than \
-copies are needed, Offline is a warning.',
-    'zh-cn':
-      'Disconnected 或 Down 的 store 已经故障：再发生一次故障时，部分 Region 已缺少一个副本。Offline 的 store 正在迁出\
- Region，迁完后变为 Tombstone；若其余 store 空间不足或数量过少，会一直停在 Offline。Tombstone 不再属于集群。\
-\n\nOffline 与 Tombstone 为信息级别，因为通常是有意为之；若正常的 store 少于副本数，则 Offline 为警告。',
-  },
+  title: tr('A store that is not up'),
+  why: tr(
+    'A store that is Disconnected or Down has already failed: one more failure hits Regions that have lost a copy. A store that is Offline moves its Regions away and becomes Tombstone when it has none. It stays Offline forever if the other stores have no room or too few are left. A Tombstone is no longer part of the cluster.\n\nOffline and Tombstone are information: they are intended. If fewer stores are up than copies are needed, Offline is a warning.',
+  ),
   sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/tidb-scheduling'],
   liveCheck: 'pd-ctl store',
   example: {
@@ -66,7 +58,7 @@ copies are needed, Offline is a warning.',
   },
 };
 
-const inDump: Template = { en: 'Store {id}: {state}.', 'zh-cn': 'store {id}：{state}。' };
+const inDump = tr('Store {id}: {state}.');
 
 interface StateMessage {
   readonly severity: Severity;
@@ -76,50 +68,38 @@ interface StateMessage {
 /** PD takes no copy off it before another store has one. */
 const stuck: StateMessage = {
   severity: 'warning',
-  template: {
-    en: '{id} is Offline and stays so: {up} other stores are up, and {copies} copies are needed. Add a \
-store, or cancel the removal.',
-    'zh-cn':
-      '{id} 处于 Offline 且无法完成下线：其他正常 store 为 {up} 个，而需要 {copies} 个副本。请增加 store，或取消下线。',
-  },
+  template: tr(
+    '{id} is Offline and stays so: {up} other stores are up, and {copies} copies are needed. Add a store, or cancel the removal.',
+  ),
 };
 
 const inOutage: StateMessage = {
   severity: 'warning',
-  template: {
-    en: '{id} does not answer, and its state is {state}. PD cannot rebuild its copies in Regions without a quorum.',
-    'zh-cn': '{id} 处于 {state} 且没有响应。对于失去多数派的 Region，PD 无法重建其上的副本。',
-  },
+  template: tr(
+    '{id} does not answer, and its state is {state}. PD cannot rebuild its copies in Regions without a quorum.',
+  ),
 };
 
 const messages: Readonly<Record<RunningStoreState, StateMessage | undefined>> = {
   Up: undefined,
   Disconnected: {
     severity: 'warning',
-    template: {
-      en: '{id} is Disconnected: PD has not heard of it for 20 s. Its copies count as failed.',
-      'zh-cn': '{id} 处于 Disconnected：PD 已超过 20 秒未收到心跳。其副本视为不可用。',
-    },
+    template: tr('{id} is Disconnected: PD has not heard of it for 20 s. Its copies count as failed.'),
   },
   Down: {
     severity: 'warning',
-    template: {
-      en: '{id} is Down: PD rebuilds its copies elsewhere, as far as there is room. Its copies count as failed.',
-      'zh-cn': '{id} 处于 Down：只要有空间，PD 会在其他 store 上重建其副本。其副本视为不可用。',
-    },
+    template: tr(
+      '{id} is Down: PD rebuilds its copies elsewhere, as far as there is room. Its copies count as failed.',
+    ),
   },
   Offline: {
     severity: 'information',
-    template: {
-      en: '{id} is Offline: it gives its Regions to the other stores and then leaves.',
-      'zh-cn': '{id} 处于 Offline：正在向其他 store 迁出 Region，完成后离开集群。',
-    },
+    template: tr('{id} is Offline: it gives its Regions to the other stores and then leaves.'),
   },
   Tombstone: {
     severity: 'information',
-    template: {
-      en: '{id} is Tombstone: it has left the cluster. Remove it from the file (`tiup cluster prune`).',
-      'zh-cn': '{id} 处于 Tombstone：已离开集群。请将其从文件中移除（`tiup cluster prune`）。',
-    },
+    template: tr(
+      '{id} is Tombstone: it has left the cluster. Remove it from the file (`tiup cluster prune`).',
+    ),
   },
 };

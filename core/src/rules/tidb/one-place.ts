@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
@@ -21,15 +22,10 @@ ${second}tikv_servers:
 export const onePlace: Rule = {
   code: 'tidb/one-place',
   severity: 'error',
-  title: { en: 'All TiDB servers in one place', 'zh-cn': '所有 TiDB 位于同一处' },
-  why: {
-    en: 'TiDB servers hold no data, but clients need one. When the machine or the zone with all of them \
-fails, the cluster keeps its data and serves nobody until another TiDB is started.\n\nIt is an error if the \
-plan’s `objectives.survive` asks for more, otherwise information.',
-    'zh-cn':
-      'TiDB 不保存数据，但客户端必须连接它。所有 TiDB 所在的机器或可用区故障时，数据仍在，但在启动新的 \
-TiDB 之前无法提供服务。\n\n如果规划的 `objectives.survive` 要求容忍这样的故障，则为错误，否则仅作提示。',
-  },
+  title: tr('All TiDB servers in one place'),
+  why: tr(
+    'TiDB servers hold no data, but clients need one. When the machine or the zone with all of them fails, the cluster keeps its data and serves nobody until another TiDB is started.\n\nIt is an error if the plan’s `objectives.survive` asks for more, otherwise information.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment'],
   example: {
     bad: topology('  - host: 10.0.1.1\n    port: 4001\n    status_port: 10081\n'),
@@ -47,26 +43,16 @@ TiDB 之前无法提供服务。\n\n如果规划的 `objectives.survive` 要求�
 };
 
 const messages = {
-  single: {
-    en: 'The only TiDB: when {machine} fails, the cluster keeps its data but serves nobody. Add one on \
-another machine.',
-    'zh-cn': '这是唯一的 TiDB：{machine} 故障后数据仍在，但无法提供服务。请在另一台机器上增加一个。',
-  },
-  machine: {
-    en: 'All {count} TiDB are on {machine}. When it fails, the cluster keeps its data but serves nobody. \
-Put one on another machine.',
-    'zh-cn':
-      '全部 {count} 个 TiDB 都在 {machine} 上：该机器故障后数据仍在，但无法提供服务。请将其中一个放到另一台\
-机器。',
-  },
-  zone: {
-    en: 'All {count} TiDB are in {level} {value}. When it fails, the cluster keeps its data but serves \
-nobody. Put one in another {level}.',
-    'zh-cn':
-      '全部 {count} 个 TiDB 都在 {level} {value} 中：该处故障后数据仍在，但无法提供服务。请将其中一个放到另\
-一个 {level}。',
-  },
-  other: { en: '{server} is there too.', 'zh-cn': '{server} 也在该处。' },
+  single: tr(
+    'The only TiDB: when {machine} fails, the cluster keeps its data but serves nobody. Add one on another machine.',
+  ),
+  machine: tr(
+    'All {count} TiDB are on {machine}. When it fails, the cluster keeps its data but serves nobody. Put one on another machine.',
+  ),
+  zone: tr(
+    'All {count} TiDB are in {level} {value}. When it fails, the cluster keeps its data but serves nobody. Put one in another {level}.',
+  ),
+  other: tr('{server} is there too.'),
 };
 
 /** Whether `objectives.survive` covers the failure that the finding is about. */

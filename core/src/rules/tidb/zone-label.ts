@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { byZone, exampleTopology, grid, serverAt, withConfig } from '../example';
@@ -18,19 +19,10 @@ const topology = (second: string) =>
 export const zoneLabel: Rule = {
   code: 'tidb/zone-label',
   severity: 'warning',
-  title: { en: 'A TiDB that does not know its zone', 'zh-cn': 'TiDB 没有 zone 标签' },
-  why: {
-    en: 'With `tidb_replica_read = closest-replicas` a TiDB reads from the store with the same value of \
-the label `zone`, which must have exactly this name. A TiDB without it reads from leaders in any zone, \
-which is slower and costs traffic between zones. It is information if other TiDB have the label, or if they \
-have it without effect because PD’s location-labels lack `zone`. It is a warning if the plan’s \
-`workload.replicaRead` asks for the closest replicas.',
-    'zh-cn':
-      '设置 `tidb_replica_read = closest-replicas` 后，TiDB 会从 `zone` 标签（必须是这个名称）相同的 TiKV \
-读取。没有该标签的 TiDB 只从 leader 读取，可能跨可用区，延迟更高且产生流量费用。当其他 TiDB 设置了该标签，\
-或者设置了但 PD 的 location-labels 中没有 `zone` 而不起作用时报告；\
-仅作提示；如果规划的 `workload.replicaRead` 要求就近读取，则为警告。',
-  },
+  title: tr('A TiDB that does not know its zone'),
+  why: tr(
+    'With `tidb_replica_read = closest-replicas` a TiDB reads from the store with the same value of the label `zone`, which must have exactly this name. A TiDB without it reads from leaders in any zone, which is slower and costs traffic between zones. It is information if other TiDB have the label, or if they have it without effect because PD’s location-labels lack `zone`. It is a warning if the plan’s `workload.replicaRead` asks for the closest replicas.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   liveCheck: "mysql -e \"SHOW CONFIG WHERE type = 'tidb' AND name LIKE 'labels%'\"",
   example: { bad: topology(''), good: topology('labels: { zone: z2 }') },
@@ -79,31 +71,21 @@ function spansZones({ tikv }: RuleContext): boolean {
 }
 
 const messages = {
-  missing: {
-    en: '{server} has no label zone, but other TiDB have one: with closest-replicas it still reads from \
-leaders in any zone. Set `labels.zone`.',
-    'zh-cn':
-      '{server} 没有 zone 标签，而其他 TiDB 有：使用 closest-replicas 时它仍会从任意可用区的 leader 读取。\
-请设置 `labels.zone`。',
-  },
-  planned: {
-    en: 'The plan reads from {read}, but {server} has no label zone: it reads from leaders in any zone. Set \
-`labels.zone`.',
-    'zh-cn':
-      '规划使用 {read} 读取，但 {server} 没有 zone 标签：它会从任意可用区的 leader 读取。请设置 `labels.zone`。',
-  },
-  noLevel: {
-    en: 'The plan reads from the closest replicas, but location-labels have no zone, the one key by which TiDB finds \
-them: it does nothing.',
-    'zh-cn': '规划使用就近读取，但 location-labels 中没有 zone，而 TiDB 只按该标签判断远近：不会起作用。',
-  },
-  inVain: {
-    en: 'TiDB has the label zone, but PD’s location-labels have no zone: closest-replicas does nothing.',
-    'zh-cn': 'TiDB 设置了 zone 标签，但 PD 的 location-labels 中没有 zone：closest-replicas 不起作用。',
-  },
-  levels: { en: 'The location labels.', 'zh-cn': 'location-labels 在此设置。' },
-  plan: { en: 'The plan.', 'zh-cn': '规划在此设置。' },
-  other: { en: 'Another TiDB has it.', 'zh-cn': '另一个 TiDB 设置了该标签。' },
+  missing: tr(
+    '{server} has no label zone, but other TiDB have one: with closest-replicas it still reads from leaders in any zone. Set `labels.zone`.',
+  ),
+  planned: tr(
+    'The plan reads from {read}, but {server} has no label zone: it reads from leaders in any zone. Set `labels.zone`.',
+  ),
+  noLevel: tr(
+    'The plan reads from the closest replicas, but location-labels have no zone, the one key by which TiDB finds them: it does nothing.',
+  ),
+  inVain: tr(
+    'TiDB has the label zone, but PD’s location-labels have no zone: closest-replicas does nothing.',
+  ),
+  levels: tr('The location labels.'),
+  plan: tr('The plan.'),
+  other: tr('Another TiDB has it.'),
 };
 
 function unlabelled(server: Instance, example: Label | undefined, intent: Cluster['replicaRead']): Violation {

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -15,16 +16,10 @@ const topology = (host: string) => exampleTopology({ tiflash: [host, '10.0.4.2']
 export const besideTiKV: Rule = {
   code: 'tiflash/beside-tikv',
   severity: 'information',
-  title: { en: 'TiFlash on a machine of TiKV', 'zh-cn': 'TiFlash 与 TiKV 部署在同一台机器' },
-  why: {
-    en: 'TiFlash uses all cores and most of the memory for a large query. A TiKV on the same machine then \
-answers late, and delays everybody who waits for its leaders. If both must share a machine, each needs its \
-own disk and a limit on memory and CPU (`resource_control`).\n\nWhere both keep their data below one \
-directory of the root, they share a disk by all appearances.',
-    'zh-cn':
-      'TiFlash 执行大查询时会占用全部 CPU 和大部分内存；同机的 TiKV 响应变慢，等待其 leader 的请求都会受影响。必须同机部署时，应\
-各用单独的磁盘，并限制内存与 CPU（`resource_control`）。\n\n两者的数据位于同一个一级目录下时，很可能共用磁盘。',
-  },
+  title: tr('TiFlash on a machine of TiKV'),
+  why: tr(
+    'TiFlash uses all cores and most of the memory for a large query. A TiKV on the same machine then answers late, and delays everybody who waits for its leaders. If both must share a machine, each needs its own disk and a limit on memory and CPU (`resource_control`).\n\nWhere both keep their data below one directory of the root, they share a disk by all appearances.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
   example: { bad: topology('10.0.3.1'), good: topology('10.0.4.1') },
   check: function* (cluster, { byHost, ofRole }) {
@@ -42,7 +37,7 @@ directory of the root, they share a disk by all appearances.',
       at: tiflash.head,
       template: disk === undefined ? messages.machine : messages.disk,
       args: { tiflash: tiflash.id, tikv: tikv.id, count: shared.length, disk: disk ?? '' },
-      related: [related(tikv.head, { en: 'The TiKV.', 'zh-cn': '该 TiKV。' })],
+      related: [related(tikv.head, tr('The TiKV.'))],
     };
   },
 };
@@ -60,18 +55,10 @@ function commonDisk(one: Instance, other: Instance): string | undefined {
 }
 
 const messages = {
-  machine: {
-    en: '{tiflash} and {tikv} are on one machine (pairs like this: {count}): large queries of TiFlash slow \
-TiKV down. Give TiFlash its own machines, or limits.',
-    'zh-cn':
-      '{tiflash} 与 {tikv} 在同一台机器上（同类共 {count} 对）：TiFlash 的大查询会拖慢 TiKV。请为 TiFlash 使用单独的机器，或设置资源限制。',
-  },
-  disk: {
-    en: '{tiflash} and {tikv} are on one machine and keep their data on {disk} (pairs like this: {count}): \
-large queries slow TiKV down, and both fill one disk. Give TiFlash its own machines, or at least its own \
-disks.',
-    'zh-cn':
-      '{tiflash} 与 {tikv} 在同一台机器上，数据都在 {disk} 下（同类共 {count} 对）：大查询会拖慢 TiKV，且两者写入同一块磁盘。请为 \
-TiFlash 使用单独的机器，至少使用单独的磁盘。',
-  },
+  machine: tr(
+    '{tiflash} and {tikv} are on one machine (pairs like this: {count}): large queries of TiFlash slow TiKV down. Give TiFlash its own machines, or limits.',
+  ),
+  disk: tr(
+    '{tiflash} and {tikv} are on one machine and keep their data on {disk} (pairs like this: {count}): large queries slow TiKV down, and both fill one disk. Give TiFlash its own machines, or at least its own disks.',
+  ),
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
@@ -12,18 +13,10 @@ const keys = ['storage.main.dir', 'storage.latest.dir', 'storage.raft.dir'] as c
 export const dirsVsClaims: Rule = {
   code: 'tiflash/dirs-vs-claims',
   severity: 'warning',
-  title: {
-    en: 'A TiFlash directory without a volume',
-    'zh-cn': 'TiFlash 目录没有对应的存储卷',
-  },
-  why: {
-    en: 'TiDB Operator mounts the first of `storageClaims` at `/data0`, the second at `/data1`, and so on. \
-A directory anywhere else is in the container’s own file system: its data is lost at the next restart of \
-the Pod. A claim without a directory stays empty.',
-    'zh-cn':
-      'TiDB Operator 将 `storageClaims` 的第一项挂载到 `/data0`，第二项挂载到 `/data1`，依此类推。其他目录\
-位于容器自身的文件系统，TiFlash 写入的数据在 Pod 重启后丢失。没有目录位于其上的 storageClaims 一直为空。',
-  },
+  title: tr('A TiFlash directory without a volume'),
+  why: tr(
+    'TiDB Operator mounts the first of `storageClaims` at `/data0`, the second at `/data1`, and so on. A directory anywhere else is in the container’s own file system: its data is lost at the next restart of the Pod. A claim without a directory stays empty.',
+  ),
   sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/deploy-tiflash'],
   liveCheck: 'kubectl get pod -l app.kubernetes.io/component=tiflash -o yaml',
   example: {
@@ -46,16 +39,11 @@ the Pod. A claim without a directory stays empty.',
         if (mounts.some((mount) => dir.text === mount || dir.text.startsWith(`${mount}/`))) continue;
         yield {
           at: dir,
-          template: {
-            en: '{key} has {dir}, but {count} storageClaims are mounted at {mounts}: data outside of them \
-is lost at the next restart of the Pod. Append a claim, or remove the directory.',
-            'zh-cn':
-              '{key} 包含 {dir}，但 {count} 个 storageClaims 挂载在 {mounts}：写入该目录的数据在 Pod 重启后\
-丢失。请在末尾追加 storageClaims，或删除该目录。',
-          },
+          template: tr(
+            '{key} has {dir}, but {count} storageClaims are mounted at {mounts}: data outside of them is lost at the next restart of the Pod. Append a claim, or remove the directory.',
+          ),
           args: { key, dir: dir.text, count, mounts: mounts.join(', ') },
-          related:
-            claims === undefined ? [] : [related(claims.key, { en: 'The volumes.', 'zh-cn': '存储卷。' })],
+          related: claims === undefined ? [] : [related(claims.key, tr('The volumes.'))],
           topic: 'tiflash/dirs-vs-claims',
         };
       }
@@ -73,14 +61,11 @@ function* unusedClaims(config: MapNode | undefined, claims: readonly Item[]): It
     if (texts.some((text) => text === mount || text.startsWith(`${mount}/`))) continue;
     yield {
       at: head,
-      template: {
-        en: 'No directory in the configuration is on {mount}, where this claim is mounted: the volume \
-stays empty. Add {mount}/db to storage.main.dir, or remove the claim before the first start.',
-        'zh-cn':
-          '配置中没有任何目录位于此 storageClaims 的挂载点 {mount}：该卷一直为空。请将 {mount}/db 加入 storage.main.dir，或在首次启动前删除该项。',
-      },
+      template: tr(
+        'No directory in the configuration is on {mount}, where this claim is mounted: the volume stays empty. Add {mount}/db to storage.main.dir, or remove the claim before the first start.',
+      ),
       args: { mount },
-      related: [related(main, { en: 'The directories.', 'zh-cn': '目录。' })],
+      related: [related(main, tr('The directories.'))],
       topic: 'tiflash/dirs-vs-claims',
     };
   }

@@ -1,4 +1,5 @@
 import { sum } from '../../base/collections/sum';
+import { tr } from '../../base/messages/message';
 import type { Table } from '../../input/formats/plan/plan';
 import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
@@ -15,18 +16,10 @@ const plan = (partitions: number) => `workload:
 export const manyTables: Rule = {
   code: 'tiflash/many-tables',
   severity: 'information',
-  title: {
-    en: 'TiFlash replicas of more than a thousand tables',
-    'zh-cn': '超过一千张表设置了 TiFlash 副本',
-  },
-  why: {
-    en: 'For each table with a TiFlash replica, and for each of its partitions, TiDB gives PD a placement rule. PD goes through the rules again \
-and again: with more than a thousand its scheduling falls behind for the whole cluster. Replicate the tables that are analysed, with \
-fewer partitions.',
-    'zh-cn':
-      '对每张设置了 TiFlash 副本的表及其每个分区，TiDB 都会在 PD 中创建一条放置规则。PD 需要反复检查这些规则：超过一千条时，整个集群的调度都会变慢。请只为\
-需要分析的表设置副本，并减少分区。',
-  },
+  title: tr('TiFlash replicas of more than a thousand tables'),
+  why: tr(
+    'For each table with a TiFlash replica, and for each of its partitions, TiDB gives PD a placement rule. PD goes through the rules again and again: with more than a thousand its scheduling falls behind for the whole cluster. Replicate the tables that are analysed, with fewer partitions.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/create-tiflash-replicas',
     'pingcap/tidb: pkg/domain/infosync, ConfigureTiFlashPDForPartitions',
@@ -46,12 +39,9 @@ fewer partitions.',
     if (at === undefined || count <= tablesMax || context.ofRole('tiflash').length === 0) return;
     yield {
       at,
-      template: {
-        en: 'The tables and partitions with TiFlash replicas make {count} placement rules, and beyond {max} PD’s scheduling slows down. \
-Replicate fewer of them.',
-        'zh-cn':
-          '设置了 TiFlash 副本的表与分区共产生 {count} 条放置规则，超过 {max} 条时 PD 调度变慢。请减少。',
-      },
+      template: tr(
+        'The tables and partitions with TiFlash replicas make {count} placement rules, and beyond {max} PD’s scheduling slows down. Replicate fewer of them.',
+      ),
       args: { count, max: tablesMax },
     };
   },

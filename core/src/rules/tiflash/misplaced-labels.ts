@@ -1,4 +1,5 @@
 import type { Fix } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { byZone, exampleTopology, grid, serverAt } from '../example';
@@ -18,15 +19,10 @@ export const misplacedLabels: Rule = {
   code: 'tiflash/misplaced-labels',
   severity: 'warning',
   onFragments: true,
-  title: { en: 'TiFlash labels under config', 'zh-cn': 'TiFlash 标签写在 config 下' },
-  why: {
-    en: 'TiFlash talks to PD through its learner proxy, whose settings are under `learner_config`. Labels \
-under `config` reach nobody: PD sees a TiFlash without a place, and `LOCATION LABELS` of TiFlash replicas \
-match nothing. Nothing refuses them.',
-    'zh-cn':
-      'TiFlash 通过 learner proxy 与 PD 通信，其配置位于 `learner_config`。写在 `config` 下的标签不会生效：\
-PD 不知道该 TiFlash 的位置，TiFlash 副本的 `LOCATION LABELS` 也找不到匹配。没有任何组件会拒绝这种写法。',
-  },
+  title: tr('TiFlash labels under config'),
+  why: tr(
+    'TiFlash talks to PD through its learner proxy, whose settings are under `learner_config`. Labels under `config` reach nobody: PD sees a TiFlash without a place, and `LOCATION LABELS` of TiFlash replicas match nothing. Nothing refuses them.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
     'https://docs.pingcap.com/tidb/stable/create-tiflash-replicas',
@@ -49,26 +45,20 @@ PD 不知道该 TiFlash 的位置，TiFlash 副本的 `LOCATION LABELS` 也找�
         template: shared ? messages.shared : messages.own,
         args: { store: instance.id },
         fixes: shared ? [] : moved(instance),
-        related: relatedAll(others, keyPlace, { en: 'Not read either.', 'zh-cn': '同样不会生效。' }),
+        related: relatedAll(others, keyPlace, tr('Not read either.')),
       };
     }
   },
 };
 
 const messages = {
-  move: { en: 'Move the labels to learner_config', 'zh-cn': '将标签移至 learner_config' },
-  own: {
-    en: '{store} does not read labels under `config`, so PD will not know where it is. Move them to \
-`learner_config`.',
-    'zh-cn': '{store} 不会读取 `config` 下的标签，PD 无法得知其位置。请移至 `learner_config`。',
-  },
-  shared: {
-    en: 'TiFlash does not read labels under `server_configs.tiflash`, so PD will not know where the stores \
-are. Move them to the `learner_config` of each instance.',
-    'zh-cn':
-      'TiFlash 不会读取 `server_configs.tiflash` 下的标签，PD 无法得知其位置。请移至各实例的 \
-`learner_config`。',
-  },
+  move: tr('Move the labels to learner_config'),
+  own: tr(
+    '{store} does not read labels under `config`, so PD will not know where it is. Move them to `learner_config`.',
+  ),
+  shared: tr(
+    'TiFlash does not read labels under `server_configs.tiflash`, so PD will not know where the stores are. Move them to the `learner_config` of each instance.',
+  ),
 };
 
 /** Where `config` holds nothing but the labels, its name is all that is wrong. */

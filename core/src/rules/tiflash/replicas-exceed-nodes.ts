@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { exampleTopology, upTo } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -8,14 +9,10 @@ const topology = (nodes: number) => exampleTopology({ tiflash: upTo(nodes).map((
 export const replicasExceedNodes: Rule = {
   code: 'tiflash/replicas-exceed-nodes',
   severity: 'error',
-  title: { en: 'More TiFlash replicas than TiFlash nodes', 'zh-cn': 'TiFlash 副本数多于 TiFlash 节点' },
-  why: {
-    en: 'A TiFlash node holds one copy of a Region. `ALTER TABLE … SET TIFLASH REPLICA` with more than there are nodes is \
-refused, or the table stays unavailable in TiFlash for good after nodes are taken away.',
-    'zh-cn':
-      '一个 TiFlash 节点只保存一个 Region 的一个副本。`ALTER TABLE … SET TIFLASH REPLICA` 超过节点数时会被拒绝；若之后缩容节点，表\
-会一直处于不可用状态，缩容也无法完成。',
-  },
+  title: tr('More TiFlash replicas than TiFlash nodes'),
+  why: tr(
+    'A TiFlash node holds one copy of a Region. `ALTER TABLE … SET TIFLASH REPLICA` with more than there are nodes is refused, or the table stays unavailable in TiFlash for good after nodes are taken away.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/create-tiflash-replicas',
     'https://docs.pingcap.com/tidb/stable/troubleshoot-tiflash',
@@ -34,12 +31,11 @@ refused, or the table stays unavailable in TiFlash for good after nodes are take
       if (tiflash?.at === undefined || tiflash.value <= nodes) continue;
       yield {
         at: nodes === 0 ? sectionKey(cluster, 'tikv') : sectionKey(cluster, 'tiflash'),
-        template: {
-          en: 'The plan has {wanted} TiFlash replicas of {table}, but there are {nodes} TiFlash nodes.',
-          'zh-cn': '规划文件中 {table} 有 {wanted} 个 TiFlash 副本，而 TiFlash 节点只有 {nodes} 个。',
-        },
+        template: tr(
+          'The plan has {wanted} TiFlash replicas of {table}, but there are {nodes} TiFlash nodes.',
+        ),
         args: { wanted: tiflash.value, table: name?.value ?? '–', nodes },
-        related: [related(tiflash.at, { en: 'The planned replicas.', 'zh-cn': '计划的副本数。' })],
+        related: [related(tiflash.at, tr('The planned replicas.'))],
       };
     }
   },

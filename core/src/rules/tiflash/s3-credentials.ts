@@ -1,3 +1,4 @@
+import { tr, trAs } from '../../base/messages/message';
 import { removePair } from '../../base/text/edit/edit';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
@@ -16,17 +17,10 @@ const bucket = '    storage.s3.bucket: analytics\n';
 export const s3Credentials: Rule = {
   code: 'tiflash/s3-credentials',
   severity: 'warning',
-  title: { en: 'S3 credentials in plain text', 'zh-cn': 'S3 密钥以明文保存' },
-  why: {
-    en: 'Anyone who reads the file, its backups or its history can read, change and delete the bucket. \
-TiFlash also takes the credentials from the environment variables `S3_ACCESS_KEY_ID` and \
-`S3_SECRET_ACCESS_KEY`, which override the file. On AWS it needs none if the machine has a role. Regionwise \
-never prints their values.',
-    'zh-cn':
-      '能读到该文件、其备份或历史记录的人都可以读取、修改和删除 bucket 中的数据。TiFlash 也可从环境变量 \
-`S3_ACCESS_KEY_ID` 和 `S3_SECRET_ACCESS_KEY` 读取密钥，且优先于文件；在 AWS 上使用机器的角色则完全不需要密\
-钥。Regionwise 不会输出密钥的值。',
-  },
+  title: tr('S3 credentials in plain text'),
+  why: tr(
+    'Anyone who reads the file, its backups or its history can read, change and delete the bucket. TiFlash also takes the credentials from the environment variables `S3_ACCESS_KEY_ID` and `S3_SECRET_ACCESS_KEY`, which override the file. On AWS it needs none if the machine has a role. Regionwise never prints their values.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
   example: {
     bad: withLine(
@@ -44,24 +38,18 @@ never prints their values.',
     const edits = removals(cluster, context, written);
     yield {
       at: first.key,
-      template: {
-        en: 'The file contains S3 credentials in plain text. Take them from the environment instead: \
-S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY override the file.',
-        'zh-cn':
-          'S3 密钥以明文写在文件中。请改用环境变量 S3_ACCESS_KEY_ID 和 S3_SECRET_ACCESS_KEY，它们优先于文件。',
-      },
-      related: relatedAll(others, ({ key }) => key, { en: 'Here too.', 'zh-cn': '此处同样是明文。' }),
+      template: tr(
+        'The file contains S3 credentials in plain text. Take them from the environment instead: S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY override the file.',
+      ),
+      related: relatedAll(others, ({ key }) => key, trAs('plain text', 'Here too.')),
       fixes:
         edits === undefined
           ? []
           : [
               choiceFix(
-                {
-                  en: 'Remove the credentials here; set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY where \
-TiFlash runs',
-                  'zh-cn':
-                    '从文件中删除密钥；在 TiFlash 运行环境中设置 S3_ACCESS_KEY_ID 和 S3_SECRET_ACCESS_KEY',
-                },
+                tr(
+                  'Remove the credentials here; set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY where TiFlash runs',
+                ),
                 {},
                 edits,
               ),

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
@@ -11,17 +12,10 @@ import { disaggregated } from './example';
 export const s3Differs: Rule = {
   code: 'tiflash/s3-differs',
   severity: 'error',
-  title: {
-    en: 'TiFlash nodes of one cluster with different places on S3',
-    'zh-cn': '同一集群的 TiFlash 使用不同的 S3 位置',
-  },
-  why: {
-    en: 'Write Nodes put the data where Compute Nodes look for it: endpoint, bucket and root must be the \
-same on every node. Otherwise queries find no data.',
-    'zh-cn':
-      'Write Node 写入数据的位置就是 Compute Node 读取的位置：所有节点的 endpoint、bucket 和 root 必须相同，\
-否则查询找不到数据。',
-  },
+  title: tr('TiFlash nodes of one cluster with different places on S3'),
+  why: tr(
+    'Write Nodes put the data where Compute Nodes look for it: endpoint, bucket and root must be the same on every node. Otherwise queries find no data.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
   example: {
     bad: disaggregated().replace(
@@ -61,15 +55,11 @@ same on every node. Otherwise queries find no data.',
 };
 
 const messages = {
-  differs: {
-    en: '{store} has {key} {value}, other nodes of the cluster have {usual}: Compute Nodes will not find \
-what Write Nodes put on S3. Use one value for all.',
-    'zh-cn':
-      '{store} 的 {key} 为 {value}，而集群中其他节点为 {usual}：Compute Node 将找不到 Write Node 写入 S3 的\
-数据。请统一。',
-  },
-  usual: { en: 'The value of the others.', 'zh-cn': '其他节点的值。' },
-  set: { en: 'Change it to {usual}', 'zh-cn': '改为 {usual}' },
+  differs: tr(
+    '{store} has {key} {value}, other nodes of the cluster have {usual}: Compute Nodes will not find what Write Nodes put on S3. Use one value for all.',
+  ),
+  usual: tr('The value of the others.'),
+  set: tr('Change it to {usual}'),
 };
 
 interface Value {

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asMap, asScalar } from '../../base/text/tree/walk';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type Found, findPath } from '../../input/formats/keys';
@@ -17,12 +18,10 @@ ${learner}`;
 export const s3Encryption: Rule = {
   code: 'tiflash/s3-encryption',
   severity: 'error',
-  title: { en: 'Encryption at rest with TiFlash on S3', 'zh-cn': '在 S3 上的 TiFlash 使用静态加密' },
-  why: {
-    en: 'The disaggregated architecture has no encryption at rest. Use the encryption of the bucket \
-instead.',
-    'zh-cn': '存算分离架构不支持静态加密。请使用 S3 bucket 自身的加密功能。',
-  },
+  title: tr('Encryption at rest with TiFlash on S3'),
+  why: tr(
+    'The disaggregated architecture has no encryption at rest. Use the encryption of the bucket instead.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
   example: {
     bad: disaggregated({
@@ -43,13 +42,11 @@ instead.',
       seen.add(found.pair);
       yield {
         at: method,
-        template: {
-          en: 'Encryption at rest ({method}) is not possible for TiFlash on S3. Remove it, and let the \
-bucket encrypt.',
-          'zh-cn': '基于 S3 的 TiFlash 不支持静态加密（{method}）。请移除，并使用 bucket 自身的加密。',
-        },
+        template: tr(
+          'Encryption at rest ({method}) is not possible for TiFlash on S3. Remove it, and let the bucket encrypt.',
+        ),
         args: { method: method.text },
-        related: [related(modeNode, { en: 'A disaggregated node.', 'zh-cn': '存算分离节点。' })],
+        related: [related(modeNode, tr('A disaggregated node.'))],
       };
     }
   },

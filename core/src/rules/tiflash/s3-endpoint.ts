@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import { choiceFix } from '../messages';
@@ -8,15 +9,10 @@ import { disaggregated, withLine } from './example';
 export const s3Endpoint: Rule = {
   code: 'tiflash/s3-endpoint',
   severity: 'error',
-  title: { en: 'The S3 endpoint is not a URL', 'zh-cn': 'S3 endpoint 不是 URL' },
-  why: {
-    en: '`storage.s3.endpoint` is the address of the service with its scheme, `http://` or `https://`; the \
-bucket and the root are settings of their own. `s3://bucket/root` is another notation, of backups. Where \
-only the scheme is missing it is a warning.',
-    'zh-cn':
-      '`storage.s3.endpoint` 是带协议（`http://` 或 `https://`）的服务地址，bucket 和 root 另行设置。\
-`s3://bucket/root` 是备份使用的写法。仅缺少协议时为警告。',
-  },
+  title: tr('The S3 endpoint is not a URL'),
+  why: tr(
+    '`storage.s3.endpoint` is the address of the service with its scheme, `http://` or `https://`; the bucket and the root are settings of their own. `s3://bucket/root` is another notation, of backups. Where only the scheme is missing it is a warning.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
   example: { bad: withLine('https://s3.eu', 's3://s3.eu'), good: disaggregated() },
   check: function* (cluster, context) {
@@ -41,21 +37,17 @@ only the scheme is missing it is a warning.',
 };
 
 const messages = {
-  noScheme: {
-    en: 'The S3 endpoint {endpoint} has no scheme. Write https://{endpoint}, or http:// within a private \
-network.',
-    'zh-cn': 'S3 endpoint {endpoint} 缺少协议。请写成 https://{endpoint}，内网可用 http://。',
-  },
-  noUrl: {
-    en: 'The S3 endpoint {endpoint} is not the address of a service: write http://ADDRESS or \
-https://ADDRESS, without bucket and path.',
-    'zh-cn': 'S3 endpoint {endpoint} 不是服务地址：请写成 http://地址 或 https://地址，不含 bucket 和路径。',
-  },
+  noScheme: tr(
+    'The S3 endpoint {endpoint} has no scheme. Write https://{endpoint}, or http:// within a private network.',
+  ),
+  noUrl: tr(
+    'The S3 endpoint {endpoint} is not the address of a service: write http://ADDRESS or https://ADDRESS, without bucket and path.',
+  ),
 };
 
 /** Inside the quotes, where there are any. */
 function withScheme(scalar: ScalarNode, scheme: string): Fix {
   const from = scalar.from + (scalar.style === 'plain' ? 0 : 1);
   const edit = { at: { block: scalar.block, from, to: from }, newText: `${scheme}://` };
-  return choiceFix({ en: 'Put {scheme}:// before it', 'zh-cn': '加上 {scheme}://' }, { scheme }, [edit]);
+  return choiceFix(tr('Put {scheme}:// before it'), { scheme }, [edit]);
 }

@@ -1,4 +1,5 @@
 import { append } from '../../base/collections/maps';
+import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { listed, relatedAll } from '../messages';
 import type { Rule } from '../rule';
@@ -11,14 +12,10 @@ const needed = ['storage.s3.endpoint', 'storage.s3.bucket', 'storage.s3.root', '
 export const s3Keys: Rule = {
   code: 'tiflash/s3-keys',
   severity: 'error',
-  title: { en: 'A disaggregated TiFlash lacks settings', 'zh-cn': '存算分离的 TiFlash 缺少配置' },
-  why: {
-    en: 'Write and Compute Nodes need `storage.s3.endpoint`, `storage.s3.bucket`, `storage.s3.root` and \
-`storage.main.dir`: TiFlash does not start without them.',
-    'zh-cn':
-      'Write Node 和 Compute Node 需要 `storage.s3.endpoint`、`storage.s3.bucket`、`storage.s3.root` 和 \
-`storage.main.dir`，缺少时 TiFlash 无法启动。',
-  },
+  title: tr('A disaggregated TiFlash lacks settings'),
+  why: tr(
+    'Write and Compute Nodes need `storage.s3.endpoint`, `storage.s3.bucket`, `storage.s3.root` and `storage.main.dir`: TiFlash does not start without them.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3',
     'pingcap/tiflash: dbms/src/Server/StorageConfigParser.cpp',
@@ -33,15 +30,12 @@ export const s3Keys: Rule = {
       if (first?.modeNode === undefined) continue;
       yield {
         at: first.modeNode,
-        template: {
-          en: 'No {missing} for {stores}: a disaggregated TiFlash does not start without.',
-          'zh-cn': '{stores} 缺少 {missing}，存算分离的 TiFlash 无法启动。',
-        },
+        template: tr('No {missing} for {stores}: a disaggregated TiFlash does not start without.'),
         args: { stores: listed(nodes.map(({ instance }) => instance.id)), missing },
         related: relatedAll(
           others,
           ({ instance }) => instance.head,
-          { en: '{store} too.', 'zh-cn': '{store} 同样缺少。' },
+          tr('{store} too.'),
           ({ instance }) => ({ store: instance.id }),
         ),
       };

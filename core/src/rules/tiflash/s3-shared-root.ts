@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -19,15 +20,10 @@ const cluster = (name: string, root: string) =>
 export const s3SharedRoot: Rule = {
   code: 'tiflash/s3-shared-root',
   severity: 'error',
-  title: { en: 'Two clusters in one place on S3', 'zh-cn': '两个集群使用 S3 上的同一位置' },
-  why: {
-    en: 'Each cluster needs its own bucket or root. TiFlash cleans up its root: it treats files that \
-another cluster put there as garbage. A root inside the other’s root has the same problem.\n\nFiles that \
-share a machine are treated as two versions of one cluster and are not compared.',
-    'zh-cn':
-      '每个集群需要独立的 bucket 或 root。TiFlash 会清理其 root：由其他集群写入、它不认识的文件会被当作垃圾。\
-root 位于另一个集群的 root 之内也不行。\n\n使用同一台机器的文件被视为同一集群的两个版本，不作比较。',
-  },
+  title: tr('Two clusters in one place on S3'),
+  why: tr(
+    'Each cluster needs its own bucket or root. TiFlash cleans up its root: it treats files that another cluster put there as garbage. A root inside the other’s root has the same problem.\n\nFiles that share a machine are treated as two versions of one cluster and are not compared.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
   example: {
     bad: `${cluster('shop', '/data')}---\n${cluster('bank', '/data')}`,
@@ -43,15 +39,11 @@ root 位于另一个集群的 root 之内也不行。\n\n使用同一台机器�
       if (!mine.root.startsWith(theirs.root) && !theirs.root.startsWith(mine.root)) continue;
       yield {
         at: mine.at,
-        template: {
-          en: 'Cluster {other} ({path}) uses the same place on S3 (bucket {bucket}): each treats the files \
-of the other as garbage. Give every cluster its own root.',
-          'zh-cn':
-            '集群 {other}（{path}）使用 S3 上的同一位置（bucket {bucket}）：彼此会把对方的文件当作垃圾清理。\
-请为每个集群设置独立的 root。',
-        },
+        template: tr(
+          'Cluster {other} ({path}) uses the same place on S3 (bucket {bucket}): each treats the files of the other as garbage. Give every cluster its own root.',
+        ),
         args: { other: other.name, path: other.path, bucket: mine.bucket },
-        related: [related(theirs.at, { en: 'The other cluster.', 'zh-cn': '另一个集群。' })],
+        related: [related(theirs.at, tr('The other cluster.'))],
       };
     }
   },

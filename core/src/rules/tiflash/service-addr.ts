@@ -1,4 +1,5 @@
 import { atLeast } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import type { Pair } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import { findAll } from '../../input/formats/keys';
@@ -12,18 +13,10 @@ const address = 'service_addr = "orders-tiflash-POD_NUM.orders-tiflash-peer.shop
 export const serviceAddr: Rule = {
   code: 'tiflash/service-addr',
   severity: 'error',
-  title: {
-    en: 'flash.service_addr of a version that does not fit',
-    'zh-cn': 'flash.service_addr 与版本不符',
-  },
-  why: {
-    en: 'On Kubernetes TiDB Operator sets the address that TiFlash listens on, and a value of your own \
-wins over it. Up to v4.0.4 it had to be set to the name of the Pod (an error where it is missing); since \
-v4.0.5 it must not be, and has to go when you upgrade (a warning).',
-    'zh-cn':
-      '在 Kubernetes 上，TiDB Operator 会设置 TiFlash 的监听地址，而自行设置的值优先。v4.0.4 及以前必须设置\
-为 Pod 的域名（缺少时为错误）；v4.0.5 起不应设置，升级时需要删除（警告）。',
-  },
+  title: tr('flash.service_addr of a version that does not fit'),
+  why: tr(
+    'On Kubernetes TiDB Operator sets the address that TiFlash listens on, and a value of your own wins over it. Up to v4.0.4 it had to be set to the name of the Pod (an error where it is missing); since v4.0.5 it must not be, and has to go when you upgrade (a warning).',
+  ),
   sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/deploy-tiflash'],
   example: {
     bad: withTiFlash(`[flash]\ncompact_log_min_rows = 40960\n${address}`),
@@ -48,7 +41,7 @@ v4.0.5 it must not be, and has to go when you upgrade (a warning).',
         severity: origin === 'default' ? 'information' : 'warning',
         template: messages.remove,
         args,
-        related: at === undefined ? [] : [related(at, { en: 'The version.', 'zh-cn': '版本。' })],
+        related: at === undefined ? [] : [related(at, tr('The version.'))],
         fixes: withoutLine(pair),
         topic,
       };
@@ -57,20 +50,12 @@ v4.0.5 it must not be, and has to go when you upgrade (a warning).',
 };
 
 const messages = {
-  needed: {
-    en: 'TiFlash {version} needs flash.service_addr = \
-"CLUSTER-tiflash-POD_NUM.CLUSTER-tiflash-peer.NAMESPACE.svc:3930".',
-    'zh-cn':
-      'TiFlash {version} 需要设置 flash.service_addr = "集群名-tiflash-POD_NUM.集群名-tiflash-peer.命名空间\
-.svc:3930"。',
-  },
-  remove: {
-    en: 'flash.service_addr must not be set since v4.0.5 ({version} here): it wins over the address that \
-TiDB Operator sets. Remove it.',
-    'zh-cn':
-      'v4.0.5 起（此处为 {version}）不应设置 flash.service_addr：它会覆盖 TiDB Operator 设置的监听地址。请\
-删除。',
-  },
+  needed: tr(
+    'TiFlash {version} needs flash.service_addr = "CLUSTER-tiflash-POD_NUM.CLUSTER-tiflash-peer.NAMESPACE.svc:3930".',
+  ),
+  remove: tr(
+    'flash.service_addr must not be set since v4.0.5 ({version} here): it wins over the address that TiDB Operator sets. Remove it.',
+  ),
 };
 
 /** Where the pair is a line by itself, as in a literal block. */
@@ -80,5 +65,5 @@ function withoutLine(pair: Pair): Fix[] {
   const end = block.text.indexOf('\n', to);
   if (end < 0 || block.text.slice(start, end).trim() !== block.text.slice(from, to)) return [];
   const edit = { at: { block, from: start, to: end + 1 }, newText: '' };
-  return [safeFix({ en: 'Remove flash.service_addr', 'zh-cn': '删除 flash.service_addr' }, {}, [edit])];
+  return [safeFix(tr('Remove flash.service_addr'), {}, [edit])];
 }

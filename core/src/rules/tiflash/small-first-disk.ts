@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import { isUnder } from '../../input/cluster/apply-plan';
@@ -17,15 +18,10 @@ const topology = (dirs: string) => exampleTopology({ tiflash: [serverAt('10.0.4.
 export const smallFirstDisk: Rule = {
   code: 'tiflash/small-first-disk',
   severity: 'information',
-  title: { en: 'TiFlash writes first to its smallest disk', 'zh-cn': 'TiFlash 首先写入最小的磁盘' },
-  why: {
-    en: 'TiFlash writes new data to the first of several directories, before it spreads it over the \
-others. It should be the fastest disk, with at least a tenth of the total space: when it is full, the node \
-accepts no more data, however empty the others are.',
-    'zh-cn':
-      'TiFlash 使用多个目录时，来自 TiKV 的数据首先写入第一个目录，然后再分布到其他目录。它应位于最快的磁盘，容量至少为总量的十分之一：写满后即使\
-其他磁盘为空，该节点也无法继续接收数据。',
-  },
+  title: tr('TiFlash writes first to its smallest disk'),
+  why: tr(
+    'TiFlash writes new data to the first of several directories, before it spreads it over the others. It should be the fastest disk, with at least a tenth of the total space: when it is full, the node accepts no more data, however empty the others are.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
   liveCheck: 'df -h',
   example: {
@@ -55,17 +51,11 @@ accepts no more data, however empty the others are.',
       if (disks.length < 2 || share >= shareMin) continue;
       yield {
         at: dirsPlace(instance),
-        template: {
-          en: 'The first directory of {id} is on {path}, with {share} % of what its disks hold: TiFlash takes in new data there, and stops when \
-it is full. Name a disk with 10 % or more first.',
-          'zh-cn':
-            '{id} 的第一个目录位于 {path}，只占其磁盘总容量的 {share}%：TiFlash 在此接收新数据，写满后即停止。请将容量不少于 10% 的磁盘放在第一个。',
-        },
+        template: tr(
+          'The first directory of {id} is on {path}, with {share} % of what its disks hold: TiFlash takes in new data there, and stops when it is full. Name a disk with 10 % or more first.',
+        ),
         args: { id: idOf(instance), path: first?.path?.value ?? '', share: Math.round(share * 1000) / 10 },
-        related:
-          first?.path?.at === undefined
-            ? []
-            : [related(first.path.at, { en: 'The disk.', 'zh-cn': '该磁盘。' })],
+        related: first?.path?.at === undefined ? [] : [related(first.path.at, tr('The disk.'))],
       };
     }
   },

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, asScalar } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
@@ -34,18 +35,10 @@ export const electionTimeout: Rule = {
   code: 'tikv/election-timeout',
   severity: 'warning',
   onFragments: true,
-  title: {
-    en: 'A store that waits minutes before it campaigns',
-    'zh-cn': '等待数分钟才参选的 TiKV',
-  },
-  why: {
-    en: 'A raised election timeout keeps leaders off a distant store. But when the near copies are lost or \
-lag behind, only the distant one can become leader, and the Region is unavailable for the whole timeout: \
-with 1000 ticks of a second, 17 minutes. 50 to 60 ticks have the same effect at a tenth of the cost.',
-    'zh-cn':
-      '提高选举超时可避免 leader 落在远端 TiKV 上。但当近端副本丢失或落后时，只有远端副本能成为 leader，\
-Region 在整个超时期间不可用：1000 个 tick（每个 1 秒）约 17 分钟。50 至 60 个 tick 就能达到同样的目的。',
-  },
+  title: tr('A store that waits minutes before it campaigns'),
+  why: tr(
+    'A raised election timeout keeps leaders off a distant store. But when the near copies are lost or lag behind, only the distant one can become leader, and the Region is unavailable for the whole timeout: with 1000 ticks of a second, 17 minutes. 50 to 60 ticks have the same effect at a tenth of the cost.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/three-data-centers-in-two-cities-deployment',
     'pingcap/tiup: embed/examples/cluster/multi-dc.yaml',
@@ -69,18 +62,11 @@ Region 在整个超时期间不可用：1000 个 tick（每个 1 秒）约 17 �
       if (seconds <= minReportedSeconds) continue;
       yield {
         at: scalar,
-        template: {
-          en: '{store} waits at least {seconds} s before it campaigns: where it has the only copy that can \
-lead, the Region is unavailable that long. Use 50 and 60 ticks for a distant store.',
-          'zh-cn':
-            '{store} 至少等待 {seconds} 秒才参选：当只有它的副本能成为 leader 时，Region 会一直不可用。远端\
- TiKV 请使用 50 和 60 个 tick。',
-        },
+        template: tr(
+          '{store} waits at least {seconds} s before it campaigns: where it has the only copy that can lead, the Region is unavailable that long. Use 50 and 60 ticks for a distant store.',
+        ),
         args: { store: store.id, seconds },
-        related:
-          base === undefined
-            ? []
-            : [related(base, { en: 'The length of a tick.', 'zh-cn': 'tick 的长度。' })],
+        related: base === undefined ? [] : [related(base, tr('The length of a tick.'))],
       };
     }
   },

@@ -1,3 +1,4 @@
+import { tr, trAs } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { cleanDir } from '../../input/formats/tiup/dirs';
 import { idOf } from '../../input/formats/tiup/effective';
@@ -19,17 +20,10 @@ const limits = ['log.file.max-backups', 'log.file.max-days'];
 export const logsOnDataDisk: Rule = {
   code: 'tikv/logs-on-data-disk',
   severity: 'hint',
-  title: {
-    en: 'Logs without a limit on the data disk',
-    'zh-cn': '日志与数据共用磁盘且无上限',
-  },
-  why: {
-    en: 'TiKV starts a new log file at 300 MB and keeps all the old ones by default. On the disk of the \
-data a burst of errors takes the room that PD counts on: from 80 % on it places no more copies there.',
-    'zh-cn':
-      'TiKV 的日志文件达到 300 MB 时会切换新文件，默认保留全部旧文件。日志与数据在同一磁盘时，大量报错会占用 PD 预期的空间：使用\
-率达到 80% 后，PD 不再向其放置副本。',
-  },
+  title: tr('Logs without a limit on the data disk'),
+  why: tr(
+    'TiKV starts a new log file at 300 MB and keeps all the old ones by default. On the disk of the data a burst of errors takes the room that PD counts on: from 80 % on it places no more copies there.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
     'https://github.com/pingcap/tidb-map/blob/master/maps/diagnose-case-study/case801.md',
@@ -56,14 +50,11 @@ const ofInstances = eachInstance(function* (instance) {
   if (diskOf(cleanDir(data.text)) !== disk) return;
   yield {
     at: log,
-    template: {
-      en: 'The logs of {store} are on {disk} like its data, and grow without a limit. Set \
-`log.file.max-backups` or `log.file.max-days`, or move them to another disk.',
-      'zh-cn':
-        '{store} 的日志与数据同在 {disk} 下，且没有上限。请设置 `log.file.max-backups` 或 `log.file.max-days`，或改用其他位置。',
-    },
+    template: tr(
+      'The logs of {store} are on {disk} like its data, and grow without a limit. Set `log.file.max-backups` or `log.file.max-days`, or move them to another disk.',
+    ),
     args: { store: idOf(instance), disk },
-    related: [related(data, { en: 'The data.', 'zh-cn': '数据目录。' })],
+    related: [related(data, trAs('directory', 'The data.'))],
   };
 });
 

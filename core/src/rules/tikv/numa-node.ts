@@ -1,5 +1,6 @@
 import { groupBy } from '../../base/collections/maps';
 import { rememberedEach, rememberedOver } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
@@ -22,20 +23,10 @@ const topology = (second: number) =>
 export const numaNode: Rule = {
   code: 'tikv/numa-node',
   severity: 'error',
-  title: {
-    en: 'TiKV of one machine crowd one NUMA node',
-    'zh-cn': '同一机器的 TiKV 集中在一个 NUMA 节点',
-  },
-  why: {
-    en: '`numa_node` binds the cores and the memory of a process to a node of the machine. Where one node has two \
-instances more than another, or all of them, they compete for its cores and its memory while the rest of the machine \
-is idle; this is information. A node that the plan says the machine has not is an error: `numactl` refuses it, and \
-TiKV does not start.',
-    'zh-cn':
-      '`numa_node` 将进程的 CPU 和内存绑定到机器的某个 NUMA 节点。如果某个节点比其他节点多两个或以上的实例，或者全部实例都在\
-同一节点上，它们会争抢该节点的 CPU 和内存，而其余部分空闲，此时仅作提示。如果规划中该机器没有这个节点，则为错误：`numactl` 会拒绝，\
-TiKV 无法启动。',
-  },
+  title: tr('TiKV of one machine crowd one NUMA node'),
+  why: tr(
+    '`numa_node` binds the cores and the memory of a process to a node of the machine. Where one node has two instances more than another, or all of them, they compete for its cores and its memory while the rest of the machine is idle; this is information. A node that the plan says the machine has not is an error: `numactl` refuses it, and TiKV does not start.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
     'pingcap/tiup: embed/templates/scripts/run_tikv.sh.tpl',
@@ -91,7 +82,7 @@ function* missing(bound: readonly Bound[]): Iterable<Violation> {
     const { numaNodes } = store.resources;
     const last = Math.max(...nodes);
     if (numaNodes === undefined || last < numaNodes.value) continue;
-    const plan = { en: 'The plan.', 'zh-cn': '规划在此设置。' };
+    const plan = tr('The plan.');
     yield {
       at,
       template: messages.missing,
@@ -128,16 +119,11 @@ function crowded(bound: readonly Bound[]): Violation | undefined {
 }
 
 const messages = {
-  crowded: {
-    en: '{count} of {all} TiKV on {host} are bound to NUMA node {node}: they compete for it while the other nodes are \
-idle. Spread them.',
-    'zh-cn':
-      '{host} 上 {all} 个 TiKV 中有 {count} 个绑定到 NUMA 节点 {node}：它们会争抢该节点，而其他节点空闲。请分散绑定。',
-  },
-  missing: {
-    en: '{host} has {count} NUMA nodes in the plan, counted from 0: there is no node {node}, and TiKV does \
-not start.',
-    'zh-cn': '根据规划 {host} 有 {count} 个 NUMA 节点（从 0 编号）：不存在节点 {node}，TiKV 无法启动。',
-  },
-  other: { en: '{store}, too.', 'zh-cn': '{store} 也在该节点。' },
+  crowded: tr(
+    '{count} of {all} TiKV on {host} are bound to NUMA node {node}: they compete for it while the other nodes are idle. Spread them.',
+  ),
+  missing: tr(
+    '{host} has {count} NUMA nodes in the plan, counted from 0: there is no node {node}, and TiKV does not start.',
+  ),
+  other: tr('{store}, too.'),
 };

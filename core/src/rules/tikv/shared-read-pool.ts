@@ -1,4 +1,5 @@
 import { sum } from '../../base/collections/sum';
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -25,20 +26,10 @@ const topology = (setting: string) =>
 export const sharedReadPool: Rule = {
   code: 'tikv/shared-read-pool',
   severity: 'warning',
-  title: {
-    en: 'TiKV of one machine, each with threads for all of it',
-    'zh-cn': '同一机器上的多个 TiKV 都按整机配置线程',
-  },
-  why: {
-    en: 'A TiKV uses 0.8 of the cores that it sees for its unified read pool. Several on one machine use \
-that much each. Under load they have more threads than there are cores, and latency rises for all processes \
-there, including PD and TiDB. The documentation gives each `cores × 0.8 / instances`.\n\nA plan must tell \
-the cores. Instances that are bound to a NUMA node or have a CPU quota see fewer cores and are left out.',
-    'zh-cn':
-      '每个 TiKV 的 UnifyReadPool 默认占用所见 CPU 核数的 0.8。同一机器上的多个 TiKV 各占一份：负载高时线程数超过核数，所有\
-进程（包括同机的 PD 和 TiDB）延迟都会升高。文档建议每个实例设为“核数 × 0.8 / 实例数”。\n\n需要规划文件说明核数。绑定\
-了 NUMA 节点或设置了 CPU 配额的实例所见核数较少，不计入。',
-  },
+  title: tr('TiKV of one machine, each with threads for all of it'),
+  why: tr(
+    'A TiKV uses 0.8 of the cores that it sees for its unified read pool. Several on one machine use that much each. Under load they have more threads than there are cores, and latency rises for all processes there, including PD and TiDB. The documentation gives each `cores × 0.8 / instances`.\n\nA plan must tell the cores. Instances that are bound to a NUMA node or have a CPU quota see fewer cores and are left out.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
     'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
@@ -87,11 +78,11 @@ function oversubscribed(cluster: Cluster, stores: readonly Instance[]): Violatio
     template: messages.known,
     args: { host, count: stores.length, threads, cores: cores.value, each },
     related: [
-      ...(cores.at === undefined ? [] : [related(cores.at, { en: 'The cores.', 'zh-cn': '核数。' })]),
+      ...(cores.at === undefined ? [] : [related(cores.at, tr('The cores.'))]),
       ...relatedAll(
         stores.filter(({ head }) => head !== at),
         ({ head }) => head,
-        { en: '{store}.', 'zh-cn': '{store}。' },
+        tr('{store}.'),
         ({ id }) => ({ store: id }),
       ),
     ],
@@ -104,11 +95,7 @@ function threadsOf(setting: ScalarNode | undefined, cores: number): number {
 }
 
 const messages = {
-  known: {
-    en: 'The {count} TiKV on {host} have {threads} threads for reads on {cores} cores. Set \
-`readpool.unified.max-thread-count` to {each} each. Machines like this: {machines}.',
-    'zh-cn':
-      '{host} 上的 {count} 个 TiKV 共有 {threads} 个读线程，而只有 {cores} 核。请将 \
-`readpool.unified.max-thread-count` 各设为 {each}。同样情况的机器数：{machines}。',
-  },
+  known: tr(
+    'The {count} TiKV on {host} have {threads} threads for reads on {cores} cores. Set `readpool.unified.max-thread-count` to {each} each. Machines like this: {machines}.',
+  ),
 };

@@ -1,4 +1,5 @@
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr, trAs } from '../../base/messages/message';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import { exampleTopology, serverAt } from '../example';
 import { choiceFix, related } from '../messages';
@@ -17,18 +18,10 @@ const addresses = ['advertise_addr', 'advertise_status_addr'];
 export const advertiseAddress: Rule = {
   code: 'tiup/advertise-address',
   severity: 'error',
-  title: {
-    en: 'An advertised address of the wrong form',
-    'zh-cn': 'advertise 地址的格式不正确',
-  },
-  why: {
-    en: 'TiUP passes advertised addresses on unchanged. PD needs URLs with their scheme, \
-`http://10.0.1.1:2379`, and does not start otherwise. TiKV needs `host:port` without a scheme, and refuses \
-anything else.',
-    'zh-cn':
-      'TiUP 会原样传递 advertise 地址。PD 需要带协议的 URL，例如 `http://10.0.1.1:2379`，否则无法启动；TiKV 需要不带协议的 \
-`host:port`，否则拒绝启动。',
-  },
+  title: tr('An advertised address of the wrong form'),
+  why: tr(
+    'TiUP passes advertised addresses on unchanged. PD needs URLs with their scheme, `http://10.0.1.1:2379`, and does not start otherwise. TiKV needs `host:port` without a scheme, and refuses anything else.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
     'pingcap/tiup: embed/templates/scripts/run_pd.sh.tpl, run_tikv.sh.tpl',
@@ -56,7 +49,7 @@ anything else.',
             at,
             template: messages.scheme,
             args,
-            related: [related(tls, { en: 'TLS.', 'zh-cn': '是否启用 TLS。' })],
+            related: [related(tls, tr('TLS.'))],
           };
         }
       }
@@ -76,21 +69,12 @@ function advertises({ values }: EffectiveInstance): boolean {
 }
 
 function withScheme(at: Violation['at'], text: string, scheme: string): readonly Fix[] {
-  const title = { en: 'Put {scheme}:// before it', 'zh-cn': '在前面加上 {scheme}://' };
+  const title = trAs('address', 'Put {scheme}:// before it');
   return [choiceFix(title, { scheme }, [{ at, newText: `${scheme}://${text}` }])];
 }
 
 const messages = {
-  bare: {
-    en: '{field} {value} lacks its scheme: PD does not start. Write {scheme}://{value}.',
-    'zh-cn': '{field} {value} 缺少协议：PD 无法启动。请写成 {scheme}://{value}。',
-  },
-  scheme: {
-    en: '{field} {value} does not fit enable_tls: PD listens with {scheme}.',
-    'zh-cn': '{field} {value} 与 enable_tls 不符：PD 使用 {scheme} 监听。',
-  },
-  address: {
-    en: '{field} {value} is not host:port, and TiKV refuses to start with it.',
-    'zh-cn': '{field} {value} 不是 host:port 格式，TiKV 会拒绝启动。',
-  },
+  bare: tr('{field} {value} lacks its scheme: PD does not start. Write {scheme}://{value}.'),
+  scheme: tr('{field} {value} does not fit enable_tls: PD listens with {scheme}.'),
+  address: tr('{field} {value} is not host:port, and TiKV refuses to start with it.'),
 };

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { exampleTopology } from '../example';
 import { choiceFix, safeFix } from '../messages';
@@ -9,13 +10,10 @@ const topology = (host: string) => exampleTopology({ tikv: ['10.0.1.2', '10.0.2.
 export const badHost: Rule = {
   code: 'tiup/bad-host',
   severity: 'error',
-  title: { en: 'A host that is not an address', 'zh-cn': 'host 不是地址' },
-  why: {
-    en: 'TiUP accepts any text as a host, and notices only when it connects. It needs an IP address or a \
-name, without a scheme and without a port: the ports, including that of SSH, have their own fields.',
-    'zh-cn':
-      'TiUP 接受任意文本作为 host，直到连接时才会发现错误。它应为 IP 地址或主机名，不带协议，也不带端口：端口有各自的字段，SSH 端口也是。',
-  },
+  title: tr('A host that is not an address'),
+  why: tr(
+    'TiUP accepts any text as a host, and notices only when it connects. It needs an IP address or a name, without a scheme and without a port: the ports, including that of SSH, have their own fields.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
     'pingcap/tiup: pkg/cluster/spec/validate.go, platformConflictsDetect',
@@ -52,26 +50,14 @@ function fixesOf(at: ScalarNode): readonly Fix[] {
   const [, scheme, host, port] = /^([a-z]+:\/\/)?([\w.-]+)(:\d+)?\/?$/i.exec(at.text) ?? [];
   if (host === undefined || flawOf(host) !== undefined) return [];
   if (scheme === undefined && port === undefined) return [];
-  const title = { en: 'Write only {host}', 'zh-cn': '只写 {host}' };
+  const title = tr('Write only {host}');
   const edits = [{ at, newText: host }];
   return [(port === undefined ? safeFix : choiceFix)(title, { host }, edits)];
 }
 
 const messages = {
-  scheme: {
-    en: '{host} is a URL, and TiUP needs only an address: it cannot connect to it.',
-    'zh-cn': '{host} 是 URL，而 TiUP 只需要地址：无法连接。',
-  },
-  port: {
-    en: '{host} has a port, and TiUP needs only an address. Write the port in its own field.',
-    'zh-cn': '{host} 带有端口，而 TiUP 只需要地址。请将端口写入相应的字段。',
-  },
-  characters: {
-    en: '“{host}” is neither an address nor a name: it has characters that neither may have.',
-    'zh-cn': '“{host}”既不是地址也不是主机名：其中含有两者都不允许的字符。',
-  },
-  octet: {
-    en: '{host} is not an IP address: each of its four numbers is at most 255.',
-    'zh-cn': '{host} 不是 IP 地址：四个数字都不能超过 255。',
-  },
+  scheme: tr('{host} is a URL, and TiUP needs only an address: it cannot connect to it.'),
+  port: tr('{host} has a port, and TiUP needs only an address. Write the port in its own field.'),
+  characters: tr('“{host}” is neither an address nor a name: it has characters that neither may have.'),
+  octet: tr('{host} is not an IP address: each of its four numbers is at most 255.'),
 } as const;

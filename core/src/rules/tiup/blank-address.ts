@@ -1,4 +1,5 @@
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import { isBlank } from '../../base/text/yaml/blanks';
 import type { Instance } from '../../input/cluster/cluster';
 import { exampleTopology } from '../example';
@@ -18,14 +19,10 @@ export const blankAddress: Rule = {
   code: 'tiup/blank-address',
   severity: 'information',
   onFragments: true,
-  title: { en: 'An address that is still to be filled in', 'zh-cn': '尚未填写的地址' },
-  why: {
-    en: 'Examples and templates have `<ip>`, `10.0.1.x` or `TIKV_1_IP` as addresses. TiUP uses them \
-unchanged, and finds no machine of that name. Two of them are not treated as one machine, so nothing is \
-reported about what they would share.',
-    'zh-cn':
-      '`<ip>`、`10.0.1.x`、`TIKV_1_IP` 是示例和模板中的地址占位符。TiUP 会原样使用，并找不到这样的机器。两个相同的占位符不代表同一台机器，因此不会提示它们之间的冲突。',
-  },
+  title: tr('An address that is still to be filled in'),
+  why: tr(
+    'Examples and templates have `<ip>`, `10.0.1.x` or `TIKV_1_IP` as addresses. TiUP uses them unchanged, and finds no machine of that name. Two of them are not treated as one machine, so nothing is reported about what they would share.',
+  ),
   sources: ['pingcap/tiup: pkg/cluster/spec/validate.go'],
   example: { bad: topology('<ip>'), good: topology('10.0.1.1') },
   check: function* (cluster) {
@@ -35,12 +32,11 @@ reported about what they would share.',
     if (first === undefined) return;
     yield {
       at: first.at,
-      template: {
-        en: 'Addresses are still to be filled in ({count}), {value} the first. What depends on them is not checked.',
-        'zh-cn': '还有 {count} 处地址尚未填写，第一处为 {value}。与这些地址有关的内容不作检查。',
-      },
+      template: tr(
+        'Addresses are still to be filled in ({count}), {value} the first. What depends on them is not checked.',
+      ),
       args: { count: blank.length, value: first.value },
-      related: relatedAll(others, ({ at }) => at, { en: 'Here too.', 'zh-cn': '此处相同。' }),
+      related: relatedAll(others, ({ at }) => at, tr('Here too.')),
     };
   },
 };

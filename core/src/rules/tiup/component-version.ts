@@ -1,4 +1,5 @@
 import { parseVersion, type Version } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { pdAndTiDB } from '../example';
@@ -17,18 +18,10 @@ ${pdAndTiDB}component_versions:
 export const componentVersion: Rule = {
   code: 'tiup/component-version',
   severity: 'warning',
-  title: {
-    en: 'A core component of another version than the cluster',
-    'zh-cn': '核心组件的版本与集群不一致',
-  },
-  why: {
-    en: 'PD, TiKV, TiDB and TiFlash are tested as one version. `component_versions` is for TiProxy, TiCDC \
-and monitoring. PD does not accept a store that is older than the cluster, and going back to an older \
-version is not supported. Differences in the last number are not reported.',
-    'zh-cn':
-      'PD、TiKV、TiDB 和 TiFlash 按同一版本测试；`component_versions` 主要用于 TiProxy、TiCDC 和监控组件。版本低于 PD 所记\
-录的集群版本的 TiKV 无法加入，而且不支持降级。仅补丁版本不同时不报告。',
-  },
+  title: tr('A core component of another version than the cluster'),
+  why: tr(
+    'PD, TiKV, TiDB and TiFlash are tested as one version. `component_versions` is for TiProxy, TiCDC and monitoring. PD does not accept a store that is older than the cluster, and going back to an older version is not supported. Differences in the last number are not reported.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
     'https://docs.pingcap.com/tidb/stable/upgrade-tidb-using-tiup',
@@ -57,22 +50,17 @@ function* judge(component: string, at: ScalarNode, cluster: Cluster): Iterable<V
     at,
     template: older ? messages.older : messages.newer,
     args: { component, own: at.text, version },
-    related: said === undefined ? [] : [related(said, { en: 'The cluster.', 'zh-cn': '集群版本。' })],
+    related: said === undefined ? [] : [related(said, tr('The cluster.'))],
   };
 }
 
 const minorOf = ({ major, minor }: Version): number => major * 1000 + minor;
 
 const messages = {
-  older: {
-    en: '{component} {own} next to a cluster of {version}: the two are not tested together, and PD does \
-not accept older stores. Remove it.',
-    'zh-cn':
-      '{component} 为 {own}，而集群为 {version}：两者未经共同测试，PD 也不接受更旧的 TiKV。请删除此项。',
-  },
-  newer: {
-    en: '{component} {own} next to a cluster of {version}: the two are not tested together. Upgrade the \
-whole cluster instead.',
-    'zh-cn': '{component} 为 {own}，而集群为 {version}：两者未经共同测试。请升级整个集群。',
-  },
+  older: tr(
+    '{component} {own} next to a cluster of {version}: the two are not tested together, and PD does not accept older stores. Remove it.',
+  ),
+  newer: tr(
+    '{component} {own} next to a cluster of {version}: the two are not tested together. Upgrade the whole cluster instead.',
+  ),
 };

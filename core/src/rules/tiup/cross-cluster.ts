@@ -1,5 +1,7 @@
 /** Clusters that one control machine knows do not take each other's ports and directories. */
+
 import { groupBy } from '../../base/collections/maps';
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { absDir, withParents } from '../../input/formats/tiup/dirs';
 import {
@@ -16,26 +18,16 @@ import { related } from '../messages';
 import type { Template, Violation } from '../rule';
 
 const messages = {
-  port: {
-    en: '{other} of the cluster {cluster} already uses port {port} of {host}: {field} of this {section} \
-entry needs another one. TiUP refuses to deploy if it knows both clusters.',
-    'zh-cn':
-      '{host} 的端口 {port} 已被集群 {cluster} 的 {other} 占用：请修改此 {section} 条目的 {field}。如果两个集群由同一中控机管理，TiUP 会拒绝部署。',
-  },
-  dir: {
-    en: '{other} of the cluster {cluster} already uses {dir} on {host}: {field} of this {section} entry \
-needs another one. TiUP refuses to deploy if it knows both clusters.',
-    'zh-cn':
-      '{host} 上的 {dir} 已被集群 {cluster} 的 {other} 使用：请修改此 {section} 条目的 {field}。如果两个集群由同一中控机管理，TiUP 会拒绝部署。',
-  },
-  nested: {
-    en: '{dir} on {host}, {field} of this {section} entry, and {otherDir}, of {other} of the cluster \
-{cluster}, are inside one another: removing one destroys the other. TiUP does not notice. Move one of them.',
-    'zh-cn':
-      '{host} 上此 {section} 条目的 {field} {dir} 与集群 {cluster} 的 {other} 的目录 {otherDir} 相互包含：清理其中一个会破坏另一个，而 TiUP 不会发现。请将\
-其中之一移到别处。',
-  },
-  other: { en: 'It is used here', 'zh-cn': '在此处被占用' },
+  port: tr(
+    '{other} of the cluster {cluster} already uses port {port} of {host}: {field} of this {section} entry needs another one. TiUP refuses to deploy if it knows both clusters.',
+  ),
+  dir: tr(
+    '{other} of the cluster {cluster} already uses {dir} on {host}: {field} of this {section} entry needs another one. TiUP refuses to deploy if it knows both clusters.',
+  ),
+  nested: tr(
+    '{dir} on {host}, {field} of this {section} entry, and {otherDir}, of {other} of the cluster {cluster}, are inside one another: removing one destroys the other. TiUP does not notice. Move one of them.',
+  ),
+  other: tr('It is used here'),
 } as const;
 
 /** The section name of what belongs to a machine and to no instance. */

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { absDir, below } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { exampleTopology, serverAt } from '../example';
@@ -16,17 +17,10 @@ const topology = (dir: string) =>
 export const deployInData: Rule = {
   code: 'tiup/deploy-in-data',
   severity: 'warning',
-  title: {
-    en: 'An instance deployed inside another one’s data',
-    'zh-cn': '部署目录位于另一个实例的数据目录内',
-  },
-  why: {
-    en: 'When TiUP takes the outer instance away (scale-in, destroy, clean) it removes its data directory with all that \
-is in it: the binaries and scripts of the inner instance, which goes on running until its next start.',
-    'zh-cn':
-      '当 TiUP 移除外层实例（scale-in、destroy、clean）时，会删除其数据目录及其中的所有内容，包括内层实例的程序和脚本；\
-内层实例下次启动时就会失败。',
-  },
+  title: tr('An instance deployed inside another one’s data'),
+  why: tr(
+    'When TiUP takes the outer instance away (scale-in, destroy, clean) it removes its data directory with all that is in it: the binaries and scripts of the inner instance, which goes on running until its next start.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/manager/check.go, CheckClusterDirOverlap',
     'pingcap/tiup: pkg/cluster/operation/destroy.go',
@@ -47,20 +41,11 @@ is in it: the binaries and scripts of the inner instance, which goes on running 
       const args = { deploy, data: holder.dir, other: idOf(holder.instance) };
       yield {
         at: placeOf(instance, 'deploy_dir'),
-        template: {
-          en: '{deploy} is inside {data}, the data directory of {other}: when TiUP removes that instance, \
-it also removes this one’s files. Move it out.',
-          'zh-cn':
-            '{deploy} 位于 {other} 的数据目录 {data} 内：TiUP 移除该实例时会一并删除此实例的文件。请移到外面。',
-        },
+        template: tr(
+          '{deploy} is inside {data}, the data directory of {other}: when TiUP removes that instance, it also removes this one’s files. Move it out.',
+        ),
         args,
-        related: [
-          related(
-            placeOf(holder.instance, 'data_dir'),
-            { en: 'The data of {other}.', 'zh-cn': '{other} 的数据目录。' },
-            args,
-          ),
-        ],
+        related: [related(placeOf(holder.instance, 'data_dir'), tr('The data of {other}.'), args)],
       };
     }
   },

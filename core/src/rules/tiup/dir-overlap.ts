@@ -1,4 +1,5 @@
 import { remembered, rememberedEach } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import { absDir, below, cleanDir, withParents } from '../../input/formats/tiup/dirs';
@@ -19,21 +20,15 @@ import { onTopology } from './instances';
 import { areTwins, shareDir } from './shared-dirs';
 
 const messages = {
-  same: {
-    en: '{dir} on {host} is {kind} of this {section} entry and {otherKind} of {owner}: they overlap, and TiUP refuses to \
-deploy. Give one of them another directory.',
-    'zh-cn':
-      '{host} 上的 {dir} 既是此 {section} 条目的{kind}，又是 {owner} 的{otherKind}：两者重叠，TiUP 会拒绝部署。请为其中之一另设目录。',
-  },
-  nested: {
-    en: '{dir} on {host}, {kind} of this {section} entry, overlaps with {otherDir}, {otherKind} of {owner}, and TiUP \
-refuses to deploy. Put one of them outside of the other.',
-    'zh-cn':
-      '{host} 上此 {section} 条目的{kind} {dir} 与 {owner} 的{otherKind} {otherDir} 重叠，TiUP 会拒绝部署。请将其中之一移到另一个目录之外。',
-  },
-  other: { en: '{dir} is used here', 'zh-cn': '{dir} 在此处使用' },
-  data: { en: 'the data directory', 'zh-cn': '数据目录' },
-  log: { en: 'the log directory', 'zh-cn': '日志目录' },
+  same: tr(
+    '{dir} on {host} is {kind} of this {section} entry and {otherKind} of {owner}: they overlap, and TiUP refuses to deploy. Give one of them another directory.',
+  ),
+  nested: tr(
+    '{dir} on {host}, {kind} of this {section} entry, overlaps with {otherDir}, {otherKind} of {owner}, and TiUP refuses to deploy. Put one of them outside of the other.',
+  ),
+  other: tr('{dir} is used here'),
+  data: tr('the data directory'),
+  log: tr('the log directory'),
 } as const;
 
 interface Used {
@@ -52,13 +47,10 @@ const topology = (log: string) =>
 export const dirOverlap: Rule = {
   code: 'tiup/dir-overlap',
   severity: 'error',
-  title: { en: 'Data or log directories that overlap', 'zh-cn': '数据目录或日志目录重叠' },
-  why: {
-    en: 'TiUP refuses to deploy if the data or log directory of one instance is that of another on the \
-same machine, or is inside it, and if logs are below the data: removing one would destroy the other.',
-    'zh-cn':
-      '如果一个实例的数据目录或日志目录与同一机器上另一个实例的相同或相互包含，或者日志位于数据目录之下，TiUP 会拒绝部署：清理其中之一会破坏另一个。',
-  },
+  title: tr('Data or log directories that overlap'),
+  why: tr(
+    'TiUP refuses to deploy if the data or log directory of one instance is that of another on the same machine, or is inside it, and if logs are below the data: removing one would destroy the other.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, CheckClusterDirOverlap', 'pingcap/tiup issue 1047'],
   example: { bad: topology('/data/cdc/log'), good: topology('/data/cdc-log') },
   // Takes the topology with its directories as they are written, and expands them itself.

@@ -1,4 +1,5 @@
 import { rememberedEach } from '../../base/collections/remembered';
+import { tr, trAs } from '../../base/messages/message';
 import {
   comparable,
   type EffectiveInstance,
@@ -16,17 +17,11 @@ import { onTopology } from './instances';
 import { areTwins, hasDistinctDirs } from './shared-dirs';
 
 const messages = {
-  conflict: {
-    en: '{dir} on {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP \
-refuses the file. Give each its own directory.',
-    'zh-cn':
-      '{host} 上的 {dir} 被占用两次：此 {section} 条目的 {field} 与 {owner} 的 {other}。TiUP 会拒绝此文件，请为它们分别设置目录。',
-  },
-  twice: {
-    en: '{dir} occurs twice in “{list}”, and TiUP refuses the file. Remove one of them.',
-    'zh-cn': '{dir} 在“{list}”中出现了两次，TiUP 会拒绝此文件，请删除其中之一。',
-  },
-  other: { en: '{dir} is used here', 'zh-cn': '{dir} 已在此处使用' },
+  conflict: tr(
+    '{dir} on {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP refuses the file. Give each its own directory.',
+  ),
+  twice: tr('{dir} occurs twice in “{list}”, and TiUP refuses the file. Remove one of them.'),
+  other: trAs('already', '{dir} is used here'),
 } as const;
 
 const topology = (dir: string) =>
@@ -39,12 +34,10 @@ const topology = (dir: string) =>
 export const directoryConflict: Rule = {
   code: 'tiup/directory-conflict',
   severity: 'error',
-  title: { en: 'Two instances of one host share a directory', 'zh-cn': '同一主机的两个实例共用目录' },
-  why: {
-    en: 'TiUP compares the absolute `data_dir` and `deploy_dir` of all instances of a host and refuses the file where two are the same: the processes would overwrite each other’s data or binaries.',
-    'zh-cn':
-      'TiUP 会比较同一主机上所有实例的绝对路径 `data_dir` 和 `deploy_dir`，相同则拒绝此文件：进程会互相覆盖数据或程序文件。',
-  },
+  title: tr('Two instances of one host share a directory'),
+  why: tr(
+    'TiUP compares the absolute `data_dir` and `deploy_dir` of all instances of a host and refuses the file where two are the same: the processes would overwrite each other’s data or binaries.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, dirConflictsDetect'],
   onFragments: true,
   example: { bad: topology('/data1'), good: topology('/data2') },

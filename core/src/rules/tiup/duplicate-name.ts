@@ -1,6 +1,6 @@
 import { following } from '../../base/collections/natural';
 import type { Edit, Fix } from '../../base/findings/finding';
-import { type Arguments, message, type Template } from '../../base/messages/message';
+import { type Arguments, message, type Template, tr } from '../../base/messages/message';
 import { removePair, replaceScalar } from '../../base/text/edit/edit';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { type EffectiveInstance, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
@@ -10,15 +10,12 @@ import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
-  duplicate: {
-    en: '“{name}” is already the name of {other}; names of {section} must differ, and TiUP refuses the file. Choose \
-another one, or leave it out: TiUP makes one of address and port.',
-    'zh-cn':
-      '“{name}”已是 {other} 的名称；{section} 的名称不能重复，TiUP 会拒绝此文件。请另取名称，或省略：TiUP 会用地址和端口生成。',
-  },
-  rename: { en: 'Name it {name}', 'zh-cn': '改名为 {name}' },
-  remove: { en: 'Leave the name to TiUP', 'zh-cn': '由 TiUP 生成名称' },
-  first: { en: 'The same name is here', 'zh-cn': '相同的名称在此处' },
+  duplicate: tr(
+    '“{name}” is already the name of {other}; names of {section} must differ, and TiUP refuses the file. Choose another one, or leave it out: TiUP makes one of address and port.',
+  ),
+  rename: tr('Name it {name}'),
+  remove: tr('Leave the name to TiUP'),
+  first: tr('The same name is here'),
 } as const;
 
 const topology = (second: string) =>
@@ -31,13 +28,10 @@ const topology = (second: string) =>
 export const duplicateName: Rule = {
   code: 'tiup/duplicate-name',
   severity: 'error',
-  title: { en: 'Two members have the same name', 'zh-cn': '两个成员的名称相同' },
-  why: {
-    en: 'PD’s members find each other by name (`initial-cluster`): with one name twice the second cannot join. TiUP \
-compares names in each section after it has filled in the missing ones.',
-    'zh-cn':
-      'PD 成员通过名称互相识别（`initial-cluster`），名称重复时后一个无法加入。TiUP 会在补全缺省名称之后，按配置段逐一比较。',
-  },
+  title: tr('Two members have the same name'),
+  why: tr(
+    'PD’s members find each other by name (`initial-cluster`): with one name twice the second cannot join. TiUP compares names in each section after it has filled in the missing ones.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validatePDNames', 'pingcap/tiup issue 764'],
   liveCheck: 'pd-ctl member',
   onFragments: true,

@@ -1,7 +1,7 @@
 /** The fix of a port that is taken: the next one that nobody has on the machine, not even by default. */
 
 import type { Edit, Fix } from '../../base/findings/finding';
-import { message } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { insertKey, replaceScalar } from '../../base/text/edit/edit';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { withPort } from '../../input/formats/tiup/dirs';
@@ -16,7 +16,7 @@ import {
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
 
-const title = { en: 'Give {field} the free port {port}', 'zh-cn': '将 {field} 改为空闲端口 {port}' };
+const title = tr('Give {field} the free port {port}');
 
 const portMost = 65_535;
 /** So far above the usual one another is looked for. */

@@ -1,5 +1,6 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import { atLeast } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import {
   type EffectiveInstance,
@@ -22,18 +23,10 @@ const topology = (port: number) =>
 export const hiddenPortConflict: Rule = {
   code: 'tiup/hidden-port-conflict',
   severity: 'error',
-  title: {
-    en: 'A port that conflicts with one that TiUP does not compare',
-    'zh-cn': '与 TiUP 不检查的端口冲突',
-  },
-  why: {
-    en: 'TiUP’s comparison of ports leaves out the SSH port, over which it reaches the machine itself, and \
-the port 12020 of ng-monitoring, which it fills in afterwards for Prometheus since v5.4. The second process \
-on the port does not start.',
-    'zh-cn':
-      'TiUP 检查端口冲突时不包括 SSH 端口（TiUP 通过它连接机器），也不包括 ng-monitoring 的 12020 端口（v5.4 起会在检查\
-之后为 Prometheus 补上）。后启动的进程无法监听该端口。',
-  },
+  title: tr('A port that conflicts with one that TiUP does not compare'),
+  why: tr(
+    'TiUP’s comparison of ports leaves out the SSH port, over which it reaches the machine itself, and the port 12020 of ng-monitoring, which it fills in afterwards for Prometheus since v5.4. The second process on the port does not start.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/validate.go, portConflictsDetect',
     'pingcap/tiup: pkg/cluster/spec/spec.go, AdjustByVersion',
@@ -100,16 +93,11 @@ function taken(
 }
 
 const messages = {
-  ssh: {
-    en: '{field} {port} of this {section} entry is the SSH port of {host}: the process cannot start. Give it another port.',
-    'zh-cn': '此 {section} 条目的 {field} {port} 是 {host} 的 SSH 端口：进程无法启动。请改用其他端口。',
-  },
-  ng: {
-    en: '{field} {port} of this {section} entry is the port that ng-monitoring uses on {host} by default: \
-one of them does not start. Give it another port, or set `ng_port` of Prometheus.',
-    'zh-cn':
-      '此 {section} 条目的 {field} {port} 是 {host} 上 ng-monitoring 默认占用的端口：其中之一无法启动。请改用其他端口，\
-或设置 Prometheus 的 `ng_port`。',
-  },
-  prometheus: { en: 'Its Prometheus: {id}.', 'zh-cn': '该主机的 Prometheus：{id}。' },
+  ssh: tr(
+    '{field} {port} of this {section} entry is the SSH port of {host}: the process cannot start. Give it another port.',
+  ),
+  ng: tr(
+    '{field} {port} of this {section} entry is the port that ng-monitoring uses on {host} by default: one of them does not start. Give it another port, or set `ng_port` of Prometheus.',
+  ),
+  prometheus: tr('Its Prometheus: {id}.'),
 };

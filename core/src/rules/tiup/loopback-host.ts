@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { Role } from '../../input/cluster/cluster';
 import { hostOf, idOf } from '../../input/formats/tiup/effective';
 import { exampleTopology } from '../example';
@@ -15,17 +16,10 @@ const topology = (third: string) => exampleTopology({ pd: ['10.0.1.1', '10.0.2.1
 export const loopbackHost: Rule = {
   code: 'tiup/loopback-host',
   severity: 'error',
-  title: {
-    en: 'A loopback address in a cluster of several machines',
-    'zh-cn': '多机集群中使用了本机回环地址',
-  },
-  why: {
-    en: '`host` is what an instance tells all others as its address. On another machine `127.0.0.1` is that machine \
-itself: a TiKV there never reaches this PD, and PD never finds that store.',
-    'zh-cn':
-      '`host` 是实例告知其他节点的地址。在另一台机器上 `127.0.0.1` 指的是那台机器自己：那里的 TiKV 无法连接这个 PD，PD \
-也无法找到这个 TiKV。',
-  },
+  title: tr('A loopback address in a cluster of several machines'),
+  why: tr(
+    '`host` is what an instance tells all others as its address. On another machine `127.0.0.1` is that machine itself: a TiKV there never reaches this PD, and PD never finds that store.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
     'pingcap/tiup: embed/templates/scripts/run_pd.sh.tpl',
@@ -44,20 +38,14 @@ itself: a TiKV there never reaches this PD, and PD never finds that store.',
       if (advertised.some((field) => writtenIn(instance.node, field) !== undefined)) continue;
       yield {
         at: host,
-        template: {
-          en: '{host} is every machine itself, but this cluster has others, {other} among them: they cannot reach this \
-{section} entry. Write the address by which they do.',
-          'zh-cn':
-            '{host} 在每台机器上都指其自身，而此集群还有其他机器（例如 {other}）：它们无法连接此 {section} 条目。请填写可\
-被其他机器访问的地址。',
-        },
+        template: tr(
+          '{host} is every machine itself, but this cluster has others, {other} among them: they cannot reach this {section} entry. Write the address by which they do.',
+        ),
         args: { host: host.text, other: hostOf(other), section: instance.section.name },
         related: [
-          related(
-            writtenIn(other.node, 'host') ?? other.node,
-            { en: 'Another machine: {id}.', 'zh-cn': '另一台机器：{id}。' },
-            { id: idOf(other) },
-          ),
+          related(writtenIn(other.node, 'host') ?? other.node, tr('Another machine: {id}.'), {
+            id: idOf(other),
+          }),
         ],
       };
     }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../input/formats/tiup/effective';
 import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
@@ -23,15 +24,10 @@ const topology = (second: string) =>
 export const machineTwoNames: Rule = {
   code: 'tiup/machine-two-names',
   severity: 'warning',
-  title: { en: 'One machine under two names', 'zh-cn': '同一台机器使用了两个名称' },
-  why: {
-    en: 'TiUP compares hosts as text. Under two names the instances of one machine pass for those of two: clashes of \
-ports are not seen, the exporters are set up twice on the same ports, and so are labels and quorums that look \
-spread and are not.',
-    'zh-cn':
-      'TiUP 按文本比较主机。同一台机器的实例使用两个名称时会被当作两台机器：端口冲突无法发现，监控组件会在相同端口上部署\
-两次，标签和多数派看似分散实则不然。',
-  },
+  title: tr('One machine under two names'),
+  why: tr(
+    'TiUP compares hosts as text. Under two names the instances of one machine pass for those of two: clashes of ports are not seen, the exporters are set up twice on the same ports, and so are labels and quorums that look spread and are not.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/validate.go, portConflictsDetect',
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
@@ -68,19 +64,10 @@ function twoNames(instance: EffectiveInstance, first: EffectiveInstance): Violat
   const args = { host: hostOf(instance), other: hostOf(first) };
   return {
     at,
-    template: {
-      en: '{host} and {other} are one machine, but TiUP treats them as two: it does not compare their \
-ports, and sets up the exporters twice. Use one name.',
-      'zh-cn':
-        '{host} 与 {other} 是同一台机器，但 TiUP 会当作两台：不会比较它们的端口，并会重复部署监控组件。请统一名称。',
-    },
+    template: tr(
+      '{host} and {other} are one machine, but TiUP treats them as two: it does not compare their ports, and sets up the exporters twice. Use one name.',
+    ),
     args,
-    related: [
-      related(
-        writtenIn(first.node, 'host') ?? first.node,
-        { en: 'The same machine as {other}.', 'zh-cn': '同一台机器，名称为 {other}。' },
-        args,
-      ),
-    ],
+    related: [related(writtenIn(first.node, 'host') ?? first.node, tr('The same machine as {other}.'), args)],
   };
 }

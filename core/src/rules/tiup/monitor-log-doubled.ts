@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { textOf } from '../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../input/formats/tiup/expand';
 import { pdAndTiDB } from '../example';
@@ -10,14 +11,10 @@ const topology = (dir: string) => `global:\n  deploy_dir: ${dir}\n${pdAndTiDB}`;
 export const monitorLogDoubled: Rule = {
   code: 'tiup/monitor-log-doubled',
   severity: 'hint',
-  title: { en: 'Logs of the exporters in a path within the path', 'zh-cn': '监控 agent 的日志目录重复嵌套' },
-  why: {
-    en: 'Where `monitored` says no log directory, TiUP puts it below the exporters’ deploy directory. With a relative one it does so twice, first \
-when it fills in the default, then when it makes the paths absolute. Nothing fails, but the logs are not where one looks for them.',
-    'zh-cn':
-      '`monitored` 未设置日志目录时，TiUP 会将其放在监控 agent 的部署目录下。部署目录为相对路径时会拼接两次：填充默认值时一次，转换为绝对路径时又一次。\
-不会出错，但日志不在预期的位置。',
-  },
+  title: tr('Logs of the exporters in a path within the path'),
+  why: tr(
+    'Where `monitored` says no log directory, TiUP puts it below the exporters’ deploy directory. With a relative one it does so twice, first when it fills in the default, then when it makes the paths absolute. Nothing fails, but the logs are not where one looks for them.',
+  ),
   sources: ['pingcap/tiup: pkg/cluster/spec/spec.go, setMonitoredDirs; ExpandRelativeDir'],
   liveCheck: 'ls ~/deploy/monitor-9100',
   example: { bad: topology('deploy'), good: topology('/tidb-deploy') },
@@ -28,11 +25,9 @@ when it fills in the default, then when it makes the paths absolute. Nothing fai
     if (at === undefined || /^[/~]/.test(at.text) || writtenIn(monitored, 'log_dir') !== undefined) return;
     yield {
       at,
-      template: {
-        en: 'The exporters’ logs go to {dir}, as the deploy directory is relative. Write it from the root, or set monitored.log_dir to log.',
-        'zh-cn':
-          '由于部署目录是相对路径，监控 agent 的日志位于 {dir}。请使用绝对路径，或将 monitored.log_dir 设为 log。',
-      },
+      template: tr(
+        'The exporters’ logs go to {dir}, as the deploy directory is relative. Write it from the root, or set monitored.log_dir to log.',
+      ),
       fixes: monitored === undefined ? [] : settingFix(monitored, ['log_dir'], 'log'),
       args: { dir: textOf(expandRelativeDirs(context.topology()).monitored, 'log_dir') },
     };

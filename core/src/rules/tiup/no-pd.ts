@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { appendYaml } from '../../base/text/edit/edit';
 import { stringText } from '../../base/text/edit/render';
 import { asMap } from '../../base/text/tree/walk';
@@ -9,15 +10,11 @@ import type { Fix, Rule } from '../rule';
 import { isTiUP, sectionKey } from '../settings';
 
 const messages = {
-  missing: {
-    en: 'This cluster has no PD, and TiKV cannot start without one. The answers cover only the stores. Add \
-pd_servers. If this is a scale-out file, name its topology with “# regionwise: base=FILE”.',
-    'zh-cn':
-      '此集群没有 PD，而 TiKV 没有 PD 就无法启动。分析结果仅涵盖 store。请添加 pd_servers。如果这是扩容文件，请用\
-“# regionwise: base=FILE”指明原拓扑。',
-  },
-  addBoth: { en: 'Add PD and TiDB', 'zh-cn': '添加 PD 和 TiDB' },
-  addPd: { en: 'Add PD', 'zh-cn': '添加 PD' },
+  missing: tr(
+    'This cluster has no PD, and TiKV cannot start without one. The answers cover only the stores. Add pd_servers. If this is a scale-out file, name its topology with “# regionwise: base=FILE”.',
+  ),
+  addBoth: tr('Add PD and TiDB'),
+  addPd: tr('Add PD'),
 };
 
 const stores = { levels: 'zone, host', tikv: grid(byZoneAndHost) };
@@ -25,18 +22,10 @@ const stores = { levels: 'zone, host', tikv: grid(byZoneAndHost) };
 export const noPd: Rule = {
   code: 'tiup/no-pd',
   severity: 'warning',
-  title: { en: 'Stores without a PD', 'zh-cn': '有 store 而没有 PD' },
-  why: {
-    en: 'A file that sets `location-labels` and has a store for each replica is read as a cluster, because a \
-scale-out file cannot set them. Its labels are checked, and failures are worked out for its stores. What happens \
-to PD is unknown.\n\nThe fix puts PD and TiDB on machines of the stores, as far apart as the labels allow. Change \
-the addresses if they get machines of their own.\n\nA file stays a scale-out file if its name contains \
-`scale-out`, or if it has the comment `# regionwise: base=FILE`.',
-    'zh-cn':
-      '扩容文件无法设置 `location-labels`，因此设置了该项、且 store 数不少于副本数的文件会被视为一个集群：检查其标签，并分析 \
-store 的故障。PD 是否可用则未知。\n\n修复会将 PD 和 TiDB 放在 store 所在的机器上，并按标签尽量分散。如需独立部署，请修改地址。\
-\n\n文件名含有 `scale-out`，或带有注释 `# regionwise: base=FILE` 的文件仍视为扩容文件。',
-  },
+  title: tr('Stores without a PD'),
+  why: tr(
+    'A file that sets `location-labels` and has a store for each replica is read as a cluster, because a scale-out file cannot set them. Its labels are checked, and failures are worked out for its stores. What happens to PD is unknown.\n\nThe fix puts PD and TiDB on machines of the stores, as far apart as the labels allow. Change the addresses if they get machines of their own.\n\nA file stays a scale-out file if its name contains `scale-out`, or if it has the comment `# regionwise: base=FILE`.',
+  ),
   sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
   example: { bad: exampleTopology({ ...stores, pd: [], tidb: [] }), good: exampleTopology(stores) },
   check: function* (cluster, context) {

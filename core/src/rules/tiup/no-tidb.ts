@@ -1,3 +1,4 @@
+import { tr, trAs } from '../../base/messages/message';
 import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -9,14 +10,10 @@ const topology = (tidb: readonly string[]) =>
 export const noTiDB: Rule = {
   code: 'tiup/no-tidb',
   severity: 'warning',
-  title: { en: 'TiFlash or TiProxy without a TiDB', 'zh-cn': '有 TiFlash 或 TiProxy 而没有 TiDB' },
-  why: {
-    en: 'TiUP deploys a cluster without TiDB, because TiKV can be used alone. TiFlash and TiProxy cannot: \
-only TiDB creates replicas on TiFlash and reads them, and TiProxy forwards connections only to TiDB.',
-    'zh-cn':
-      'TiKV 可以单独使用，因此 TiUP 允许部署没有 TiDB 的集群。TiFlash 和 TiProxy 则不行：TiFlash 副本由 TiDB 的语句创建，也由 TiDB 读取；TiProxy 只转发\
-到 TiDB 的连接。',
-  },
+  title: tr('TiFlash or TiProxy without a TiDB'),
+  why: tr(
+    'TiUP deploys a cluster without TiDB, because TiKV can be used alone. TiFlash and TiProxy cannot: only TiDB creates replicas on TiFlash and reads them, and TiProxy forwards connections only to TiDB.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/create-tiflash-replicas',
     'https://docs.pingcap.com/tidb/stable/tiproxy-overview',
@@ -31,12 +28,11 @@ only TiDB creates replicas on TiFlash and reads them, and TiProxy forwards conne
       if (first === undefined) continue;
       yield {
         at: sectionKey(cluster, role),
-        template: {
-          en: 'There is no TiDB in this cluster, and {program} does nothing without one. Add tidb_servers.',
-          'zh-cn': '此集群没有 TiDB，而没有 TiDB 时 {program} 不起作用。请添加 tidb_servers。',
-        },
+        template: tr(
+          'There is no TiDB in this cluster, and {program} does nothing without one. Add tidb_servers.',
+        ),
         args: { program: role === 'tiflash' ? 'TiFlash' : 'TiProxy' },
-        related: [related(first.head, { en: 'The first one.', 'zh-cn': '第一个。' })],
+        related: [related(first.head, trAs('instance', 'The first one.'))],
       };
     }
   },

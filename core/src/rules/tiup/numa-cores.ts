@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { exampleTopology, serverAt } from '../example';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
@@ -9,13 +10,10 @@ const topology = (node: string) =>
 export const numaCores: Rule = {
   code: 'tiup/numa-cores',
   severity: 'warning',
-  title: { en: 'numa_cores without numa_node', 'zh-cn': '设置了 numa_cores 而没有 numa_node' },
-  why: {
-    en: 'The start script calls `numactl` only if `numa_node` is set. `numa_cores` alone has no effect, \
-and the process runs on all cores of the machine.',
-    'zh-cn':
-      '启动脚本只在设置了 `numa_node` 时才使用 `numactl`；单独设置 `numa_cores` 不会绑定任何核，进程会使用机器的全部核。',
-  },
+  title: tr('numa_cores without numa_node'),
+  why: tr(
+    'The start script calls `numactl` only if `numa_node` is set. `numa_cores` alone has no effect, and the process runs on all cores of the machine.',
+  ),
   sources: [
     'pingcap/tiup: embed/templates/scripts/run_tikv.sh.tpl',
     'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
@@ -33,10 +31,7 @@ const ofInstances = eachInstance(function* ({ node, values }) {
   if (at === undefined || Object.hasOwn(values, 'numa_node')) return;
   yield {
     at,
-    template: {
-      en: 'numa_cores {cores} has no effect without numa_node. Set numa_node too.',
-      'zh-cn': '没有 numa_node 时 numa_cores {cores} 不起作用：不会绑核。请同时设置 numa_node。',
-    },
+    template: tr('numa_cores {cores} has no effect without numa_node. Set numa_node too.'),
     args: { cores: at.text },
     fixes: removalFix(node, 'numa_cores'),
   };

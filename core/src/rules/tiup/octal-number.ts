@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { decodeInt } from '../../input/formats/tiup/decode';
 import { exampleTopology, serverAt } from '../example';
 import { choiceFix } from '../messages';
@@ -10,13 +11,10 @@ const topology = (port: string) =>
 export const octalNumber: Rule = {
   code: 'tiup/octal-number',
   severity: 'warning',
-  title: { en: 'A number that is read as octal', 'zh-cn': '会被当作八进制的数字' },
-  why: {
-    en: 'TiUP’s decoder reads a number with a leading zero as octal, as in YAML 1.1: `03000` is 1536. The \
-instance then listens on an unexpected port.',
-    'zh-cn':
-      '按照 YAML 1.1，TiUP 会把以零开头的数字当作八进制：`03000` 等于 1536。实例会监听一个谁也没有写过的端口。',
-  },
+  title: tr('A number that is read as octal'),
+  why: tr(
+    'TiUP’s decoder reads a number with a leading zero as octal, as in YAML 1.1: `03000` is 1536. The instance then listens on an unexpected port.',
+  ),
   sources: ['https://yaml.org/type/int.html', 'pingcap/tiup: pkg/cluster/spec/parse_topology.go'],
   onFragments: true,
   example: { bad: topology('03000'), good: topology('3000') },
@@ -35,14 +33,9 @@ const ofInstances = eachInstance(function* ({ section, node }) {
     if (read === undefined || String(read) === meant) continue;
     yield {
       at,
-      template: {
-        en: 'TiUP reads {name} {written} as octal: {read}. Leave the zero out.',
-        'zh-cn': 'TiUP 会把 {name} {written} 当作八进制，即 {read}。请去掉开头的零。',
-      },
+      template: tr('TiUP reads {name} {written} as octal: {read}. Leave the zero out.'),
       args: { name, written: at.text, read: String(read) },
-      fixes: [
-        choiceFix({ en: 'Write {meant}', 'zh-cn': '改为 {meant}' }, { meant }, [{ at, newText: meant }]),
-      ],
+      fixes: [choiceFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }])],
     };
   }
 });

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import {
   type EffectiveInstance,
   hostOf,
@@ -11,14 +12,11 @@ import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
-  mismatch: {
-    en: '{host} is {found} here and {other} at the “{section}” entry before: one machine has one platform, and TiUP \
-refuses the file. Set “os” and “arch” alike for all its instances, or leave them out: TiUP asks the machine.',
-    'zh-cn':
-      '{host} 在此处为 {found}，而在前面的“{section}”条目中为 {other}：一台机器只有一种平台，TiUP 会拒绝此文件。请为其所有实例设置相同的“os”和“arch”，或省略它们，由 TiUP 自动检测。',
-  },
-  unset: { en: 'no platform', 'zh-cn': '未设置平台' },
-  first: { en: 'The other entry is here', 'zh-cn': '前一条目在此处' },
+  mismatch: tr(
+    '{host} is {found} here and {other} at the “{section}” entry before: one machine has one platform, and TiUP refuses the file. Set “os” and “arch” alike for all its instances, or leave them out: TiUP asks the machine.',
+  ),
+  unset: tr('no platform'),
+  first: tr('The other entry is here'),
 } as const;
 
 const topology = (field: string) =>
@@ -28,15 +26,10 @@ const topology = (field: string) =>
 export const platformMismatch: Rule = {
   code: 'tiup/platform-mismatch',
   severity: 'error',
-  title: {
-    en: 'Instances of one host with different os or arch',
-    'zh-cn': '同一主机的实例 os 或 arch 不一致',
-  },
-  why: {
-    en: 'A machine has one operating system and one processor. TiUP compares `os` and `arch` of all instances of a host, where a missing value differs from a written one, and refuses the file.',
-    'zh-cn':
-      '一台机器只有一种操作系统和处理器。TiUP 会比较同一主机上所有实例的 `os` 和 `arch`（未设置与已设置也视为不同），不一致时拒绝此文件。',
-  },
+  title: tr('Instances of one host with different os or arch'),
+  why: tr(
+    'A machine has one operating system and one processor. TiUP compares `os` and `arch` of all instances of a host, where a missing value differs from a written one, and refuses the file.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, platformConflictsDetect'],
   onFragments: true,
   example: { bad: topology('arch: arm64'), good: topology('') },

@@ -1,6 +1,6 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
-import { message } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Label } from '../../input/cluster/label';
@@ -23,37 +23,23 @@ import { freePorts } from './free-port';
 import { onTopology } from './instances';
 
 const messages = {
-  conflict: {
-    en: 'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP \
-refuses the file. Give one of them a free port.',
-    'zh-cn':
-      '{host} 的端口 {port} 被占用两次：此 {section} 条目的 {field} 与 {owner} 的 {other}。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
-  },
-  twice: {
-    en: '{owner} is listed twice. TiUP refuses the file. Correct the address, or give a second instance on this machine its own ports.',
-    'zh-cn':
-      '{owner} 重复出现，TiUP 会拒绝此文件。请修正地址；如果确实要在这台机器上部署第二个实例，请为其设置不同的端口。',
-  },
-  ngPort: {
-    en: 'ng_port counts as {port} for both Prometheus of {host}: TiUP compares it like any port, even where it is not set \
-or off, and refuses the file. Give each an “ng_port” of its own.',
-    'zh-cn':
-      '{host} 上两个 Prometheus 的 ng_port 都按 {port} 计算：即使未设置或已关闭，TiUP 也会像其他端口一样比较，从而拒绝此文件。请为每个设置不同的“ng_port”。',
-  },
-  exporter: {
-    en: 'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of “monitored”, \
-which TiUP runs on every machine. TiUP refuses the file. Give one of them a free port.',
-    'zh-cn':
-      '{host} 的端口 {port} 被占用两次：此 {section} 条目的 {field} 与“monitored”的 {other}（TiUP 会在每台机器上运行）。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
-  },
-  exporters: {
-    en: '{field} and {other} are both {port}, on every machine of the cluster. TiUP refuses the file. Give one of them a \
-free port.',
-    'zh-cn':
-      '{field} 与 {other} 都是 {port}，且会在集群的每台机器上运行。TiUP 会拒绝此文件，请将其中之一改为空闲端口。',
-  },
-  ownPorts: { en: 'Give this second instance free ports', 'zh-cn': '为第二个实例分配空闲端口' },
-  other: { en: '{field} {port} is used here', 'zh-cn': '此处的 {field} 占用了 {port}' },
+  conflict: tr(
+    'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of {owner}. TiUP refuses the file. Give one of them a free port.',
+  ),
+  twice: tr(
+    '{owner} is listed twice. TiUP refuses the file. Correct the address, or give a second instance on this machine its own ports.',
+  ),
+  ngPort: tr(
+    'ng_port counts as {port} for both Prometheus of {host}: TiUP compares it like any port, even where it is not set or off, and refuses the file. Give each an “ng_port” of its own.',
+  ),
+  exporter: tr(
+    'Port {port} of {host} is used twice: {field} of this {section} entry and {other} of “monitored”, which TiUP runs on every machine. TiUP refuses the file. Give one of them a free port.',
+  ),
+  exporters: tr(
+    '{field} and {other} are both {port}, on every machine of the cluster. TiUP refuses the file. Give one of them a free port.',
+  ),
+  ownPorts: tr('Give this second instance free ports'),
+  other: tr('{field} {port} is used here'),
 } as const;
 
 interface Owner {
@@ -76,16 +62,10 @@ const topology = (...fields: readonly string[]) =>
 export const portConflict: Rule = {
   code: 'tiup/port-conflict',
   severity: 'error',
-  title: {
-    en: 'Two processes of one machine take the same port',
-    'zh-cn': '同一机器上的两个进程占用同一端口',
-  },
-  why: {
-    en: 'TiUP compares the ports of all instances on one address, defaults included, and refuses the topology at the \
-first clash. The second process could not start.',
-    'zh-cn':
-      'TiUP 会比较同一地址上所有实例的端口（包括默认端口），发现冲突即拒绝该拓扑；否则第二个进程也无法启动。',
-  },
+  title: tr('Two processes of one machine take the same port'),
+  why: tr(
+    'TiUP compares the ports of all instances on one address, defaults included, and refuses the topology at the first clash. The second process could not start.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, portConflictsDetect', 'pingcap/tiup issue 379'],
   liveCheck: 'ss -lnt',
   onFragments: true,

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
@@ -36,15 +37,10 @@ const forms: readonly Form[] = [
 export const resourceControl: Rule = {
   code: 'tiup/resource-control',
   severity: 'warning',
-  title: { en: 'A limit that systemd does not understand', 'zh-cn': 'systemd 无法识别的资源限制' },
-  why: {
-    en: 'TiUP copies the texts of `resource_control` into the unit of systemd as they are. What systemd cannot read it \
-ignores with a line in its journal: the process runs without the limit. A CPU quota in particular is a percentage of \
-one CPU, not a count of cores.',
-    'zh-cn':
-      'TiUP 会把 `resource_control` 的内容原样写入 systemd 的 unit 文件。systemd 无法识别的设置会被忽略，仅在日志中留下一\
-行记录：进程不受限制地运行。尤其是 CPU 配额为单个 CPU 的百分比，而不是核数。',
-  },
+  title: tr('A limit that systemd does not understand'),
+  why: tr(
+    'TiUP copies the texts of `resource_control` into the unit of systemd as they are. What systemd cannot read it ignores with a line in its journal: the process runs without the limit. A CPU quota in particular is a percentage of one CPU, not a count of cores.',
+  ),
   sources: [
     'https://www.freedesktop.org/software/systemd/man/latest/systemd.resource-control.html',
     'pingcap/tiup: embed/templates/systemd/system.service.tpl',
@@ -74,10 +70,9 @@ function* judge(owner: MapNode | undefined): Iterable<Violation> {
     yield {
       at,
       fixes: takes(meant) ? [valueFix(at, meant)] : [],
-      template: {
-        en: 'systemd ignores {field} {value}: the process runs without that limit. Write it like this: {wanted}.',
-        'zh-cn': 'systemd 会忽略 {field} {value}：进程不受该限制。写法如：{wanted}。',
-      },
+      template: tr(
+        'systemd ignores {field} {value}: the process runs without that limit. Write it like this: {wanted}.',
+      ),
       args: { field, value: at.text, wanted },
     };
   }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { retentionSize, retentionTime, retentionTimeField } from '../../input/formats/tiup/retention';
 import { pdAndTiDB } from '../example';
@@ -13,15 +14,10 @@ const topology = (retention: string) => `${pdAndTiDB}monitoring_servers:
 export const retention: Rule = {
   code: 'tiup/retention',
   severity: 'warning',
-  title: { en: 'A retention that TiUP does not take', 'zh-cn': 'TiUP 不采用的监控数据保留设置' },
-  why: {
-    en: 'TiUP accepts `storage_retention_time` and the older `storage_retention` in whole days, `15d`, and `storage_retention_size` as a whole \
-number with a unit, `50GB`. It silently replaces anything else: the time by 30 days, the size by no limit. \
-If a size is set, the start script does not pass the time (information).',
-    'zh-cn':
-      'TiUP 只接受以整天表示的 `storage_retention_time` 或旧字段 `storage_retention`（如 `15d`）和带单位的整数 `storage_retention_size`（如 `50GB`）。其他写\
-法会被静默替换：时间按 30 天，大小按不限制。设置了大小时，启动脚本不会再包含保留时间（提示）。',
-  },
+  title: tr('A retention that TiUP does not take'),
+  why: tr(
+    'TiUP accepts `storage_retention_time` and the older `storage_retention` in whole days, `15d`, and `storage_retention_size` as a whole number with a unit, `50GB`. It silently replaces anything else: the time by 30 days, the size by no limit. If a size is set, the start script does not pass the time (information).',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/template/scripts/monitoring.go; embed/templates/scripts/run_prometheus.sh.tpl',
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
@@ -47,7 +43,7 @@ If a size is set, the start script does not pass the time (information).',
           severity: 'information',
           template: messages.both,
           fixes: removalFix(node, field),
-          related: [related(size, { en: 'The size.', 'zh-cn': '大小限制。' })],
+          related: [related(size, tr('The size.'))],
         };
       }
     }
@@ -55,17 +51,9 @@ If a size is set, the start script does not pass the time (information).',
 };
 
 const messages = {
-  time: {
-    en: 'TiUP takes only whole days, and keeps 30 days instead of {value}. Write it in days, as 15d.',
-    'zh-cn': 'TiUP 只接受整天数，会按 30 天而不是 {value} 保留。请以天为单位，例如 15d。',
-  },
-  size: {
-    en: 'TiUP does not accept {value} as a size, and sets no limit. Write a whole number with a unit, as \
-50GB.',
-    'zh-cn': 'TiUP 无法识别大小 {value}，不会设置限制。请写带单位的整数，例如 50GB。',
-  },
-  both: {
-    en: 'If storage_retention_size is set, the time has no effect: Prometheus gets only the size.',
-    'zh-cn': '设置了 storage_retention_size 后，保留时间不起作用：Prometheus 启动时只带大小限制。',
-  },
+  time: tr('TiUP takes only whole days, and keeps 30 days instead of {value}. Write it in days, as 15d.'),
+  size: tr(
+    'TiUP does not accept {value} as a size, and sets no limit. Write a whole number with a unit, as 50GB.',
+  ),
+  both: tr('If storage_retention_size is set, the time has no effect: Prometheus gets only the size.'),
 };

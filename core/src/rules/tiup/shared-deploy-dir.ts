@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { absDir } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
@@ -26,17 +27,10 @@ const topology = (second: string) => `${pdAndTiDB}  - host: 10.0.4.1
 export const sharedDeployDir: Rule = {
   code: 'tiup/shared-deploy-dir',
   severity: 'error',
-  title: {
-    en: 'Two instances with one relative deploy directory',
-    'zh-cn': '两个实例使用同一个相对部署目录',
-  },
-  why: {
-    en: 'TiUP compares only absolute directories. A relative one is below the deploy user’s home, where \
-two instances of a machine can share it: the scripts and configurations of the second overwrite those of \
-the first.',
-    'zh-cn':
-      'TiUP 只比较绝对路径。相对路径位于部署用户的家目录下，同一台机器的两个实例会使用同一目录：后者的脚本和配置会覆盖前者。',
-  },
+  title: tr('Two instances with one relative deploy directory'),
+  why: tr(
+    'TiUP compares only absolute directories. A relative one is below the deploy user’s home, where two instances of a machine can share it: the scripts and configurations of the second overwrite those of the first.',
+  ),
   sources: ['pingcap/tiup: pkg/cluster/spec/validate.go, dirConflictsDetect'],
   liveCheck: 'systemctl cat <component>-<port> | grep WorkingDirectory',
   onFragments: true,
@@ -55,13 +49,11 @@ the first.',
       else if (isRelative(instance, first)) {
         yield {
           at: placeOf(instance, 'deploy_dir'),
-          template: {
-            en: '{dir} is also the deploy directory of {other}: the scripts and configurations of one \
-overwrite those of the other. Give each its own.',
-            'zh-cn': '{dir} 也是 {other} 的部署目录：两者的脚本和配置会相互覆盖。请分别设置目录。',
-          },
+          template: tr(
+            '{dir} is also the deploy directory of {other}: the scripts and configurations of one overwrite those of the other. Give each its own.',
+          ),
           args: { dir: absDir(user, dir), other: idOf(first) },
-          related: [related(placeOf(first, 'deploy_dir'), { en: 'The other.', 'zh-cn': '另一个实例。' })],
+          related: [related(placeOf(first, 'deploy_dir'), tr('The other.'))],
         };
       }
     }

@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import { plain, stringList } from '../../input/formats/tiup/values';
@@ -6,24 +7,18 @@ import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
-  dataDir: {
-    en: '“{key}” in the configuration of TiFlash is not for users, and TiUP refuses the file. Set “data_dir” of the \
-instance instead.',
-    'zh-cn': 'TiFlash 配置中的“{key}”不应由用户设置，TiUP 会拒绝此文件。请改为设置实例的“data_dir”。',
-  },
-  shared: {
-    en: '“{key}” is set for all TiFlash instances at once, and TiUP refuses the file. Set it under “config” of each \
-instance.',
-    'zh-cn': '“{key}”不能为所有 TiFlash 实例统一设置，TiUP 会拒绝此文件。请写到每个实例的“config”下。',
-  },
-  needsMain: {
-    en: '“{key}” also needs “storage.main.dir”, and TiUP refuses the file. Add it, or remove “{key}”.',
-    'zh-cn': '设置“{key}”时必须同时设置“storage.main.dir”，否则 TiUP 会拒绝此文件。请添加，或删除“{key}”。',
-  },
-  list: {
-    en: '“{key}” must be a list of directories with at least one entry, and TiUP refuses the file. Write “[/dir]”.',
-    'zh-cn': '“{key}”应为非空的目录列表，否则 TiUP 会拒绝此文件。请写成“[/目录]”。',
-  },
+  dataDir: tr(
+    '“{key}” in the configuration of TiFlash is not for users, and TiUP refuses the file. Set “data_dir” of the instance instead.',
+  ),
+  shared: tr(
+    '“{key}” is set for all TiFlash instances at once, and TiUP refuses the file. Set it under “config” of each instance.',
+  ),
+  needsMain: tr(
+    '“{key}” also needs “storage.main.dir”, and TiUP refuses the file. Add it, or remove “{key}”.',
+  ),
+  list: tr(
+    '“{key}” must be a list of directories with at least one entry, and TiUP refuses the file. Write “[/dir]”.',
+  ),
 } as const;
 
 const main = 'storage.main.dir';
@@ -39,12 +34,10 @@ const topology = (...settings: readonly string[]) =>
 export const tiflashConfig: Rule = {
   code: 'tiup/tiflash-config',
   severity: 'error',
-  title: { en: 'TiFlash directories set in the wrong place', 'zh-cn': 'TiFlash 目录设置的位置不对' },
-  why: {
-    en: 'TiUP writes TiFlash’s paths from `data_dir` or from `storage.main.dir` under `config` of the instance. It refuses them in `server_configs`, `storage.latest.dir` and `storage.raft.dir` without `storage.main.dir`, and `path` or `data_dir` under `config`.',
-    'zh-cn':
-      'TiUP 根据实例的 `data_dir` 或 `config` 下的 `storage.main.dir` 生成 TiFlash 的路径。写在 `server_configs` 下、没有 `storage.main.dir` 却设置 `storage.latest.dir` 或 `storage.raft.dir`、或在 `config` 下写 `path` 或 `data_dir`，都会被拒绝。',
-  },
+  title: tr('TiFlash directories set in the wrong place'),
+  why: tr(
+    'TiUP writes TiFlash’s paths from `data_dir` or from `storage.main.dir` under `config` of the instance. It refuses them in `server_configs`, `storage.latest.dir` and `storage.raft.dir` without `storage.main.dir`, and `path` or `data_dir` under `config`.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/tiflash.go, CheckIncorrectConfigs'],
   onFragments: true,
   example: {

@@ -1,12 +1,12 @@
+import { tr } from '../../base/messages/message';
 import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
 import { exampleTopology, serverAt, withConfig } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
-const messages = {
-  en: '“{dir}” in “{list}” is not an absolute path, so TiUP refuses the file. Begin it with “/”.',
-  'zh-cn': '“{list}”中的“{dir}”不是绝对路径，TiUP 会拒绝此文件。请以“/”开头。',
-} as const;
+const messages = tr(
+  '“{dir}” in “{list}” is not an absolute path, so TiUP refuses the file. Begin it with “/”.',
+);
 
 const topology = (dir: string) =>
   exampleTopology({
@@ -18,11 +18,10 @@ const topology = (dir: string) =>
 export const tiflashStorageRelative: Rule = {
   code: 'tiup/tiflash-storage-relative',
   severity: 'error',
-  title: { en: 'A relative directory in TiFlash’s storage', 'zh-cn': 'TiFlash 存储目录为相对路径' },
-  why: {
-    en: 'The lists `storage.main.dir` and `storage.latest.dir` take absolute directories only; TiUP refuses any other.',
-    'zh-cn': '`storage.main.dir` 和 `storage.latest.dir` 只接受绝对路径，否则 TiUP 会拒绝。',
-  },
+  title: tr('A relative directory in TiFlash’s storage'),
+  why: tr(
+    'The lists `storage.main.dir` and `storage.latest.dir` take absolute directories only; TiUP refuses any other.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/tiflash.go, GetOverrideDataDir'],
   onFragments: true,
   example: { bad: topology('tiflash'), good: topology('/ssd/tiflash') },

@@ -1,4 +1,5 @@
 import { remembered } from '../../base/collections/remembered';
+import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { MapNode } from '../../base/text/tree/node';
 import { pdAndTiDB } from '../example';
@@ -11,15 +12,10 @@ const fields = ['deploy_dir', 'data_dir', 'log_dir'];
 export const tildeDir: Rule = {
   code: 'tiup/tilde-dir',
   severity: 'warning',
-  title: { en: 'A directory that begins with ~', 'zh-cn': '以 ~ 开头的目录' },
-  why: {
-    en: 'TiUP puts paths between quotes, and no shell replaces `~` there: it creates a directory of that \
-name below the deploy user’s home or the deploy directory. A path without a leading slash is already \
-relative to the home.',
-    'zh-cn':
-      'TiUP 会给路径加上引号，shell 不会展开其中的 `~`：会在部署用户的家目录或部署目录下创建名为 `~` 的目录。不以斜杠开头\
-的路径本来就位于家目录之下。',
-  },
+  title: tr('A directory that begins with ~'),
+  why: tr(
+    'TiUP puts paths between quotes, and no shell replaces `~` there: it creates a directory of that name below the deploy user’s home or the deploy directory. A path without a leading slash is already relative to the home.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/util.go, Abs',
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
@@ -43,11 +39,8 @@ relative to the home.',
 };
 
 const messages = {
-  tilde: {
-    en: '{field} {dir} is not the home: TiUP creates a directory named ~. Write the whole path.',
-    'zh-cn': '{field} {dir} 并不指家目录：TiUP 会创建名为 ~ 的目录。请填写完整路径。',
-  },
-  home: { en: 'Write {home} for ~', 'zh-cn': '将 ~ 改为 {home}' },
+  tilde: tr('{field} {dir} is not the home: TiUP creates a directory named ~. Write the whole path.'),
+  home: tr('Write {home} for ~'),
 };
 
 /** Returns the directories of a map that begin with `~`. The `data_dir` of TiFlash may be a list with commas. */

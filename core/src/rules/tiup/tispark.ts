@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, hostOf, placeOf } from '../../input/formats/tiup/effective';
 import { pdAndTiDB } from '../example';
 import { related } from '../messages';
@@ -5,31 +6,24 @@ import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
-  noMaster: {
-    en: 'TiSpark workers need a master, and TiUP refuses the file. Add “tispark_masters”, or remove the workers.',
-    'zh-cn': 'TiSpark worker 需要 master，TiUP 会拒绝此文件。请添加“tispark_masters”，或删除 worker。',
-  },
-  masters: {
-    en: 'TiUP takes one TiSpark master only, and refuses the file. Remove this one.',
-    'zh-cn': 'TiUP 只支持一个 TiSpark master，会拒绝此文件。请删除此条目。',
-  },
-  workers: {
-    en: '{host} has a TiSpark worker already: Spark takes one on a machine, and TiUP refuses the file. Move this one.',
-    'zh-cn': '{host} 上已有 TiSpark worker：Spark 每台机器只支持一个，TiUP 会拒绝此文件。请移到其他机器。',
-  },
-  first: { en: 'The other one is here', 'zh-cn': '另一个在此处' },
+  noMaster: tr(
+    'TiSpark workers need a master, and TiUP refuses the file. Add “tispark_masters”, or remove the workers.',
+  ),
+  masters: tr('TiUP takes one TiSpark master only, and refuses the file. Remove this one.'),
+  workers: tr(
+    '{host} has a TiSpark worker already: Spark takes one on a machine, and TiUP refuses the file. Move this one.',
+  ),
+  first: tr('The other one is here'),
 } as const;
 
 /** TiSpark has one master, and one worker a host. */
 export const tispark: Rule = {
   code: 'tiup/tispark',
   severity: 'error',
-  title: { en: 'TiSpark masters and workers that TiUP refuses', 'zh-cn': 'TiUP 不接受的 TiSpark 部署' },
-  why: {
-    en: 'TiUP accepts exactly one TiSpark master if there are workers, and one worker on a host. It \
-refuses everything else.',
-    'zh-cn': '有 TiSpark worker 时，TiUP 要求恰好一个 master，且每台主机最多一个 worker；否则会拒绝此文件。',
-  },
+  title: tr('TiSpark masters and workers that TiUP refuses'),
+  why: tr(
+    'TiUP accepts exactly one TiSpark master if there are workers, and one worker on a host. It refuses everything else.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateTiSparkSpec'],
   example: {
     bad: `${pdAndTiDB}tispark_workers:

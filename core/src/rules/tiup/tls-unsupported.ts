@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/collections/maps';
+import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import { placeOf } from '../../input/formats/tiup/effective';
 import { tiflashSupportsTls } from '../../input/formats/tiup/version-gates';
@@ -7,16 +8,12 @@ import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
-  tiflash: {
-    en: 'TiFlash {version} cannot run with “enable_tls”, and TiUP refuses to deploy. It needs v4.0.5 or newer.',
-    'zh-cn': 'TiFlash {version} 不能与“enable_tls”同时使用，TiUP 会拒绝部署。需要 v4.0.5 及以上版本。',
-  },
-  tispark: {
-    en: '“{section}” cannot run with “enable_tls”: TiSpark does not encrypt, and TiUP refuses the file. Remove the \
-section, or switch TLS off.',
-    'zh-cn':
-      '“{section}”不能与“enable_tls”同时使用：TiSpark 不支持加密，TiUP 会拒绝此文件。请删除该配置段，或关闭 TLS。',
-  },
+  tiflash: tr(
+    'TiFlash {version} cannot run with “enable_tls”, and TiUP refuses to deploy. It needs v4.0.5 or newer.',
+  ),
+  tispark: tr(
+    '“{section}” cannot run with “enable_tls”: TiSpark does not encrypt, and TiUP refuses the file. Remove the section, or switch TLS off.',
+  ),
 } as const;
 
 const topology = (tls: boolean) =>
@@ -26,13 +23,10 @@ const topology = (tls: boolean) =>
 export const tlsUnsupported: Rule = {
   code: 'tiup/tls-unsupported',
   severity: 'error',
-  title: { en: 'TLS with a component that cannot encrypt', 'zh-cn': '为不支持加密的组件启用 TLS' },
-  why: {
-    en: 'With `enable_tls` every component encrypts. TiSpark cannot, and TiFlash only since v4.0.5: TiUP \
-refuses them.',
-    'zh-cn':
-      '启用 `enable_tls` 后所有组件都会加密通信。TiSpark 不支持，TiFlash 从 v4.0.5 起才支持：TiUP 会拒绝。',
-  },
+  title: tr('TLS with a component that cannot encrypt'),
+  why: tr(
+    'With `enable_tls` every component encrypts. TiSpark cannot, and TiFlash only since v4.0.5: TiUP refuses them.',
+  ),
   sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateTLSEnabled'],
   onFragments: true,
   example: { bad: topology(true), good: topology(false) },

@@ -1,4 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
+import { tr } from '../../base/messages/message';
 import { pdAndTiDB } from '../example';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
@@ -12,15 +13,10 @@ const modes = {
 export const unknownMode: Rule = {
   code: 'tiup/unknown-mode',
   severity: 'error',
-  title: { en: 'A way of working that TiUP does not know', 'zh-cn': 'TiUP 不支持的运行方式' },
-  why: {
-    en: '`ssh_type` and `systemd_mode` have a few allowed words, but TiUP accepts any text. With an \
-unknown `ssh_type` it reaches no machine. It treats an unknown `systemd_mode` (a warning) as `system`, so \
-the services belong to another user than intended.',
-    'zh-cn':
-      '`ssh_type` 和 `systemd_mode` 只能取少数几个值，但 TiUP 读取时接受任意文本。未知的 `ssh_type` 会使 TiUP 无法连接任\
-何机器；未知的 `systemd_mode`（警告）会被当作 `system`，服务会归属于另一个用户。',
-  },
+  title: tr('A way of working that TiUP does not know'),
+  why: tr(
+    '`ssh_type` and `systemd_mode` have a few allowed words, but TiUP accepts any text. With an unknown `ssh_type` it reaches no machine. It treats an unknown `systemd_mode` (a warning) as `system`, so the services belong to another user than intended.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/executor/executor.go',
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
@@ -39,19 +35,9 @@ the services belong to another user than intended.',
       yield {
         at,
         ...(field === 'systemd_mode' ? { severity: 'warning' as const } : {}),
-        template: {
-          en: '{field} is none of {known}: TiUP does not know {value}.',
-          'zh-cn': '{field} 只能是 {known}：TiUP 不识别 {value}。',
-        },
+        template: tr('{field} is none of {known}: TiUP does not know {value}.'),
         args: { field, value: at.text, known: known.join(', ') },
-        fixes:
-          meant === undefined
-            ? []
-            : [
-                safeFix({ en: 'Write {meant}', 'zh-cn': '改为 {meant}' }, { meant }, [
-                  { at, newText: meant },
-                ]),
-              ],
+        fixes: meant === undefined ? [] : [safeFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }])],
       };
     }
   },

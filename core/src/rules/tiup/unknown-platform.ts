@@ -1,4 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
+import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { pdAndTiDB } from '../example';
 import { choiceFix } from '../messages';
@@ -14,16 +15,10 @@ const platforms = {
 export const unknownPlatform: Rule = {
   code: 'tiup/unknown-platform',
   severity: 'error',
-  title: {
-    en: 'An operating system or architecture without packages',
-    'zh-cn': '没有对应安装包的操作系统或架构',
-  },
-  why: {
-    en: 'TiUP puts `os` and `arch` into the name of the package that it downloads, and checks neither. \
-With another word there is no such package, and the deployment stops.',
-    'zh-cn':
-      'TiUP 会把 `os` 和 `arch` 的内容拼入要下载的安装包名称，且不做检查。写成其他内容时没有对应的安装包，部署会中止。',
-  },
+  title: tr('An operating system or architecture without packages'),
+  why: tr(
+    'TiUP puts `os` and `arch` into the name of the package that it downloads, and checks neither. With another word there is no such package, and the deployment stops.',
+  ),
   sources: [
     'pingcap/tiup: pkg/cluster/spec/spec.go, platform fields; pkg/cluster/task/download.go',
     'https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements',
@@ -49,10 +44,7 @@ function* unknown(map: MapNode | undefined): Iterable<Violation> {
     if (at === undefined || known.includes(at.text.toLowerCase())) continue;
     yield {
       at,
-      template: {
-        en: 'There are no packages for {field} {value}. Write {known}.',
-        'zh-cn': '没有适用于 {field} {value} 的安装包。请填写 {known}。',
-      },
+      template: tr('There are no packages for {field} {value}. Write {known}.'),
       args: { field, value: at.text, known: known.slice(0, 2).join(', ') },
       fixes: meant(at, field, known),
     };
@@ -69,5 +61,5 @@ function meant(at: ScalarNode, field: 'os' | 'arch', known: readonly string[]): 
   const lower = at.text.toLowerCase();
   const found = (field === 'arch' ? aliases[lower] : undefined) ?? nearest(lower, known);
   if (found === undefined) return [];
-  return [choiceFix({ en: 'Write {found}', 'zh-cn': '改为 {found}' }, { found }, [{ at, newText: found }])];
+  return [choiceFix(tr('Write {found}'), { found }, [{ at, newText: found }])];
 }

@@ -1,4 +1,5 @@
 import { parseVersion } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import { entries } from '../../base/text/tree/walk';
 import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
@@ -14,13 +15,10 @@ const topology = (version: string) => `${pdAndTiDB}component_versions:
 export const unknownVersion: Rule = {
   code: 'tiup/unknown-version',
   severity: 'error',
-  title: { en: 'A version that no component has', 'zh-cn': '不存在的版本' },
-  why: {
-    en: 'TiUP asks its mirror for `component_versions` as written, without a check. If there is no such \
-version, the deployment stops at the download, when directories have been created.',
-    'zh-cn':
-      'TiUP 直接用 `component_versions` 的内容向镜像请求安装包，之前不做检查。不是版本的内容不存在：部署会在下载时中止，而目录已经创建。',
-  },
+  title: tr('A version that no component has'),
+  why: tr(
+    'TiUP asks its mirror for `component_versions` as written, without a check. If there is no such version, the deployment stops at the download, when directories have been created.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
     'pingcap/tiup: pkg/cluster/spec/spec.go, ComponentVersions',
@@ -35,11 +33,9 @@ version, the deployment stops at the download, when directories have been create
       if (at === undefined || names.has(at.text) || parseVersion(at.text) !== undefined) continue;
       yield {
         at,
-        template: {
-          en: '{version} is not a version of {component}: TiUP finds no package of that name. Write one \
-like v8.5.1.',
-          'zh-cn': '{version} 不是 {component} 的版本：TiUP 找不到相应的安装包。请填写如 v8.5.1 的版本。',
-        },
+        template: tr(
+          '{version} is not a version of {component}: TiUP finds no package of that name. Write one like v8.5.1.',
+        ),
         args: { version: at.text, component: key.text },
       };
     }

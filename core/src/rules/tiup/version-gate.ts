@@ -1,3 +1,4 @@
+import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import { placeOf } from '../../input/formats/tiup/effective';
 import { plainMap } from '../../input/formats/tiup/values';
@@ -11,22 +12,15 @@ import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
-  cdcConfig: {
-    en: 'TiCDC {version} takes no configuration, and the deployment fails halfway. It needs v4.0.13 or \
-newer; otherwise remove “config”.',
-    'zh-cn': 'TiCDC {version} 不支持配置文件，部署会中途失败。需要 v4.0.13 及以上版本，否则请删除“config”。',
-  },
-  clusterId: {
-    en: 'TiCDC {version} does not have “ticdc_cluster_id”, and the deployment fails halfway. It needs \
-v6.2.0 or newer; otherwise remove it.',
-    'zh-cn': 'TiCDC {version} 不支持“ticdc_cluster_id”，部署会中途失败。需要 v6.2.0 及以上版本，否则请删除。',
-  },
-  kvcdc: {
-    en: 'TiKV-CDC needs a cluster of v6.2.0 or newer, and this one is {version}: the deployment fails \
-halfway. Remove “kvcdc_servers”.',
-    'zh-cn':
-      'TiKV-CDC 需要 v6.2.0 及以上版本的集群，而此集群为 {version}：部署会中途失败。请删除“kvcdc_servers”。',
-  },
+  cdcConfig: tr(
+    'TiCDC {version} takes no configuration, and the deployment fails halfway. It needs v4.0.13 or newer; otherwise remove “config”.',
+  ),
+  clusterId: tr(
+    'TiCDC {version} does not have “ticdc_cluster_id”, and the deployment fails halfway. It needs v6.2.0 or newer; otherwise remove it.',
+  ),
+  kvcdc: tr(
+    'TiKV-CDC needs a cluster of v6.2.0 or newer, and this one is {version}: the deployment fails halfway. Remove “kvcdc_servers”.',
+  ),
 } as const;
 
 const topology = (field: string) =>
@@ -36,12 +30,10 @@ const topology = (field: string) =>
 export const versionGate: Rule = {
   code: 'tiup/version-gate',
   severity: 'error',
-  title: { en: 'Not there yet in this version', 'zh-cn': '该版本尚不支持' },
-  why: {
-    en: 'TiUP notices only when it writes the configurations, after it has changed the machines: the \
-deployment stops halfway.',
-    'zh-cn': 'TiUP 在生成配置时才会发现，此时已对机器进行了操作：部署会中途停止。',
-  },
+  title: tr('Not there yet in this version'),
+  why: tr(
+    'TiUP notices only when it writes the configurations, after it has changed the machines: the deployment stops halfway.',
+  ),
   sources: ['pingcap/tiup pkg/tidbver/tidbver.go', 'pingcap/tiup pkg/cluster/spec/cdc.go'],
   example: { bad: topology('ticdc_cluster_id: one'), good: topology('') },
   check: onTopology(function* (topology, version) {

@@ -1,4 +1,5 @@
 import { parseVersion } from '../../base/facts/versions';
+import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
@@ -14,18 +15,10 @@ const released: readonly Role[] = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'ts
 export const skew: Rule = {
   code: 'versions/skew',
   severity: 'warning',
-  title: { en: 'Components of different versions', 'zh-cn': '组件版本不一致' },
-  why: {
-    en: 'PD, TiKV, TiDB, TiFlash and TiCDC of one cluster are released and tested together. Different \
-versions may run together only during an upgrade, in this order: PD, TiFlash, TiKV, TiDB, TiCDC. Otherwise \
-a TiDB that is newer than its TiKV can ask for something that TiKV does not know, and checks of TiDB \
-Operator depend on the version that they find first. If only the last number differs, as with a hotfix, it \
-is information.',
-    'zh-cn':
-      '同一集群的 PD、TiKV、TiDB、TiFlash 和 TiCDC 一起发布、一起测试。不同版本只应在升级过程中短暂并存，且按 PD、TiFlash、TiKV、TiDB、\
-TiCDC 的顺序升级。长期并存时，比 TiKV 新的 TiDB 会请求 TiKV 不支持的功能，TiDB Operator 的检查也只依据先找到的版本。仅最后一位不同（如热\
-修复）时只作提示。',
-  },
+  title: tr('Components of different versions'),
+  why: tr(
+    'PD, TiKV, TiDB, TiFlash and TiCDC of one cluster are released and tested together. Different versions may run together only during an upgrade, in this order: PD, TiFlash, TiKV, TiDB, TiCDC. Otherwise a TiDB that is newer than its TiKV can ask for something that TiKV does not know, and checks of TiDB Operator depend on the version that they find first. If only the last number differs, as with a hotfix, it is information.',
+  ),
   sources: [
     'https://docs.pingcap.com/tidb-in-kubernetes/stable/upgrade-a-tidb-cluster',
     'https://docs.pingcap.com/tidb/stable/versioning',
@@ -49,13 +42,11 @@ TiCDC 的顺序升级。长期并存时，比 TiKV 新的 TiDB 会请求 TiKV �
       yield {
         at,
         ...(isNear ? { severity: 'information' as const } : {}),
-        template: {
-          en: '{name} is {version}, and the others are {usual}. Different versions may run together only \
-during an upgrade. Use one version for all.',
-          'zh-cn': '{name} 为 {version}，其他组件为 {usual}：不同版本只应在升级期间并存。请统一版本。',
-        },
+        template: tr(
+          '{name} is {version}, and the others are {usual}. Different versions may run together only during an upgrade. Use one version for all.',
+        ),
         args: { name: set.name, version: at.text, usual: usual.text },
-        related: [related(usual, { en: 'The version of the others.', 'zh-cn': '其他组件的版本。' })],
+        related: [related(usual, tr('The version of the others.'))],
         topic: 'versions/skew',
       };
     }

@@ -1,14 +1,11 @@
 /** Copies of a Region that a repair leaves on one machine: the next failure takes them together. */
 
-import { type Language, type Message, message, type Template } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 import { percent } from '../../model/results/percent';
 
-const messages: Template = {
-  en: 'After that, {share} of the Regions have two copies on one machine.',
-  'zh-cn': '此后 {share} 的 Region 有两个副本位于同一台机器。',
-};
+const messages = tr('After that, {share} of the Regions have two copies on one machine.');
 
 /** By how much the share of Regions with several copies on one machine has grown. Both lists have the same order. */
 export function togetherShare(

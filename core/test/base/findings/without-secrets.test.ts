@@ -23,7 +23,7 @@ describe('a finding that quotes a value', () => {
   for (const [text, what, quoted, shown] of rows)
     it(`shows ${shown} for ${JSON.stringify(text)}`, () => {
       const { file, at } = opened(text, what);
-      const said = message({ en: '{quoted}', 'zh-cn': '{quoted}' }, { quoted });
+      const said = message({ en: '{quoted}' }, { quoted });
       const fixes = [{ title: said, safe: true, edits: [] }];
       const related = [{ at, message: said }];
       const found = withoutSecrets(

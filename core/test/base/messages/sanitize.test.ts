@@ -27,8 +27,8 @@ describe('a text of a user', () => {
 
   it('ends no line within a sentence', () => {
     assert.equal(sanitizeLine('a\r\n::error::b'), 'a ::error::b');
-    const template = { en: '{name}:\n{inner}', 'zh-cn': '' };
-    const inner = message({ en: '“{name}”', 'zh-cn': '' }, { name: 'b\n\u0007' });
+    const template = { en: '{name}:\n{inner}' };
+    const inner = message({ en: '“{name}”' }, { name: 'b\n\u0007' });
     assert.equal(render(message(template, { name: 'a\nb', inner }), 'en'), 'a b:\n“b \ufffd”');
   });
 });

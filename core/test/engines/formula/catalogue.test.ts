@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { translate } from '#core/base/messages/message';
 import { units } from '#core/base/units/unit';
 import { allInputs, formulasOf, profiles } from '#core/engines/formula/catalogue';
 import { checkExpression, findCycle, scopeOf } from '#core/engines/formula/check';
@@ -19,7 +20,7 @@ for (const profile of profiles) {
         assert.match(name, /^[a-z]+(_[a-z]+)*$/);
         assert.ok(!units.has(name), 'no unit is called so');
         for (const template of [formula.title, formula.explanation]) {
-          assert.ok(template.en !== '' && template['zh-cn'] !== '', name);
+          assert.ok(template.en !== '' && translate(template, 'zh-cn') !== '', name);
         }
         assert.ok(formula.source !== '');
       });

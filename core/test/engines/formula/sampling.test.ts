@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { usualSampling } from '#core/engines/formula/sampling';
 import { Sheet } from '#core/engines/formula/sheet';
 
-const words = { en: '', 'zh-cn': '' };
+const words = { en: '' };
 const row = { unit: 'factor', title: words, explanation: words, source: '' };
 const range = { low: '1', mid: '2', high: '4' };
 

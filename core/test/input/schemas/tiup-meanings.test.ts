@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { translate } from '#core/base/messages/message';
 import { global, monitored } from '#core/input/schemas/tiup/map-sections';
 import { meaningOf } from '#core/input/schemas/tiup/meanings';
 import { serverSections } from '#core/input/schemas/tiup/topology';
@@ -9,7 +10,7 @@ describe('the meanings of fields', () => {
       fields
         .filter(({ name }) => {
           const said = meaningOf(section, name);
-          return !said?.en.endsWith('.') || !said['zh-cn'].endsWith('。');
+          return !said?.en.endsWith('.') || !translate(said, 'zh-cn').endsWith('。');
         })
         .map(({ name }) => `${section}.${name}`),
     );

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { message, type Template } from '#core/base';
+import { message, tr } from '#core/base';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
@@ -16,27 +16,23 @@ import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
 
-const needsTwo: Template = {
-  en: 'change needs today’s topology and the wanted one, as in `regionwise change HEAD:topology.yaml topology.yaml`',
-  'zh-cn': 'change 需要当前拓扑与目标拓扑，例如 `regionwise change HEAD:topology.yaml topology.yaml`',
-};
+const needsTwo = tr(
+  'change needs today’s topology and the wanted one, as in `regionwise change HEAD:topology.yaml topology.yaml`',
+);
 
 /** `regionwise change`: the steps from one state of a cluster to another. It runs none of them. */
 export const change: Command = {
   name: 'change',
   operands: 'OLD NEW',
-  about: {
-    en: 'plan the steps from one topology to another, with commands and times',
-    'zh-cn': '规划从现有拓扑到目标拓扑的步骤，给出命令与耗时',
-  },
+  about: tr('plan the steps from one topology to another, with commands and times'),
   examples: [
     {
       line: 'regionwise change HEAD:topology.yaml topology.yaml',
-      about: { en: 'what you have not committed yet', 'zh-cn': '尚未提交的修改' },
+      about: tr('what you have not committed yet'),
     },
     {
       line: 'regionwise change today/ wanted/ --format markdown',
-      about: { en: 'with rules and policies, as a checklist', 'zh-cn': '包含放置规则与策略，输出为检查清单' },
+      about: tr('with rules and policies, as a checklist'),
     },
   ],
   flags: [
@@ -46,21 +42,18 @@ export const change: Command = {
     stateFlag,
     {
       ...clusterVersionFlag,
-      about: { en: 'the version of TiDB that runs today', 'zh-cn': '当前运行的 TiDB 版本' },
+      about: tr('the version of TiDB that runs today'),
     },
     {
       name: 'link-base',
       type: 'text',
       placeholder: 'URL',
-      about: { en: 'in Markdown, put this before the paths in links', 'zh-cn': 'Markdown 中链接路径的前缀' },
+      about: tr('in Markdown, put this before the paths in links'),
     },
   ],
   exits: {
-    clean: { en: 'there is a plan, or nothing to do', 'zh-cn': '已生成计划，或无需操作' },
-    findings: {
-      en: 'something is refused, or no order is safe',
-      'zh-cn': '有变更被拒绝，或不存在安全的顺序',
-    },
+    clean: tr('there is a plan, or nothing to do'),
+    findings: tr('something is refused, or no order is safe'),
   },
   run,
 };

@@ -1,4 +1,4 @@
-import { type Language, type Message, message, render, type Severity } from '#core/base';
+import { type Language, type Message, message, render, type Severity, tr } from '#core/base';
 import { check as checkFiles } from '#core/index';
 import { atLeast, type CheckResult, type FindingResult } from '#core/model';
 import { type InputFile, type SettingsByPath, settingsAmong, settled } from '#core/workspace';
@@ -30,43 +30,31 @@ import { type Fixing, fix, refuseFix } from './check-fix';
 export const check: Command = {
   name: 'check',
   operands: 'PATH…',
-  about: {
-    en: 'find mistakes in topology files and Kubernetes manifests',
-    'zh-cn': '检查拓扑文件、清单及其目录中的错误',
-  },
+  about: tr('find mistakes in topology files and Kubernetes manifests'),
   examples: [
     {
       line: 'regionwise check topology.yaml',
-      about: {
-        en: 'one file, with its plan and base next to it',
-        'zh-cn': '检查一个文件及旁边的规划文件与基准文件',
-      },
+      about: tr('one file, with its plan and base next to it'),
     },
     {
       line: 'regionwise check . --format sarif',
-      about: {
-        en: 'all files of a repository, for a code scanner',
-        'zh-cn': '检查整个仓库，输出供代码扫描使用',
-      },
+      about: tr('all files of a repository, for a code scanner'),
     },
     {
       line: 'regionwise check . --fix --dry-run',
-      about: { en: 'what the safe fixes would change', 'zh-cn': '显示安全修复将做的改动' },
+      about: tr('what the safe fixes would change'),
     },
     {
       line: 'regionwise check . --output sarif=out.sarif --output markdown=summary.md',
-      about: { en: 'print text, and also write two files', 'zh-cn': '在此显示文本，并另写两个文件' },
+      about: tr('print text, and also write two files'),
     },
     {
       line: 'regionwise check . --baseline .regionwise-baseline.json --write-baseline',
-      about: {
-        en: 'accept all current findings; later runs without --write-baseline report only new ones',
-        'zh-cn': '记录现有问题；不加 --write-baseline 时只报告新问题',
-      },
+      about: tr('accept all current findings; later runs without --write-baseline report only new ones'),
     },
     {
       line: 'helm template . | regionwise check -',
-      about: { en: 'from standard input', 'zh-cn': '从标准输入读取' },
+      about: tr('from standard input'),
     },
   ],
   flags: [
@@ -82,8 +70,8 @@ export const check: Command = {
     dryRunFlag,
   ],
   exits: {
-    clean: { en: 'nothing found at or above --fail-on', 'zh-cn': '没有达到 --fail-on 级别的问题' },
-    findings: { en: 'findings at or above --fail-on', 'zh-cn': '有达到 --fail-on 级别的问题' },
+    clean: tr('nothing found at or above --fail-on'),
+    findings: tr('findings at or above --fail-on'),
   },
   run,
 };

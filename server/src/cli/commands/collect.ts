@@ -1,3 +1,4 @@
+import { tr } from '#core/base';
 import { collect as collectFrom } from '#core/commands';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
@@ -12,18 +13,15 @@ const defaultFolder = 'state';
 export const collect: Command = {
   name: 'collect',
   operands: '[PATH…]',
-  about: {
-    en: 'print the commands that dump the state of a running cluster, for --state',
-    'zh-cn': '输出用于导出运行中集群状态的命令，供 --state 使用',
-  },
+  about: tr('print the commands that dump the state of a running cluster, for --state'),
   examples: [
     {
       line: 'regionwise collect topology.yaml',
-      about: { en: 'a script to read, and then to run', 'zh-cn': '输出脚本，供查看后执行' },
+      about: tr('a script to read, and then to run'),
     },
     {
       line: 'regionwise collect topology.yaml | sh',
-      about: { en: 'fill the folder state', 'zh-cn': '直接写入 state 目录' },
+      about: tr('fill the folder state'),
     },
   ],
   flags: [
@@ -31,10 +29,7 @@ export const collect: Command = {
       name: 'to',
       type: 'text',
       placeholder: 'DIR',
-      about: {
-        en: `the folder for the dumps (default: ${defaultFolder})`,
-        'zh-cn': `存放转储的目录（默认：${defaultFolder}）`,
-      },
+      about: tr('the folder for the dumps (default: {defaultFolder})', { defaultFolder }),
     },
     formatFlag('text', 'json'),
     clusterFlag,
@@ -42,7 +37,7 @@ export const collect: Command = {
     clusterVersionFlag,
   ],
   exits: {
-    clean: { en: 'the commands were printed', 'zh-cn': '已输出命令' },
+    clean: tr('the commands were printed'),
   },
   run,
 };

@@ -1,6 +1,6 @@
 /** `demo --tour`: one cluster's mistake, its fix, a failure and its size. The fix is made in memory only. */
 
-import { formatIn, message, type Template } from '#core/base';
+import { formatIn, message, type Template, tr } from '#core/base';
 import { analyse, fixAll } from '#core/check';
 import { check, simulate, size, survive } from '#core/index';
 import type { SimulateResult } from '#core/model';
@@ -15,20 +15,14 @@ import { sourceLines } from '../text/excerpt';
 import { outcomeLine } from '../text/outcome';
 
 const messages = {
-  mistake: { en: 'A mistake', 'zh-cn': '发现错误' },
-  fix: {
-    en: 'Its fix (only in memory here; the next steps use it)',
-    'zh-cn': '修复错误（此处不写入文件，后续步骤基于修复后的拓扑）',
-  },
-  nothingToFix: { en: 'No mistake with a safe fix', 'zh-cn': '没有可安全修复的错误' },
-  failure: { en: 'A failure', 'zh-cn': '模拟故障' },
-  size: { en: 'The size', 'zh-cn': '评估容量' },
-  several: {
-    en: '--tour shows one cluster: name its file or folder',
-    'zh-cn': '--tour 只展示一个集群：请指定它的文件或目录',
-  },
-  next: { en: 'Try it on your own cluster:', 'zh-cn': '检查你自己的集群：' },
-} satisfies Record<string, Template>;
+  mistake: tr('A mistake'),
+  fix: tr('Its fix (only in memory here; the next steps use it)'),
+  nothingToFix: tr('No mistake with a safe fix'),
+  failure: tr('A failure'),
+  size: tr('The size'),
+  several: tr('--tour shows one cluster: name its file or folder'),
+  next: tr('Try it on your own cluster:'),
+};
 
 export interface Tour {
   readonly text: string;

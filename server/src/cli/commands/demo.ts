@@ -1,6 +1,6 @@
 import { posix, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { message, render } from '#core/base';
+import { message, render, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
 import { report } from '#core/commands';
 import { version } from '../../version';
@@ -23,30 +23,24 @@ export const demo: Command = {
   name: 'demo',
   operands: 'PATH…',
   hidden: true,
-  about: {
-    en: 'check every cluster of a folder, say what each survives, and write the report',
-    'zh-cn': '检查目录中的每个集群，说明其能承受的故障，并写出报告',
-  },
+  about: tr('check every cluster of a folder, say what each survives, and write the report'),
   examples: [],
   flags: [
     htmlFlag,
     {
       name: 'tour',
       type: 'switch',
-      about: {
-        en: 'show one cluster: a mistake, its fix, a failure and its size',
-        'zh-cn': '以一个集群为例：发现错误、修复、模拟故障、评估容量',
-      },
+      about: tr('show one cluster: a mistake, its fix, a failure and its size'),
     },
     {
       name: 'without',
       type: 'text',
       placeholder: 'FOLDER',
-      about: { en: 'leave this folder out', 'zh-cn': '跳过该目录' },
+      about: tr('leave this folder out'),
     },
   ],
   exits: {
-    clean: { en: 'success', 'zh-cn': '已得出结果' },
+    clean: tr('success'),
   },
   run,
 };
@@ -71,7 +65,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ...(without === undefined ? [] : ['--without', without]),
     ...(file === undefined ? [] : ['--html', file]),
   ]);
-  const data = report(analysis, { title: reportTitle[language], madeBy: { version, command } });
+  const data = report(analysis, { title: translate(reportTitle, language), madeBy: { version, command } });
   if (data.clusters.length === 0) return refuse(message(words.noCluster, { path: paths.join(', ') }));
   terminal.out(toured?.text ?? demoText(data, { style, language }));
   if (file === undefined) return exitCode.clean;

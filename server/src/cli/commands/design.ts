@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { limits, message, render, toEnd } from '#core/base';
+import { limits, message, render, toEnd, tr } from '#core/base';
 import { designing, platforms, sizeFlags } from '#core/generate';
 import { builtInCatalogues, environments } from '#core/input';
 import type { DesignResult } from '#core/model';
@@ -19,22 +19,10 @@ import { Progress } from '../progress';
 import { horizonFlag, horizonOf } from '../time-flag';
 
 const messages = {
-  onePlan: {
-    en: '`design` reads one plan file, not {paths}. Give today’s topology with --from.',
-    'zh-cn': '`design` 只读取一个规划文件，不能是 {paths}。现有拓扑请用 --from 指定。',
-  },
-  platform: {
-    en: '--from keeps the platform of its topology. Leave out --platform.',
-    'zh-cn': '--from 会沿用其拓扑的部署平台，请去掉 --platform。',
-  },
-  chooseAlone: {
-    en: '--choose says which design to write. Add --output DIR.',
-    'zh-cn': '--choose 用于指定要生成文件的方案，请同时给出 --output DIR。',
-  },
-  noSafer: {
-    en: 'No safer design was found, so nothing was written. Leave out --choose.',
-    'zh-cn': '未找到更安全的方案，因此没有生成文件。请去掉 --choose。',
-  },
+  onePlan: tr('`design` reads one plan file, not {paths}. Give today’s topology with --from.'),
+  platform: tr('--from keeps the platform of its topology. Leave out --platform.'),
+  chooseAlone: tr('--choose says which design to write. Add --output DIR.'),
+  noSafer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
 } as const;
 
 /** The name that the result has for the design of `--choose recommended`. */
@@ -46,92 +34,65 @@ const wishFlags: readonly Flag[] = [
     name: 'data',
     type: 'text',
     placeholder: 'SIZE',
-    about: {
-      en: 'how much data it will hold, one copy with indexes (workload.data)',
-      'zh-cn': '需要存储的数据量，单副本，含索引（workload.data）',
-    },
+    about: tr('how much data it will hold, one copy with indexes (workload.data)'),
   },
   {
     name: 'innodb-size',
     type: 'text',
     placeholder: 'SIZE',
-    about: {
-      en: 'in place of --data: data and indexes in MySQL (workload.innodbSize)',
-      'zh-cn': '代替 --data：MySQL 中数据和索引的大小（workload.innodbSize）',
-    },
+    about: tr('in place of --data: data and indexes in MySQL (workload.innodbSize)'),
   },
   {
     name: 'export-size',
     type: 'text',
     placeholder: 'SIZE',
-    about: {
-      en: 'in place of --data: an uncompressed export (workload.exportSize)',
-      'zh-cn': '代替 --data：未压缩的导出文件大小（workload.exportSize）',
-    },
+    about: tr('in place of --data: an uncompressed export (workload.exportSize)'),
   },
   {
     name: 'size-on-disk',
     type: 'text',
     placeholder: 'SIZE',
-    about: {
-      en: 'in place of --data: TiKV’s total, with 3 replicas (workload.sizeOnDisk)',
-      'zh-cn': '代替 --data：三副本的 TiKV 磁盘总占用（workload.sizeOnDisk）',
-    },
+    about: tr('in place of --data: TiKV’s total, with 3 replicas (workload.sizeOnDisk)'),
   },
   {
     name: 'qps',
     type: 'text',
     placeholder: 'N',
-    about: { en: 'the peak QPS, such as 40k (workload.qps)', 'zh-cn': '峰值 QPS，例如 40k（workload.qps）' },
+    about: tr('the peak QPS, such as 40k (workload.qps)'),
   },
   {
     name: 'survive',
     type: 'text',
     placeholder: 'LEVEL',
-    about: {
-      en: 'the loss that it must survive: host, rack, zone or region (default: host)',
-      'zh-cn': '须承受的故障级别：host、rack、zone 或 region（默认：host）',
-    },
+    about: tr('the loss that it must survive: host, rack, zone or region (default: host)'),
   },
   {
     name: 'environment',
     type: 'text',
     values: environments,
     placeholder: 'NAME',
-    about: {
-      en: 'production, or test for a small cluster on smaller machines (default: production)',
-      'zh-cn': 'production，或 test（使用小规格机型的小集群）（默认：production）',
-    },
+    about: tr('production, or test for a small cluster on smaller machines (default: production)'),
   },
   {
     name: 'catalogue',
     type: 'text',
     values: builtInCatalogues,
     placeholder: 'NAME',
-    about: {
-      en: 'built-in machines in place of the plan’s: generic (relative costs) or aws (list prices)',
-      'zh-cn': '改用内置机型：generic（相对成本）或 aws（目录价）',
-    },
+    about: tr('built-in machines in place of the plan’s: generic (relative costs) or aws (list prices)'),
   },
   {
     name: 'platform',
     type: 'text',
     values: platforms,
     placeholder: 'PLATFORM',
-    about: {
-      en: 'tiup (machines, the default) or kubernetes (TiDB Operator)',
-      'zh-cn': 'tiup（物理机或虚拟机，默认）或 kubernetes（TiDB Operator）',
-    },
+    about: tr('tiup (machines, the default) or kubernetes (TiDB Operator)'),
   },
   horizonFlag,
   {
     name: 'from',
     type: 'text',
     placeholder: 'TOPOLOGY',
-    about: {
-      en: 'keep this cluster, and add the nodes that it lacks',
-      'zh-cn': '保留此集群，只增加缺少的节点',
-    },
+    about: tr('keep this cluster, and add the nodes that it lacks'),
   },
 ];
 
@@ -139,25 +100,19 @@ const wishFlags: readonly Flag[] = [
 export const design: Command = {
   name: 'design',
   operands: '[PLAN]',
-  about: {
-    en: 'recommend a cluster for a workload, and write its files',
-    'zh-cn': '为给定负载推荐集群方案，并生成其文件',
-  },
+  about: tr('recommend a cluster for a workload, and write its files'),
   examples: [
     {
       line: 'regionwise design --data 8TB --qps 40k --survive zone',
-      about: { en: 'on generic machines, without a file', 'zh-cn': '使用通用机型，无需任何文件' },
+      about: tr('on generic machines, without a file'),
     },
     {
       line: 'regionwise design shop.plan.yaml --output shop',
-      about: {
-        en: 'with the catalogue, sites and budget of a plan',
-        'zh-cn': '使用规划文件中的机型、站点和预算',
-      },
+      about: tr('with the catalogue, sites and budget of a plan'),
     },
     {
       line: 'regionwise design shop.plan.yaml --from topology.yaml',
-      about: { en: 'what to add to today’s cluster', 'zh-cn': '现有集群需要增加哪些节点' },
+      about: tr('what to add to today’s cluster'),
     },
   ],
   flags: [
@@ -167,28 +122,22 @@ export const design: Command = {
       short: 'o',
       type: 'text',
       placeholder: 'DIR',
-      about: {
-        en: 'write the topology and its plan into this folder; existing files are not overwritten',
-        'zh-cn': '将拓扑文件及其规划文件写入此目录；不会覆盖已有文件',
-      },
+      about: tr('write the topology and its plan into this folder; existing files are not overwritten'),
     },
     {
       name: 'choose',
       type: 'text',
       values: ['recommended', ...Object.keys(designNames)],
       placeholder: 'DESIGN',
-      about: {
-        en: 'the design that --output writes: recommended, cheapest (default) or safer',
-        'zh-cn': '--output 生成的方案：recommended、cheapest（默认）或 safer',
-      },
+      about: tr('the design that --output writes: recommended, cheapest (default) or safer'),
     },
     formatFlag('text', 'json'),
     htmlFlag,
     allFlag,
   ],
   exits: {
-    clean: { en: 'a design meets the plan', 'zh-cn': '已找到满足规划的方案' },
-    findings: { en: 'no design meets the plan', 'zh-cn': '没有满足规划的方案' },
+    clean: tr('a design meets the plan'),
+    findings: tr('no design meets the plan'),
   },
   run,
 };

@@ -1,4 +1,4 @@
-import { type Described, message, nearest } from '#core/base';
+import { type Described, message, nearest, tr, translate } from '#core/base';
 import { pageOf, severityName } from '#core/check';
 import { toJson } from '#core/model';
 import { describedBy, documented } from '#core/rules';
@@ -13,23 +13,20 @@ import { table } from '../text/table';
 export const explain: Command = {
   name: 'explain',
   operands: '[CODE]',
-  about: {
-    en: 'explain a finding: what it means, why it matters, and its sources',
-    'zh-cn': '解释某类问题的含义、后果与出处',
-  },
+  about: tr('explain a finding: what it means, why it matters, and its sources'),
   examples: [
     {
       line: 'regionwise explain labels/missing-level',
-      about: { en: 'the page of a rule', 'zh-cn': '某条规则的说明' },
+      about: tr('the page of a rule'),
     },
     {
       line: 'regionwise explain',
-      about: { en: 'all rules', 'zh-cn': '所有规则' },
+      about: tr('all rules'),
     },
   ],
   flags: [formatFlag('text', 'json')],
   exits: {
-    clean: { en: 'the page was printed', 'zh-cn': '有该说明' },
+    clean: tr('the page was printed'),
   },
   run,
 };
@@ -51,7 +48,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
 }
 
 function entry({ code, severity, title }: Described, { language }: Call) {
-  return { code, severity, title: title[language] };
+  return { code, severity, title: translate(title, language) };
 }
 
 function json(content: object): string {
@@ -62,7 +59,7 @@ function list({ language, style }: Call): string {
   const rows = documented.map(({ code, severity, title }) => [
     code,
     style.severity[severity](severityName(severity, language)),
-    title[language],
+    translate(title, language),
   ]);
   const columns = [
     { title: 'CODE', align: 'left' },

@@ -1,4 +1,4 @@
-import { message, render, type Template } from '#core/base';
+import { message, render, tr } from '#core/base';
 import { importFiles } from '#core/generate';
 import { importSummary } from '#core/present';
 import { today } from '../../today';
@@ -16,33 +16,28 @@ import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 
 const messages = {
-  noFiles: {
-    en: 'nothing to import: name a file with the output of `tiup cluster display`, `pd-ctl store` or `mysqldump --no-data`, or - for standard input',
-    'zh-cn':
-      '没有可导入的内容：请指定包含 `tiup cluster display`、`pd-ctl store` 或 `mysqldump --no-data` 输出的文件，或用 - 表示标准输入',
-  },
-} satisfies Record<string, Template>;
+  noFiles: tr(
+    'nothing to import: name a file with the output of `tiup cluster display`, `pd-ctl store` or `mysqldump --no-data`, or - for standard input',
+  ),
+};
 
 /** `regionwise import`: a topology, its plan and its state from what people have. */
 export const importCluster: Command = {
   name: 'import',
   operands: '[FILE…]',
-  about: {
-    en: 'write a topology and its plan from pasted output, a schema or a running cluster',
-    'zh-cn': '根据粘贴的命令输出、表结构或运行中的集群生成拓扑与规划文件',
-  },
+  about: tr('write a topology and its plan from pasted output, a schema or a running cluster'),
   examples: [
     {
       line: 'tiup cluster display prod | regionwise import - --output prod',
-      about: { en: 'the nodes of a cluster', 'zh-cn': '导入集群的节点' },
+      about: tr('the nodes of a cluster'),
     },
     {
       line: 'regionwise import schema.sql sizes.tsv --output shop',
-      about: { en: 'the tables of a MySQL, for design', 'zh-cn': '导入 MySQL 的表，供 design 使用' },
+      about: tr('the tables of a MySQL, for design'),
     },
     {
       line: 'regionwise import --pd http://pd:2379 --prometheus http://monitor:9090 --output prod',
-      about: { en: 'a running cluster and its load', 'zh-cn': '导入运行中的集群及其负载' },
+      about: tr('a running cluster and its load'),
     },
   ],
   flags: [
@@ -51,17 +46,14 @@ export const importCluster: Command = {
       short: 'o',
       type: 'text',
       placeholder: 'DIR',
-      about: {
-        en: 'write the files into this folder; nothing is overwritten',
-        'zh-cn': '将文件写入此目录，不会覆盖已有文件',
-      },
+      about: tr('write the files into this folder; nothing is overwritten'),
     },
     ...liveFlags,
     allFlag,
     formatFlag('text', 'json'),
   ],
   exits: {
-    clean: { en: 'all was understood', 'zh-cn': '所有内容均已识别' },
+    clean: tr('all was understood'),
   },
   run,
 };

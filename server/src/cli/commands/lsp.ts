@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { tr } from '#core/base';
 import type { Command } from '../command';
 import { exitCode } from '../exit';
 
@@ -7,30 +8,24 @@ import { exitCode } from '../exit';
 export const lsp: Command = {
   name: 'lsp',
   operands: '--stdio',
-  about: {
-    en: 'start the language server (for editors)',
-    'zh-cn': '启动语言服务器（供编辑器使用）',
-  },
+  about: tr('start the language server (for editors)'),
   examples: [
     {
       line: 'regionwise lsp --stdio',
-      about: {
-        en: 'speak the Language Server Protocol over standard input and output',
-        'zh-cn': '通过标准输入输出使用语言服务器协议',
-      },
+      about: tr('speak the Language Server Protocol over standard input and output'),
     },
   ],
   flags: [
     {
       name: 'stdio',
       type: 'switch',
-      about: { en: 'over standard input and output', 'zh-cn': '使用标准输入输出' },
+      about: tr('over standard input and output'),
     },
-    { name: 'clientProcessId', type: 'text', hidden: true, about: { en: 'the editor', 'zh-cn': '编辑器' } },
+    { name: 'clientProcessId', type: 'text', hidden: true, about: tr('the editor') },
   ],
   exits: {
-    clean: { en: 'the editor shut it down', 'zh-cn': '由编辑器正常结束' },
-    findings: { en: 'the connection was lost', 'zh-cn': '连接中断' },
+    clean: tr('the editor shut it down'),
+    findings: tr('the connection was lost'),
   },
   run: async () => {
     // The server reads its transport from the process's own arguments, and lives until the editor ends it.

@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { message, render } from '#core/base';
+import { message, render, tr } from '#core/base';
 import {
   beginCluster,
   countedStart,
@@ -31,56 +31,40 @@ const answerFlags: readonly Flag[] = [
     type: 'text',
     values: platforms,
     placeholder: 'PLATFORM',
-    about: {
-      en: 'tiup (machines, the default) or kubernetes (TiDB Operator)',
-      'zh-cn': 'tiup（物理机或虚拟机，默认）或 kubernetes（TiDB Operator）',
-    },
+    about: tr('tiup (machines, the default) or kubernetes (TiDB Operator)'),
   },
   {
     name: 'machines',
     type: 'text',
     placeholder: 'N',
-    about: {
-      en: 'how many machines, or their addresses, separated by commas (default: enough for --data and --qps, else 3)',
-      'zh-cn': '机器数量，或以逗号分隔的机器地址（默认：按 --data 和 --qps 计算，否则为 3）',
-    },
+    about: tr(
+      'how many machines, or their addresses, separated by commas (default: enough for --data and --qps, else 3)',
+    ),
   },
   {
     name: 'zones',
     type: 'text',
     placeholder: 'N',
-    about: {
-      en: 'the number of zones, or their names (default: 1)',
-      'zh-cn': '机器所在的可用区数量，或可用区名称（默认：1）',
-    },
+    about: tr('the number of zones, or their names (default: 1)'),
   },
   {
     name: 'survive',
     type: 'text',
     values: survivals,
     placeholder: 'WHAT',
-    about: {
-      en: 'the loss that it must survive: zone, machine or nothing (default: the largest possible)',
-      'zh-cn': '发生哪种故障时仍须提供服务：zone、machine 或 nothing（默认：可实现的最高级别）',
-    },
+    about: tr('the loss that it must survive: zone, machine or nothing (default: the largest possible)'),
   },
   {
     name: 'data',
     type: 'text',
     placeholder: 'SIZE',
-    about: {
-      en: 'how much data it will hold, one copy with indexes (default: 500 GB)',
-      'zh-cn': '需要存储的数据量，单副本，含索引（默认：500 GB）',
-    },
+    about: tr('how much data it will hold, one copy with indexes (default: 500 GB)'),
   },
   {
     name: 'qps',
     type: 'text',
     placeholder: 'N',
-    about: {
-      en: 'the peak QPS, such as 40k, in place of --machines',
-      'zh-cn': '峰值 QPS，例如 40k；不能与 --machines 同时使用',
-    },
+    about: tr('the peak QPS, such as 40k, in place of --machines'),
   },
 ];
 
@@ -88,21 +72,15 @@ const answerFlags: readonly Flag[] = [
 export const newCluster: Command = {
   name: 'new',
   operands: '',
-  about: {
-    en: 'create a topology that is ready to deploy, and its plan',
-    'zh-cn': '生成可直接部署的初始拓扑文件及其规划文件',
-  },
+  about: tr('create a topology that is ready to deploy, and its plan'),
   examples: [
     {
       line: 'regionwise new --machines 9 --zones 3 --output topology.yaml',
-      about: {
-        en: 'topology.yaml and topology.plan.yaml, for a cluster that survives a zone',
-        'zh-cn': '生成 topology.yaml 和 topology.plan.yaml，集群可承受一个可用区故障',
-      },
+      about: tr('topology.yaml and topology.plan.yaml, for a cluster that survives a zone'),
     },
     {
       line: 'regionwise new --platform kubernetes',
-      about: { en: 'print a TidbCluster', 'zh-cn': '输出 TidbCluster' },
+      about: tr('print a TidbCluster'),
     },
   ],
   flags: [
@@ -112,14 +90,13 @@ export const newCluster: Command = {
       short: 'o',
       type: 'text',
       placeholder: 'FILE',
-      about: {
-        en: 'write the topology to this file, and its plan next to it; existing files are not overwritten',
-        'zh-cn': '将拓扑写入此文件，规划文件写在旁边；不会覆盖已有文件',
-      },
+      about: tr(
+        'write the topology to this file, and its plan next to it; existing files are not overwritten',
+      ),
     },
     formatFlag('text', 'json'),
   ],
-  exits: { clean: { en: 'the topology was written', 'zh-cn': '已生成拓扑' } },
+  exits: { clean: tr('the topology was written') },
   run,
 };
 

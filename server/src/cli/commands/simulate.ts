@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { message, render } from '#core/base';
+import { message, render, type Template, tr, translate } from '#core/base';
 import { analyse, scenarioIn } from '#core/check';
 import { report, withPasted } from '#core/commands';
 import { type Outcome, simulate as play } from '#core/index';
@@ -32,40 +32,30 @@ import { Progress } from '../progress';
 import { timeOf } from '../time-flag';
 
 const messages = {
-  noFailure: {
-    en: 'nothing fails: give a failure domain, such as --fail zone=z1 or --fail machine=10.0.0.1, or a scenario file',
-    'zh-cn': '未指定故障：请给出故障域，例如 --fail zone=z1 或 --fail machine=10.0.0.1，或给出场景文件',
-  },
-  notWithScenario: {
-    en: '--{flag} does not go with a scenario: write it into the file',
-    'zh-cn': '--{flag} 不能与场景文件同用：请写入场景文件',
-  },
-  several: {
-    en: 'only one scenario can be simulated at a time: choose one of {names}',
-    'zh-cn': '一次只能模拟一个场景：请从 {names} 中选择',
-  },
+  noFailure: tr(
+    'nothing fails: give a failure domain, such as --fail zone=z1 or --fail machine=10.0.0.1, or a scenario file',
+  ),
+  notWithScenario: tr('--{flag} does not go with a scenario: write it into the file'),
+  several: tr('only one scenario can be simulated at a time: choose one of {names}'),
 } as const;
 
 /** `regionwise simulate`: a failure or a scenario, played to its end. */
 export const simulate: Command = {
   name: 'simulate',
   operands: 'PATH… --fail DOMAIN',
-  about: {
-    en: 'simulate a failure or a scenario: downtime, data loss, repair and load',
-    'zh-cn': '模拟故障或场景：中断时长、数据丢失、副本修复与负载',
-  },
+  about: tr('simulate a failure or a scenario: downtime, data loss, repair and load'),
   examples: [
     {
       line: 'regionwise simulate topology.yaml --fail zone=z3',
-      about: { en: 'zone z3 is lost for good', 'zh-cn': 'z3 永久丢失' },
+      about: tr('zone z3 is lost for good'),
     },
     {
       line: 'regionwise simulate topology.yaml --fail machine=10.0.0.1 --for 45min',
-      about: { en: 'a machine is back after 45 minutes', 'zh-cn': '一台机器 45 分钟后恢复' },
+      about: tr('a machine is back after 45 minutes'),
     },
     {
       line: 'regionwise simulate scale-in.scenario.yaml',
-      about: { en: 'several events, with expectations', 'zh-cn': '多个事件及其必须满足的条件' },
+      about: tr('several events, with expectations'),
     },
   ],
   flags: [
@@ -73,56 +63,44 @@ export const simulate: Command = {
       name: 'scenario',
       type: 'text',
       placeholder: 'FILE',
-      about: {
-        en: 'simulate this scenario, on the topology of PATH if one is given',
-        'zh-cn': '模拟此场景；若给出 PATH，则使用其中的拓扑',
-      },
+      about: tr('simulate this scenario, on the topology of PATH if one is given'),
     },
     {
       name: 'fail',
       joined: true,
       type: 'text',
       placeholder: 'DOMAIN',
-      about: {
-        en: 'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME or pd=ADDR:PORT, tidb=ADDR:PORT; separate several with commas',
-        'zh-cn':
-          '故障对象，由粗到细：zone=z1/host=h2、machine=ADDR、store=ADDR:PORT、pd=NAME 或 pd=ADDR:PORT、tidb=ADDR:PORT；用逗号连接多个',
-      },
+      about: tr(
+        'what fails, coarse to fine: zone=z1/host=h2, machine=ADDR, store=ADDR:PORT, pd=NAME or pd=ADDR:PORT, tidb=ADDR:PORT; separate several with commas',
+      ),
     },
-    timeFlag('for', 'how long it lasts (default: forever)', '持续多久（默认：永久）'),
+    timeFlag('for', tr('how long it lasts (default: forever)')),
     timeFlag(
       'until',
-      'how long to simulate (default: 10 min after the last event, at most 30 days, or 10 years with writes)',
-      '模拟到何时（默认：最后事件后 10 分钟，最长 30 天，有写入时 10 年）',
+      tr(
+        'how long to simulate (default: 10 min after the last event, at most 30 days, or 10 years with writes)',
+      ),
     ),
-    timeFlag('at', 'when the failure starts (default: 0 s)', '何时开始，此前为稳态（默认：0 s）'),
+    timeFlag('at', tr('when the failure starts (default: 0 s)')),
     {
       name: 'how',
       type: 'text',
       values: failureWords,
       placeholder: 'HOW',
-      about: {
-        en: 'crash (default), power, hang (stuck raftstore), pause (stopped process), partition, slow-disk or full-disk',
-        'zh-cn':
-          'crash（默认）、power（断电）、hang（raftstore 卡住）、pause（进程暂停）、partition（网络分区）、slow-disk（慢盘）或 full-disk（磁盘写满）',
-      },
+      about: tr(
+        'crash (default), power, hang (stuck raftstore), pause (stopped process), partition, slow-disk or full-disk',
+      ),
     },
     {
       name: 'seed',
       type: 'number',
       placeholder: 'N',
-      about: {
-        en: 'the same seed gives the same result (default: 1)',
-        'zh-cn': '相同种子得到相同结果（默认：1）',
-      },
+      about: tr('the same seed gives the same result (default: 1)'),
     },
     {
       name: 'writes',
       type: 'switch',
-      about: {
-        en: 'the plan’s writes and growth go on; without a failure, a year is simulated',
-        'zh-cn': '规划文件中的写入与数据增长持续进行；未指定故障时模拟一年',
-      },
+      about: tr('the plan’s writes and growth go on; without a failure, a year is simulated'),
     },
     allFlag,
     clusterFlag,
@@ -133,20 +111,16 @@ export const simulate: Command = {
     htmlFlag,
   ],
   exits: {
-    clean: {
-      en: 'service returns by itself, and every objective of the plan is met',
-      'zh-cn': '服务自行恢复，且满足 plan 中的全部目标',
-    },
-    findings: {
-      en: 'service does not return by itself, writes are refused, an operation does not finish, or an objective or expectation is missed',
-      'zh-cn': '服务不能自行恢复、写入被拒绝、某项操作无法完成，或未达到某项目标或期望',
-    },
+    clean: tr('service returns by itself, and every objective of the plan is met'),
+    findings: tr(
+      'service does not return by itself, writes are refused, an operation does not finish, or an objective or expectation is missed',
+    ),
   },
   run,
 };
 
-function timeFlag(name: string, en: string, zh: string) {
-  return { name, type: 'text', placeholder: 'TIME', about: { en, 'zh-cn': zh } } as const;
+function timeFlag(name: string, about: Template) {
+  return { name, type: 'text', placeholder: 'TIME', about } as const;
 }
 
 async function run(call: Call): Promise<ExitCode | Refusal> {
@@ -239,7 +213,11 @@ async function writePage(
     '--seed',
     String(result.seed),
   ]);
-  const options = { title: reportTitle[language], madeBy: { version, command }, about: result.path };
+  const options = {
+    title: translate(reportTitle, language),
+    madeBy: { version, command },
+    about: result.path,
+  };
   const answer = withPasted(files, { language }, (all) => ({
     ok: true,
     result: report(analyse(all, { language }), options),

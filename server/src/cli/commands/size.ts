@@ -1,4 +1,4 @@
-import { message, nearest } from '#core/base';
+import { message, nearest, tr, translate } from '#core/base';
 import { size as sizeFiles } from '#core/index';
 import { sizeSummary } from '#core/present';
 import { clusterVersion } from '../cluster-version';
@@ -13,30 +13,27 @@ import { printWarnings } from '../output/warnings';
 import { horizonFlag, horizonOf } from '../time-flag';
 
 const messages = {
-  noFigure: { en: 'no figure "{name}"{near}', 'zh-cn': '没有名为“{name}”的数值{near}' },
-  near: { en: '. Did you mean {near}?', 'zh-cn': '。您是指 {near} 吗？' },
+  noFigure: tr('no figure "{name}"{near}'),
+  near: tr('. Did you mean {near}?'),
 } as const;
 
 /** `regionwise size`: what a workload needs of a cluster, and what the cluster has. */
 export const size: Command = {
   name: 'size',
   operands: 'PATH…',
-  about: {
-    en: 'calculate how many machines the plan needs, and what limits them',
-    'zh-cn': '计算规划所需的机器数量及其瓶颈',
-  },
+  about: tr('calculate how many machines the plan needs, and what limits them'),
   examples: [
     {
       line: 'regionwise size topology.yaml',
-      about: { en: 'with topology.plan.yaml next to it', 'zh-cn': '使用同目录下的 topology.plan.yaml' },
+      about: tr('with topology.plan.yaml next to it'),
     },
     {
       line: 'regionwise size topology.yaml --horizon 3y',
-      about: { en: 'for three years of growth', 'zh-cn': '按三年的增长计算' },
+      about: tr('for three years of growth'),
     },
     {
       line: 'regionwise size topology.yaml --explain storage.provisioned',
-      about: { en: 'how a figure is calculated', 'zh-cn': '某个数值的推导过程' },
+      about: tr('how a figure is calculated'),
     },
   ],
   flags: [
@@ -46,7 +43,7 @@ export const size: Command = {
       name: 'explain',
       type: 'text',
       placeholder: 'FIGURE',
-      about: { en: 'show how one figure is calculated', 'zh-cn': '显示某个数值的推导过程' },
+      about: tr('show how one figure is calculated'),
     },
     allFlag,
     clusterFlag,
@@ -54,7 +51,7 @@ export const size: Command = {
     clusterVersionFlag,
   ],
   exits: {
-    clean: { en: 'success', 'zh-cn': '已得出结果' },
+    clean: tr('success'),
   },
   run,
 };
@@ -101,6 +98,6 @@ function noFigure(name: string, names: readonly string[], { language }: Call): R
     (one) => one.startsWith(`${name.toLowerCase()}.`) && !one.includes('@'),
   );
   const near = family.length > 0 ? family.slice(0, 4).join(', ') : nearest(name, names);
-  const hint = near === undefined ? '' : messages.near[language].replace('{near}', near);
+  const hint = near === undefined ? '' : translate(messages.near, language).replace('{near}', near);
   return refuse(message(messages.noFigure, { name, near: hint }));
 }

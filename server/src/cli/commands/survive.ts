@@ -1,4 +1,4 @@
-import { message } from '#core/base';
+import { message, tr } from '#core/base';
 import { survive as surviveFiles } from '#core/index';
 import { surviveSummary } from '#core/present';
 import { clusterVersion } from '../cluster-version';
@@ -14,22 +14,19 @@ import { Progress } from '../progress';
 export const survive: Command = {
   name: 'survive',
   operands: 'PATH…',
-  about: {
-    en: 'show which failures a cluster survives, and whether it repairs itself',
-    'zh-cn': '说明集群可承受哪些故障，以及能否自动补齐副本',
-  },
+  about: tr('show which failures a cluster survives, and whether it repairs itself'),
   examples: [
     {
       line: 'regionwise survive topology.yaml',
-      about: { en: 'one row for each level', 'zh-cn': '逐级列出，同类故障合为一行' },
+      about: tr('one row for each level'),
     },
     {
       line: 'regionwise survive manifests/ --cluster orders --all',
-      about: { en: 'one cluster of several, every failure', 'zh-cn': '多个集群之一，列出每个故障' },
+      about: tr('one cluster of several, every failure'),
     },
     {
       line: 'regionwise survive topology.yaml --down zone=z2 --require host',
-      about: { en: 'is it safe to restart a host now?', 'zh-cn': '现在重启一台主机是否安全？' },
+      about: tr('is it safe to restart a host now?'),
     },
   ],
   flags: [
@@ -39,48 +36,37 @@ export const survive: Command = {
     {
       name: 'all',
       type: 'switch',
-      about: {
-        en: 'show the whole answer, with every failure',
-        'zh-cn': '显示完整结果，列出每个故障',
-      },
+      about: tr('show the whole answer, with every failure'),
     },
     {
       name: 'top',
       type: 'number',
       placeholder: 'N',
-      about: { en: 'list the worst N failures of each level', 'zh-cn': '每级列出最严重的 N 个故障' },
+      about: tr('list the worst N failures of each level'),
     },
     {
       name: 'down',
       type: 'text',
       repeatable: true,
       placeholder: 'DOMAIN',
-      about: {
-        en: 'what has failed already, with no copy rebuilt yet, such as zone=z2; can be repeated',
-        'zh-cn': '已经故障且副本尚未重建的故障域，例如 zone=z2；可重复指定',
-      },
+      about: tr('what has failed already, with no copy rebuilt yet, such as zone=z2; can be repeated'),
     },
     {
       name: 'require',
       type: 'text',
       placeholder: 'LEVEL',
-      about: {
-        en: 'exit with 1 unless the cluster survives the loss of any one domain of this level, such as host or zone',
-        'zh-cn': '若不能承受该级（如 host、zone）任意一个故障域的故障，则以 1 退出',
-      },
+      about: tr(
+        'exit with 1 unless the cluster survives the loss of any one domain of this level, such as host or zone',
+      ),
     },
     stateFlag,
     clusterVersionFlag,
   ],
   exits: {
-    clean: {
-      en: 'success; with --require, the cluster is safe',
-      'zh-cn': '已得出结果；指定 --require 时表示安全',
-    },
-    findings: {
-      en: 'with --require: one failure interrupts service, loses data or overloads the rest, or the files cannot rule that out',
-      'zh-cn': '指定 --require 时：单个故障会中断服务、丢失数据或导致过载，或根据文件无法排除这种可能',
-    },
+    clean: tr('success; with --require, the cluster is safe'),
+    findings: tr(
+      'with --require: one failure interrupts service, loses data or overloads the rest, or the files cannot rule that out',
+    ),
   },
   run,
 };

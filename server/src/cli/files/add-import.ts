@@ -2,7 +2,7 @@
 
 import { readFile, rename } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { message, render, type Template } from '#core/base';
+import { message, render, tr } from '#core/base';
 import { addToImport, dumpPath, importedPaths } from '#core/generate';
 import { importSummary } from '#core/present';
 import type { InputFile } from '#core/workspace';
@@ -17,10 +17,7 @@ import { withDrafts } from './drafts';
 import { replaceFile } from './replace';
 import { pathIn } from './spelling';
 
-const noImport: Template = {
-  en: '{folder} has no earlier import. Leave out --update for the first one.',
-  'zh-cn': '{folder} 中没有先前导入的文件。首次导入请去掉 --update。',
-};
+const noImport = tr('{folder} has no earlier import. Leave out --update for the first one.');
 
 /** Nothing is replaced until all new files are on the disk. */
 export async function addToFolder(

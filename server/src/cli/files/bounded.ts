@@ -2,12 +2,11 @@
 
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
-import { type Message, message, type Template } from '#core/base';
+import { type Message, message, tr } from '#core/base';
 
-const endless: Template = {
-  en: '{path} has more than the {limit} MiB that an input may have. For a schema, use `mysqldump --no-data`.',
-  'zh-cn': '{path} 超过输入的上限 {limit} MiB。如需导入表结构，请使用 `mysqldump --no-data`。',
-};
+const endless = tr(
+  '{path} has more than the {limit} MiB that an input may have. For a schema, use `mysqldump --no-data`.',
+);
 
 /** All bytes of a stream. Undefined as soon as there are more than `bytesMost`; the stream is closed then. */
 export async function readStream(

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { type Message, message, type Template } from '#core/base';
+import { type Message, message, tr } from '#core/base';
 import type { InputFile } from '#core/workspace';
 import { decodeText } from '../../files/decode';
 import { reasonOf } from '../../files/read-text';
@@ -9,16 +9,11 @@ import { words } from '../messages';
 import type { Terminal } from '../terminal';
 import { beyondLimit, readAtMost } from './bounded';
 
-const folder: Template = {
-  en: '{path} is a folder. Name its files one by one, or as {path}/*',
-  'zh-cn': '{path} 是目录。请逐个指定其中的文件，或使用 {path}/*',
-};
+const folder = tr('{path} is a folder. Name its files one by one, or as {path}/*');
 
-const address: Template = {
-  en: 'An address was given in place of a file. Read a running cluster with --pd URL or --prometheus URL, and put a password into REGIONWISE_PD_PASSWORD or REGIONWISE_PROMETHEUS_PASSWORD.',
-  'zh-cn':
-    '此处应为文件，而不是地址。读取运行中的集群请使用 --pd URL 或 --prometheus URL，密码请通过 REGIONWISE_PD_PASSWORD 或 REGIONWISE_PROMETHEUS_PASSWORD 提供。',
-};
+const address = tr(
+  'An address was given in place of a file. Read a running cluster with --pd URL or --prometheus URL, and put a password into REGIONWISE_PD_PASSWORD or REGIONWISE_PROMETHEUS_PASSWORD.',
+);
 
 /** A schema of 100,000 tables is smaller. A larger file is a dump with its data. */
 const mebibytesMost = 256;

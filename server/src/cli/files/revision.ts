@@ -2,23 +2,20 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { message, type Template } from '#core/base';
+import { message, tr } from '#core/base';
 import { mayBelong, toReadWith } from '#core/workspace';
 import { Git } from '../../git';
 import { type Refusal, refuse } from '../command';
 import type { Terminal } from '../terminal';
 import { type InputSet, readInput } from './read';
 
-const notInGit: Template = {
-  en: '{operand} is no file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
-  'zh-cn':
-    '{operand} 不是文件，git 也无法读取：{reason}。请直接给出旧文件，或在含有该历史的仓库中使用 REVISION:PATH。',
-};
+const notInGit = tr(
+  '{operand} is no file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
+);
 
-const lostLink: Template = {
-  en: '{operand} is a symbolic link to a file that this revision does not have. Give the old file itself.',
-  'zh-cn': '{operand} 是符号链接，其目标不在该版本中。请直接给出旧文件。',
-};
+const lostLink = tr(
+  '{operand} is a symbolic link to a file that this revision does not have. Give the old file itself.',
+);
 
 /** One letter before the colon is a drive of Windows. A revision never begins with `-`, so git takes it for no option. */
 export function revisionOf(

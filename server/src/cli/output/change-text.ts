@@ -1,4 +1,4 @@
-import { punctuation, sanitizeLine } from '#core/base';
+import { punctuation, sanitizeLine, translate } from '#core/base';
 import type { ChangeResult, ChangeStep } from '#core/model';
 import { changeSummary, changeWords, stepFacts } from '#core/present';
 import type { Print } from './check-text';
@@ -6,8 +6,8 @@ import { summaryText } from './summary-text';
 
 /** The summary, what is refused or risky, then the steps. Commands are not indented, so that they can be pasted. */
 export function changeText(result: ChangeResult, { style, language }: Print): string {
-  const { colon } = punctuation[language];
-  const word = (key: keyof typeof changeWords) => changeWords[key][language];
+  const { colon } = punctuation(language);
+  const word = (key: keyof typeof changeWords) => translate(changeWords[key], language);
   const labelled = (label: string, text: string) => `   ${style.faint(label + colon)}${sanitizeLine(text)}`;
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', style.strong(title), ...items.map((item) => `  - ${sanitizeLine(item)}`)];

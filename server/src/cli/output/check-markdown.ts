@@ -1,4 +1,4 @@
-import { escapeMarkdown, type Language } from '#core/base';
+import { escapeMarkdown, type Language, translate } from '#core/base';
 import { type CheckResult, severities } from '#core/model';
 import { checkedCount, countOf, notUnderstoodLines } from './check-text';
 import { countFiles, countSeverity, words } from './messages';
@@ -10,12 +10,12 @@ export function checkMarkdown(result: CheckResult, language: Language): string {
     .map((severity) => [severity, countOf(result.summary, severity)] as const)
     .filter(([, count]) => count > 0)
     .map(([severity, count]) => countSeverity(count, severity, language));
-  const head = counts.length === 0 ? words.clean[language] : counts.join(' · ');
+  const head = counts.length === 0 ? translate(words.clean, language) : counts.join(' · ');
   const notes = notUnderstoodLines(result, language);
   const count = checkedCount(result);
   const summary =
     notes.length > 0 && count === 0
-      ? words.nothingChecked[language]
+      ? translate(words.nothingChecked, language)
       : `${head} · ${countFiles(count, language)}`;
   const lines = [`**Regionwise**: ${summary}`];
   if (notes.length > 0) lines.push('', ...notes.map((note) => escapeMarkdown(note)));

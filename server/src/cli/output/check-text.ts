@@ -6,6 +6,8 @@ import {
   render,
   type Severity,
   sanitizeLine,
+  trAs,
+  translate,
 } from '#core/base';
 import { severityName } from '#core/check';
 import { insteadOf } from '#core/input';
@@ -70,7 +72,7 @@ export function notUnderstoodLines(
     ...(count > 0 ? [message(words.moreNotUnderstood, { count })] : []),
   ]
     .map((line) => render(line, language))
-    .concat(words.whatIsRead[language].split('\n'));
+    .concat(translate(words.whatIsRead, language).split('\n'));
 }
 
 /** How many files a summary speaks for. */
@@ -93,10 +95,10 @@ function emptyFiles(
 }
 
 function fixedLines(fixed: readonly FixedResult[], { style, language }: Print): string[] {
-  if (fixed.length === 0) return [words.nothingFixed[language]];
+  if (fixed.length === 0) return [translate(words.nothingFixed, language)];
   const lines = fixed.map(
     ({ path, range, code, title }) =>
-      `${style.strong(where(path, range))}  ${style.good(words.fixed[language])}  ${style.faint(code)}  ${sanitizeLine(title)}`,
+      `${style.strong(where(path, range))}  ${style.good(translate(words.fixed, language))}  ${style.faint(code)}  ${sanitizeLine(title)}`,
   );
   return [lines.join('\n')];
 }
@@ -129,16 +131,16 @@ export function findingLines(
   const others = finding.related.filter(({ repeat }) => repeat === undefined);
   for (const related of others.slice(0, relatedShown)) {
     const place = where(related.path, related.range);
-    out.push(`        ${words.also[language]} ${place}  ${sanitizeLine(related.message)}`);
+    out.push(`        ${translate(words.also, language)} ${place}  ${sanitizeLine(related.message)}`);
   }
   const hidden = others.length - relatedShown;
   if (hidden > 0) out.push(`        ${render(message(words.moreRelated, { count: hidden }), language)}`);
   const repeats = repeatsLine(finding, language);
   if (repeats !== undefined) out.push(`        ${repeats}`);
-  const blank = language === 'en' ? ' ' : '';
+  const blank = punctuation(language).sentence;
   for (const { title } of finding.fixes) {
     out.push(
-      `        ${style.good(words.fix[language] + punctuation[language].colon.trimEnd())}${blank}${sanitizeLine(title)}`,
+      `        ${style.good(translate(words.fix, language) + punctuation(language).colon.trimEnd())}${blank}${sanitizeLine(title)}`,
     );
   }
   return out;
@@ -147,7 +149,8 @@ export function findingLines(
 /** How many of each severity, in how many files. */
 export function summaryLines(result: CheckResult, { style, language }: Print): string[] {
   const { notUnderstood = [] } = result;
-  if (notUnderstood.length > 0 && checkedCount(result) === 0) return [words.nothingChecked[language]];
+  if (notUnderstood.length > 0 && checkedCount(result) === 0)
+    return [translate(words.nothingChecked, language)];
   const counts = severities.flatMap((severity) => {
     const count = countOf(result.summary, severity);
     return count === 0 ? [] : [style.severity[severity](countSeverity(count, severity, language))];
@@ -155,15 +158,15 @@ export function summaryLines(result: CheckResult, { style, language }: Print): s
   const foreign =
     result.files.filter(({ kind, findings }) => kind === 'none' && findings.length === 0).length -
     notUnderstood.length;
-  const comma = language === 'zh-cn' ? '，' : ', ';
+  const comma = punctuation(language).clause;
   const files = render(message(words.files, { files: countFiles(checkedCount(result), language) }), language);
   const aside = render(message(words.foreign, { files: countFiles(foreign, language) }), language);
-  const head = counts.length === 0 ? style.good(words.clean[language]) : counts.join(comma);
-  const gap = language === 'zh-cn' ? '，' : ' ';
+  const head = counts.length === 0 ? style.good(translate(words.clean, language)) : counts.join(comma);
+  const gap = translate(trAs('between the findings and the files', ' '), language);
   const known = result.summary.silenced;
   const silenced = known === 0 ? '' : comma + render(message(words.silenced, { count: known }), language);
   const sentence = `${head}${gap}${files}${foreign === 0 ? '' : comma + aside}${silenced}`;
-  return counts.length === 0 ? [sentence] : [sentence, style.faint(words.explain[language])];
+  return counts.length === 0 ? [sentence] : [sentence, style.faint(translate(words.explain, language))];
 }
 
 export function countOf(summary: CheckSummary, severity: Severity): number {

@@ -1,4 +1,4 @@
-import type { Language } from '#core/base';
+import { type Language, translate } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
 import { sarif } from '#core/present';
 import { documented } from '#core/rules';
@@ -46,8 +46,8 @@ function sarifTool(language: Language) {
     rules: documented.map(({ code, severity, title, why }) => ({
       code,
       severity,
-      title: title[language],
-      why: why[language],
+      title: translate(title, language),
+      why: translate(why, language),
     })),
   };
 }

@@ -1,24 +1,21 @@
-import { formatIn, sanitizeLine, type Template } from '#core/base';
+import { formatIn, sanitizeLine, tr } from '#core/base';
 import { atLeast, type ClusterReport, formatOutcome, type ReportData } from '#core/model';
 import { type Cell, ownCommand } from '#core/present';
 import { fittedTable } from '../text/summary-table';
 import type { Print } from './check-text';
 
 const messages = {
-  title: {
-    en: 'Regionwise finds mistakes in TiDB topologies, and says what each cluster survives.',
-    'zh-cn': 'Regionwise 检查 TiDB 拓扑中的错误，并说明每个集群可承受哪些故障。',
-  },
-  cluster: { en: 'Cluster', 'zh-cn': '集群' },
-  mistakes: { en: 'Mistakes', 'zh-cn': '问题数' },
-  verdict: { en: 'Verdict', 'zh-cn': '结论' },
-  fragment: { en: 'This is only a part of a cluster', 'zh-cn': '这只是集群的一部分' },
-  next: { en: 'Try next:', 'zh-cn': '接下来可以试试：' },
-  check: { en: 'show the mistakes', 'zh-cn': '查看问题' },
-  survive: { en: 'what it survives', 'zh-cn': '可承受的故障' },
-  simulate: { en: 'downtime and repair', 'zh-cn': '中断时长与副本修复' },
-  size: { en: 'what to buy', 'zh-cn': '需要多少节点' },
-} satisfies Record<string, Template>;
+  title: tr('Regionwise finds mistakes in TiDB topologies, and says what each cluster survives.'),
+  cluster: tr('Cluster'),
+  mistakes: tr('Mistakes'),
+  verdict: tr('Verdict'),
+  fragment: tr('This is only a part of a cluster'),
+  next: tr('Try next:'),
+  check: tr('show the mistakes'),
+  survive: tr('what it survives'),
+  simulate: tr('downtime and repair'),
+  size: tr('what to buy'),
+};
 
 /** With the title, the commands and the path of the report, so many fit on one screen. */
 const clustersMost = 17;

@@ -1,6 +1,6 @@
 /** Draws the summary of any answer in a terminal. */
 
-import { formatIn, joinList, punctuation, sanitizeLine, type Template } from '#core/base';
+import { formatIn, joinList, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { type NextStep, padEnd, width } from '#core/model';
 import { type ListItem, type Section, type Summary, toValue } from '#core/present';
 import { outcomeLine } from '../text/outcome';
@@ -9,14 +9,14 @@ import { fittedTable, fullTable } from '../text/summary-table';
 import type { Print } from './check-text';
 
 const messages = {
-  next: { en: 'Next', 'zh-cn': '下一步' },
-  later: { en: 'Then', 'zh-cn': '然后' },
-  oneStep: { en: '1 more step', 'zh-cn': '另外 1 个步骤' },
-  steps: { en: '{count} more steps', 'zh-cn': '另外 {count} 个步骤' },
-  commands: { en: 'the commands', 'zh-cn': '具体命令' },
-  rest: { en: 'the rest of this answer', 'zh-cn': '其余内容' },
-  all: { en: '--all shows {contents}.', 'zh-cn': '--all 可显示：{contents}。' },
-} satisfies Record<string, Template>;
+  next: tr('Next'),
+  later: tr('Then'),
+  oneStep: tr('1 more step'),
+  steps: tr('{count} more steps'),
+  commands: tr('the commands'),
+  rest: tr('the rest of this answer'),
+  all: tr('--all shows {contents}.'),
+};
 
 type Block = readonly string[];
 
@@ -86,7 +86,7 @@ function top(
   const { style, language } = print;
   const labels = Math.max(0, ...figures.map(({ label }) => width(label)));
   const lines = figures.flatMap(({ label, text, note, status }) => {
-    const whole = note === undefined ? text : text + punctuation[language].remark(note);
+    const whole = note === undefined ? text : text + punctuation(language).remark(note);
     const paint = (line: string, at: number) =>
       at === 0 && line.startsWith(text)
         ? style.status(status)(text) + style.faint(line.slice(text.length))
@@ -122,8 +122,8 @@ function stepLines(
   at: number,
   { style, language }: Print,
 ): string[] {
-  const label = (at === 0 ? messages.next : messages.later)[language] + punctuation[language].colon;
-  const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation[language].sentence);
+  const label = translate(at === 0 ? messages.next : messages.later, language) + punctuation(language).colon;
+  const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation(language).sentence);
   const [first = '', ...rest] = paragraph(label + sentences);
   return [
     style.strong(label) + first.slice(label.length),

@@ -1,4 +1,4 @@
-import { sanitizeLine } from '#core/base';
+import { sanitizeLine, translate } from '#core/base';
 import type { Warned } from '#core/model';
 import type { Call } from '../command';
 import { words } from './messages';
@@ -9,6 +9,6 @@ export function printWarnings(
   { terminal, language }: Call,
 ): void {
   for (const warning of warnings) {
-    terminal.err(`regionwise: ${words.warning[language]}${sanitizeLine(warning)}\n`);
+    terminal.err(`regionwise: ${translate(words.warning, language)}${sanitizeLine(warning)}\n`);
   }
 }

@@ -15,7 +15,7 @@ export function fittedTable(
 ): string[] {
   const cells = rows.slice(0, rowsMost).map((row) =>
     row.map(toValue).map(({ text, note, status }) => ({
-      text: sanitizeLine(note === undefined ? text : text + punctuation[language].remark(note)),
+      text: sanitizeLine(note === undefined ? text : text + punctuation(language).remark(note)),
       status,
     })),
   );

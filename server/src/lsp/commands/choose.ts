@@ -1,4 +1,5 @@
 import type { MessageActionItem } from 'vscode-languageserver';
+import { translate } from '#core/base';
 import type { TopologyQuestion } from '../../protocol/requests';
 import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
@@ -16,7 +17,7 @@ export async function choose(
   titles: readonly string[],
 ): Promise<string | undefined> {
   if (titles.length <= 1) return titles[0];
-  const more = messages.more[languageOfAll(session)];
+  const more = translate(messages.more, languageOfAll(session));
   for (let from = 0; from < titles.length; from += shownMost) {
     const shown = titles.slice(from, from + shownMost);
     const isLast = from + shownMost >= titles.length;

@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { Template } from '#core/base';
+import { tr, translate } from '#core/base';
 import { readDeployed } from '../../protocol/read-deployed';
 import type { Deployed } from '../../protocol/requests';
 import { deployedChoices } from '../documents/deployed';
@@ -11,13 +11,11 @@ import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
 const messages = {
-  which: { en: 'Where is the deployed version?', 'zh-cn': '已部署的版本在哪里？' },
-  none: {
-    en: 'No deployed version was found. Commit it to git, or put TiUP’s meta.yaml or a folder `state` with PD’s dumps beside this file.',
-    'zh-cn':
-      '未找到已部署的版本。请将其提交到 git，或把 TiUP 的 meta.yaml 或存放 PD 转储的 `state` 目录放在此文件旁。',
-  },
-} satisfies Record<string, Template>;
+  which: tr('Where is the deployed version?'),
+  none: tr(
+    'No deployed version was found. Commit it to git, or put TiUP’s meta.yaml or a folder `state` with PD’s dumps beside this file.',
+  ),
+};
 
 /** `regionwise.compareDeployed [uri, deployed]`: opens the change plan as Markdown. */
 export async function compareDeployed(
@@ -41,6 +39,6 @@ export async function compareDeployed(
 async function chooseDeployed(session: Session, uri: string): Promise<Deployed | undefined> {
   const language = languageOf(session, uri);
   const { choices } = await deployedChoices(session, { uri });
-  if (choices.length === 0) showMessage(session, 'warning', messages.none[language]);
-  return (await pick(session, messages.which[language], choices))?.deployed;
+  if (choices.length === 0) showMessage(session, 'warning', translate(messages.none, language));
+  return (await pick(session, translate(messages.which, language), choices))?.deployed;
 }

@@ -1,4 +1,4 @@
-import { render } from '#core/base';
+import { render, translate } from '#core/base';
 import { planPath } from '#core/workspace';
 import { createFile } from '../documents/workspace-edit';
 import { messages } from '../messages';
@@ -14,7 +14,7 @@ export async function createPlan(session: Session, [uri]: readonly unknown[]): P
   if (document === undefined) return;
   const plan = newPlan(session, document);
   if (plan === null)
-    return showMessage(session, 'warning', messages.saveWhole[languageOf(session, document.uri)]);
+    return showMessage(session, 'warning', translate(messages.saveWhole, languageOf(session, document.uri)));
   const path = planPath(document.path);
   if (plan.text !== undefined && !(await createFile(session, plan.uri, plan.text))) {
     const template = messages.notCreated;

@@ -1,3 +1,4 @@
+import { translate } from '#core/base';
 import { documented } from '#core/rules';
 import { messages } from '../messages';
 import { explain } from '../requests/explain';
@@ -12,12 +13,13 @@ const codes = new Set(documented.map(({ code }) => code));
 export async function explainRule(session: Session, [given]: readonly unknown[]): Promise<void> {
   const language = languageOfAll(session);
   const offered = typeof given === 'string' ? [given] : found(session);
-  if (offered.length === 0) return showMessage(session, 'information', messages.noFindings[language]);
-  const code = await choose(session, messages.whichRule[language], offered);
+  if (offered.length === 0)
+    return showMessage(session, 'information', translate(messages.noFindings, language));
+  const code = await choose(session, translate(messages.whichRule, language), offered);
   if (code === undefined) return;
   const page = await explain(session, { code });
   if (page === null) {
-    showMessage(session, 'warning', messages.noRule[language]);
+    showMessage(session, 'warning', translate(messages.noRule, language));
     return;
   }
   await showPage(session, { name: `${code.replaceAll('/', '-')}.md`, text: page.markdown, external: false });

@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { changeBetween, formatIn } from '#core/base';
+import { changeBetween, formatIn, translate } from '#core/base';
 import { invitesTopology } from '#core/editor';
 import { type DesignParams, withFreePaths } from '../../protocol/design';
 import type { NewFile, NewTopologyParams } from '../../protocol/requests';
@@ -23,7 +23,7 @@ export async function newTopology(
 ): Promise<void> {
   const document = candidates(session, uri).find((open) => invitesTopology(open.path, open.getText()));
   if (document === undefined)
-    return showMessage(session, 'warning', messages.openEmpty[languageOfAll(session)]);
+    return showMessage(session, 'warning', translate(messages.openEmpty, languageOfAll(session)));
   const name = document.path.split('/').at(-1) ?? document.path;
   const chosen = await askForFiles(session, document, { name }, token);
   if (chosen !== undefined) await write(session, document, chosen, name);
@@ -37,7 +37,7 @@ export async function design(
 ): Promise<void> {
   const document = candidates(session, uri).find((open) => session.documents.read(open).kind === 'plan');
   if (document === undefined)
-    return showMessage(session, 'warning', messages.openPlan[languageOfAll(session)]);
+    return showMessage(session, 'warning', translate(messages.openPlan, languageOfAll(session)));
   const chosen = await askForFiles(session, document, { plan: document.uri }, token);
   if (chosen !== undefined) await write(session, document, chosen);
 }
@@ -94,7 +94,7 @@ async function chooseDesign(
   const text = withNonce(answer.html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}-designs.html`, text, external: true });
   if (answer.designs.length === 0) showMessage(session, 'warning', answer.summary);
-  const design = await pick(session, messages.whichDesign[languageOfAll(session)], answer.designs);
+  const design = await pick(session, translate(messages.whichDesign, languageOfAll(session)), answer.designs);
   return design && { files: design.files, next: answer.next };
 }
 

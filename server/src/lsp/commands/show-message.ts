@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { translate } from '#core/base';
 import { messages } from '../messages';
 import { MessageType } from '../protocol-values';
 import { languageOfAll, type Session } from '../session';
@@ -17,6 +18,6 @@ export function showMessage({ connection }: Session, type: keyof typeof types, m
 /** Says that long work ended without an answer, as when a newer request replaced it. A client that cancelled knows that. */
 export function showNoResult(session: Session, token: CancellationToken): undefined {
   if (!token.isCancellationRequested)
-    showMessage(session, 'warning', messages.noResult[languageOfAll(session)]);
+    showMessage(session, 'warning', translate(messages.noResult, languageOfAll(session)));
   return undefined;
 }

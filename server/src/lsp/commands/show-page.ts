@@ -1,4 +1,4 @@
-import { render } from '#core/base';
+import { render, translate } from '#core/base';
 import type { WrittenPage } from '../host';
 import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
@@ -16,7 +16,7 @@ export interface Page {
 export async function showPage(session: Session, { name, text, external }: Page): Promise<void> {
   const { host } = session;
   if (host.writePage === undefined) {
-    showMessage(session, 'error', messages.noFiles[languageOfAll(session)]);
+    showMessage(session, 'error', translate(messages.noFiles, languageOfAll(session)));
     return;
   }
   await openFile(session, { ...(await host.writePage(name, text)), external });

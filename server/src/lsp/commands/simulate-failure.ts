@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { formatIn } from '#core/base';
+import { formatIn, translate } from '#core/base';
 import { completeRun } from '../../protocol/complete-run';
 import { readFailure } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
@@ -48,7 +48,11 @@ export async function simulateAndShow(
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
   if (scenarios.length === 0) return refuse(session, document, failureChoices(session, document).problem);
-  const scenario = await pick(session, messages.whichScenario[languageOf(session, document.uri)], scenarios);
+  const scenario = await pick(
+    session,
+    translate(messages.whichScenario, languageOf(session, document.uri)),
+    scenarios,
+  );
   const picked = scenario && (await pick(session, scenario.label, scenario.runs));
   return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
 }

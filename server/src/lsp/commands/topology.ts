@@ -1,4 +1,4 @@
-import { formatIn } from '#core/base';
+import { formatIn, translate } from '#core/base';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
 import { topology } from '../requests/topology';
@@ -31,8 +31,8 @@ async function chooseOpen(session: Session): Promise<OpenDocument | undefined> {
   const { documents } = session;
   const language = languageOfAll(session);
   const open = documents.all().filter((document) => documents.read(document).clusters.length > 0);
-  if (open.length === 0) showMessage(session, 'warning', messages.openTopology[language]);
+  if (open.length === 0) showMessage(session, 'warning', translate(messages.openTopology, language));
   const paths = open.map(({ path }) => path);
-  const picked = await choose(session, messages.whichFile[language], paths);
+  const picked = await choose(session, translate(messages.whichFile, language), paths);
   return open.find(({ path }) => path === picked);
 }

@@ -1,4 +1,4 @@
-import { type Finding, sanitizeLine } from '#core/base';
+import { type Finding, sanitizeLine, translate } from '#core/base';
 import { whyNoTopology } from '#core/editor';
 import { type StatusParams, statusNotification } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
@@ -27,7 +27,7 @@ export function sendStatus(session: Session, document: OpenDocument): void {
       0,
     ),
     ...(plan === undefined ? {} : { plan: sanitizeLine(plan.split('/').at(-1) ?? plan) }),
-    ...(unread === undefined ? {} : { unread: unread[languageOf(session, uri)] }),
+    ...(unread === undefined ? {} : { unread: translate(unread, languageOf(session, uri)) }),
   };
   const text = JSON.stringify(status);
   if (session.statusSent.get(uri) === text) return;

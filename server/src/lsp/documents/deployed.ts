@@ -1,6 +1,6 @@
 /** Finds and reads the deployed version of a document's cluster. */
 
-import { message, type Result, type Template } from '#core/base';
+import { message, type Result, type Template, tr, translate } from '#core/base';
 import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
 import { decodeText } from '../../files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
@@ -11,26 +11,16 @@ import { folderLister } from './file-reader';
 import { folderUri } from './folders';
 
 const messages = {
-  revision: { en: 'the last commit', 'zh-cn': '最近一次提交' },
-  file: { en: 'what TiUP has deployed', 'zh-cn': 'TiUP 已部署的拓扑' },
-  dumps: { en: 'the dumps of PD', 'zh-cn': 'PD 转储' },
-  noGit: {
-    en: 'Git is used only for files on a disk, in a folder that you trust. Compare with a file or with dumps instead.',
-    'zh-cn': '只有受信任目录中的本地文件才能使用 git。请改为与文件或转储比较。',
-  },
-  notInGit: {
-    en: 'Git cannot show this file at {at}: {reason}. Compare with a file or with dumps instead.',
-    'zh-cn': 'git 无法读取该文件在 {at} 的内容：{reason}。请改为与文件或转储比较。',
-  },
-  unreadable: {
-    en: '{path} is missing, unreadable or too large. `regionwise change` also reads larger files.',
-    'zh-cn': '{path} 不存在、无法读取或过大。更大的文件请使用 `regionwise change`。',
-  },
-  noDumps: {
-    en: '{path} has no dumps. `regionwise collect` prints the commands that make them.',
-    'zh-cn': '{path} 中没有转储。`regionwise collect` 会给出生成转储的命令。',
-  },
-} satisfies Record<string, Template>;
+  revision: tr('the last commit'),
+  file: tr('what TiUP has deployed'),
+  dumps: tr('the dumps of PD'),
+  noGit: tr(
+    'Git is used only for files on a disk, in a folder that you trust. Compare with a file or with dumps instead.',
+  ),
+  notInGit: tr('Git cannot show this file at {at}: {reason}. Compare with a file or with dumps instead.'),
+  unreadable: tr('{path} is missing, unreadable or too large. `regionwise change` also reads larger files.'),
+  noDumps: tr('{path} has no dumps. `regionwise collect` prints the commands that make them.'),
+};
 
 /** `regionwise/deployed`: the choice made last, git's `HEAD`, and `meta.yaml` and `state` beside the document, where they exist. */
 export async function deployedChoices(session: Session, { uri }: ChangeParams): Promise<DeployedAnswer> {
@@ -44,7 +34,9 @@ export async function deployedChoices(session: Session, { uri }: ChangeParams): 
   const choices = [];
   for (const deployed of new Map([document.deployed, ...usual].map((one) => [one.at, one])).values()) {
     if (deployed.at === uri || !(await readToday(session, document, deployed)).ok) continue;
-    const detail = usual.includes(deployed) ? messages[deployed.kind][languageOf(session, uri)] : '';
+    const detail = usual.includes(deployed)
+      ? translate(messages[deployed.kind], languageOf(session, uri))
+      : '';
     choices.push({ label: deployedName(session, deployed), detail, deployed });
   }
   return { choices };

@@ -1,10 +1,9 @@
-import { type Message, message, type Template } from '#core/base';
+import { type Message, message, tr } from '#core/base';
 import type { Analysis } from '#core/check';
 
-const notUtf8: Template = {
-  en: '{path} was not changed, because it is not in UTF-8 and the editor could damage it. Save it as UTF-8 first.',
-  'zh-cn': '{path} 不是 UTF-8 编码，编辑器保存时可能损坏内容，因此未做修改。请先另存为 UTF-8。',
-};
+const notUtf8 = tr(
+  '{path} was not changed, because it is not in UTF-8 and the editor could damage it. Save it as UTF-8 first.',
+);
 
 /**
  * Says why an edit must not be sent for one of these files. The editor opens and saves a closed file by itself. It

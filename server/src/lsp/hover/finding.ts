@@ -1,5 +1,5 @@
 import type { Position } from 'vscode-languageserver';
-import type { Described, Language } from '#core/base';
+import { type Described, type Language, translate } from '#core/base';
 import { describedBy } from '#core/rules';
 import type { Client } from '../client';
 import { toRange, touches } from '../convert';
@@ -22,9 +22,9 @@ export function findingHover(session: Session, document: OpenDocument, position:
 
 /** The first paragraph says why; the others are on the page of the rule, since a hover is small. */
 function reason(rule: Described, client: Client, language: Language): string {
-  const title = `**${rule.title[language]}** · \`${rule.code}\``;
-  const sources = rule.sources.map((source) => `${messages.source[language]}: ${source}`);
-  const link = `[${messages.ruleLink[language]}](${rulePage(rule.code, client, language)})`;
-  const [why = ''] = rule.why[language].split('\n\n');
+  const title = `**${translate(rule.title, language)}** · \`${rule.code}\``;
+  const sources = rule.sources.map((source) => `${translate(messages.source, language)}: ${source}`);
+  const link = `[${translate(messages.ruleLink, language)}](${rulePage(rule.code, client, language)})`;
+  const [why = ''] = translate(rule.why, language).split('\n\n');
   return [title, why, sources.join('  \n'), link].join('\n\n');
 }

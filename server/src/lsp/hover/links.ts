@@ -1,3 +1,4 @@
+import { translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
@@ -19,7 +20,9 @@ export function linksTo(session: Session, { uri }: OpenDocument, tab: keyof type
     .replaceAll('(', '%28')
     .replaceAll(')', '%29');
   return [
-    ...(session.client.runsCommands ? [`[${title[language]}](command:${commands.showReport}?${args})`] : []),
-    `[${messages.calculated[language]}](${manual}${page})`,
+    ...(session.client.runsCommands
+      ? [`[${translate(title, language)}](command:${commands.showReport}?${args})`]
+      : []),
+    `[${translate(messages.calculated, language)}](${manual}${page})`,
   ].join(' · ');
 }

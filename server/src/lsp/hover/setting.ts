@@ -1,5 +1,5 @@
 import type { Position } from 'vscode-languageserver';
-import { codeSpan, type Language, type LineIndex, render, type Template } from '#core/base';
+import { codeSpan, type Language, type LineIndex, render, type Template, tr, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type Cluster, isIn, type Replication, type Sourced } from '#core/input';
 import { toRange } from '../convert';
@@ -15,28 +15,21 @@ interface SettingText {
 /** PD's replication settings that survival depends on, by the last part of their key. */
 const settings: Readonly<Record<string, SettingText>> = {
   'max-replicas': {
-    meaning: {
-      en: 'Number of copies that PD keeps of each Region. A Region serves while a majority of them is up: \
-3 copies survive the loss of one, 5 of two. An even number survives no more than the odd number below it.',
-      'zh-cn':
-        'PD 为每个 Region 保持的副本数。多数副本存在时 Region 才能提供服务：3 副本可承受丢失 1 个，5 副本可承受丢失 2 个；偶数副本并不比少一个的奇数副本承受更多。',
-    },
+    meaning: tr(
+      'Number of copies that PD keeps of each Region. A Region serves while a majority of them is up: 3 copies survive the loss of one, 5 of two. An even number survives no more than the odd number below it.',
+    ),
     inForce: (replication) => replication.maxReplicas,
   },
   'location-labels': {
-    meaning: {
-      en: 'The keys of the failure domains, coarse to fine. PD spreads the copies of a Region over different values of the first key where it can, then of the next. PD knows only the levels named here; each store must carry a label for each of them.',
-      'zh-cn':
-        '故障域的标签键，由粗到细。PD 尽量让同一 Region 的副本分布在第一个键的不同取值上，其次是下一个键。PD 只认识此处列出的层级；每个 store 都应带有每一层级的标签。',
-    },
+    meaning: tr(
+      'The keys of the failure domains, coarse to fine. PD spreads the copies of a Region over different values of the first key where it can, then of the next. PD knows only the levels named here; each store must carry a label for each of them.',
+    ),
     inForce: (replication) => replication.locationLabels,
   },
   'isolation-level': {
-    meaning: {
-      en: 'The level on which two copies of a Region must never share a failure domain: one of the location labels. When a domain of that level is lost and no other is free, PD does not restore its copies. Empty: best effort.',
-      'zh-cn':
-        '同一 Region 的两个副本绝不允许共处同一故障域的层级，取值为 location-labels 之一。该层级的一个故障域失效而没有其他空闲故障域时，PD 不会补齐副本。为空则尽力而为。',
-    },
+    meaning: tr(
+      'The level on which two copies of a Region must never share a failure domain: one of the location labels. When a domain of that level is lost and no other is free, PD does not restore its copies. Empty: best effort.',
+    ),
     inForce: (replication) => replication.isolationLevel,
   },
 };
@@ -50,7 +43,9 @@ export function settingHover(session: Session, document: OpenDocument, position:
   if (setting === undefined || cluster === undefined) return [];
   const language = languageOf(session, document.uri);
   const value = setting.inForce(cluster.replication);
-  return [`**${name}** — ${setting.meaning[language]}\n\n${inForce(value, document, analysis, language)}`];
+  return [
+    `**${name}** — ${translate(setting.meaning, language)}\n\n${inForce(value, document, analysis, language)}`,
+  ];
 }
 
 function inForce(
@@ -67,7 +62,7 @@ function inForce(
   const template = isElsewhere ? messages.lineElsewhere : originTexts[sourced.origin];
   const origin = render({ template, args: { line, file: path.split('/').at(-1) ?? path } }, language);
   const list = Array.isArray(sourced.value) ? sourced.value.join(', ') : String(sourced.value);
-  const value = list === '' ? messages.none[language] : codeSpan(list);
+  const value = list === '' ? translate(messages.none, language) : codeSpan(list);
   return render({ template: messages.inForce, args: { value, origin } }, language);
 }
 

@@ -41,7 +41,7 @@ export function changeRows(session: Session, document: OpenDocument, reading: Re
   });
   // The whole change has one price tag. It stands at the stores if they change.
   const tagged = placed.find(({ role }) => role === 'tikv') ?? placed[0];
-  const { comma } = punctuation[language];
+  const { comma } = punctuation(language);
   return [...groupBy(placed, ({ lines }) => lines.first).values()].map((own) => {
     const name = deployedName(session, deployed).split('/').at(-1);
     const texts = own.map(({ text }) => text).join(' · ');

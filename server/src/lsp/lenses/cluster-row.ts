@@ -1,4 +1,5 @@
 /** The lenses on the first line of a cluster: its verdict, its cost, and what can be done with it. */
+import { translate } from '#core/base';
 import { costLens } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
@@ -33,11 +34,14 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
       lenses: [
         { data: { uri, cluster: index }, columns: verdictColumns },
         ...(cost === undefined ? [] : [lens(cost, commands.showReport, 'capacity')]),
-        lens([messages.simulate[language]], commands.simulateFailure),
+        lens([translate(messages.simulate, language)], commands.simulateFailure),
         // The line has no room for both, and the verdict opens the report too.
         lacksFacts
-          ? lens([messages.sizeCluster[language], messages.size[language]], commands.sizeCluster)
-          : lens([messages.openReport[language]], commands.showReport, 'overview'),
+          ? lens(
+              [translate(messages.sizeCluster, language), translate(messages.size, language)],
+              commands.sizeCluster,
+            )
+          : lens([translate(messages.openReport, language)], commands.showReport, 'overview'),
       ],
     };
   });

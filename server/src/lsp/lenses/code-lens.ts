@@ -1,4 +1,5 @@
 import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
+import { translate } from '#core/base';
 import { holdsNothing, invitesTopology } from '#core/editor';
 import { isScenarioName } from '#core/workspace';
 import { commands } from '../../protocol/requests';
@@ -75,7 +76,7 @@ function topLens(
   name: 'newTopology' | 'newScenario' | 'playScenario',
 ): CodeLens {
   const start = { line: 0, character: 0 };
-  const title = messages[name][languageOf(session, uri)];
+  const title = translate(messages[name], languageOf(session, uri));
   return {
     range: { start, end: start },
     command: { title, command: commands[name], arguments: [uri] },

@@ -1,5 +1,5 @@
 /** The lenses of a plan without a topology: *Design…*, and above each objective what it costs. */
-import { asMap, find } from '#core/base';
+import { asMap, find, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
@@ -26,7 +26,7 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
   findCosts(session, document).catch((fault: unknown) => session.log.report('costs', fault));
   const start = { line: 0, character: 0 };
   return [
-    { range: { start, end: start }, titles: [messages.design[languageOf(session, uri)]], command },
+    { range: { start, end: start }, titles: [translate(messages.design, languageOf(session, uri))], command },
     ...costs,
   ];
 }

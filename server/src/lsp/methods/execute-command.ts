@@ -1,4 +1,5 @@
 import type { CancellationToken, ExecuteCommandParams } from 'vscode-languageserver';
+import { translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { compareDeployed } from '../commands/compare-deployed';
 import { createPlan } from '../commands/create-plan';
@@ -37,7 +38,7 @@ export async function executeCommand(
   try {
     if (isOurs(command)) await runs[command](session, args, token);
   } catch (fault) {
-    showMessage(session, 'error', messages.commandFailed[languageOfAll(session)]);
+    showMessage(session, 'error', translate(messages.commandFailed, languageOfAll(session)));
     throw fault;
   }
   return null;

@@ -1,5 +1,5 @@
 import type { CodeAction, CodeActionParams } from 'vscode-languageserver';
-import { changeBetween, type Template } from '#core/base';
+import { changeBetween, type Template, tr, translate } from '#core/base';
 import { planDraft, type SizingKey } from '#core/generate';
 import { isIn } from '#core/input';
 import { commands } from '../../protocol/requests';
@@ -13,10 +13,10 @@ import { missingKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 
 const keyTitles: Readonly<Record<SizingKey, Template>> = {
-  'workload.data': { en: 'Enter the amount of data…', 'zh-cn': '填写数据量…' },
-  'workload.qps': { en: 'Enter the peak QPS…', 'zh-cn': '填写峰值 QPS…' },
-  'hardware.tikv.disk': { en: 'Enter the size of TiKV’s disks…', 'zh-cn': '填写 TiKV 磁盘容量…' },
-  'hardware.tikv.memory': { en: 'Enter TiKV’s memory…', 'zh-cn': '填写 TiKV 内存…' },
+  'workload.data': tr('Enter the amount of data…'),
+  'workload.qps': tr('Enter the peak QPS…'),
+  'hardware.tikv.disk': tr('Enter the size of TiKV’s disks…'),
+  'hardware.tikv.memory': tr('Enter TiKV’s memory…'),
 };
 
 /**
@@ -37,11 +37,10 @@ export function planActions(
   if (file === undefined || (!isOnSection && context.only === undefined)) return [];
   const language = languageOf(session, uri);
   const kind = CodeActionKind.Refactor;
-  const running = ({ [language]: title }: Template, command: string, ...rest: string[]): CodeAction => ({
-    title,
-    kind,
-    command: { title, command, arguments: [uri, ...rest] },
-  });
+  const running = (template: Template, command: string, ...rest: string[]): CodeAction => {
+    const title = translate(template, language);
+    return { title, kind, command: { title, command, arguments: [uri, ...rest] } };
+  };
   const { runsCommands, createsFiles } = session.client;
   const canWrite = runsCommands || createsFiles || file.text !== undefined;
   const keys = canWrite ? missingKeys(session, document, reading) : [];
@@ -52,5 +51,7 @@ export function planActions(
   if (file.text !== undefined || !canWrite) return actions;
   if (runsCommands) return [...actions, running(messages.createPlan, commands.createPlan)];
   const edit = toWorkspaceEdit(session, [changeBetween(file.path, '', planDraft(file.cluster, language))]);
-  return edit === undefined ? actions : [...actions, { title: messages.createPlan[language], kind, edit }];
+  return edit === undefined
+    ? actions
+    : [...actions, { title: translate(messages.createPlan, language), kind, edit }];
 }

@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { render, type Template } from '#core/base';
+import { render, tr, translate } from '#core/base';
 import { changeDocument, changeSummary, changeWords } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { readDeployed } from '../../protocol/read-deployed';
@@ -13,7 +13,7 @@ import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
 import { filesOf } from './report';
 
-const beforeEdit: Template = { en: 'before Apply', 'zh-cn': '应用前' };
+const beforeEdit = tr('before Apply');
 
 /** `regionwise/change`: the plan from the deployed version to the text in the editor. Null where it is cancelled. */
 export async function changePlan(
@@ -42,7 +42,7 @@ export async function changePlan(
   };
   const planned = await withProgress(
     session,
-    { title: progressTexts.change[language], params, token },
+    { title: translate(progressTexts.change, language), params, token },
     (stop, onShare) => session.longWork.do({ work: 'change', asked, document, token: stop, onShare }),
   );
   if (planned === undefined || 'problem' in planned) return planned ?? null;
@@ -51,13 +51,13 @@ export async function changePlan(
   const result = {
     ...planned,
     ...(rollout?.warnings && { warnings: [...rollout.warnings, ...(planned.warnings ?? [])] }),
-    from: rollout ? beforeEdit[language] : deployedName(session, deployed),
+    from: rollout ? translate(beforeEdit, language) : deployedName(session, deployed),
   };
   const files = filesOf(session, document);
   return {
     ok: result.ok,
     summary: result.summary,
-    title: `${changeWords.title[language]} · ${path.split('/').at(-1)}`,
+    title: `${translate(changeWords.title, language)} · ${path.split('/').at(-1)}`,
     html: changePage(result, language),
     markdown: changeDocument(
       result,

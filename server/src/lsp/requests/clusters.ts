@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { type Language, sanitizeLine, type Template } from '#core/base';
+import { type Language, sanitizeLine, tr, translate } from '#core/base';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
 import type { SimulateResult } from '#core/model';
 import { resolvePath } from '#core/workspace';
@@ -16,7 +16,7 @@ import { isWanted } from '../work/failure';
 import { filesOf } from './report';
 import { filesBeside } from './scenario-choices';
 
-const broken: Template = { en: 'The file has a syntax error', 'zh-cn': '文件有语法错误' };
+const broken = tr('The file has a syntax error');
 
 export const noClusters: ClustersAnswer = { clusters: [], files: {} };
 
@@ -52,7 +52,7 @@ async function clustersOf(
   let hasUnjudged = false;
 
   const treeOf = async (cluster: Cluster, index: number): Promise<TreeRow | undefined> => {
-    if (reading.broken) return brokenRow(cluster, broken[language]);
+    if (reading.broken) return brokenRow(cluster, translate(broken, language));
     const scenarios = [];
     for (const { label, detail, runs } of await filesBeside(session, document, [cluster])) {
       const [own, ownUri] = [resolvePath(path, label), runs[0]?.run.scenario ?? uri];

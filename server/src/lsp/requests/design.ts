@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { translate } from '#core/base';
 import { platforms } from '#core/generate';
 import type { DesignAnswer, DesignParams } from '../../protocol/design';
 import { OpenDocument } from '../documents/document';
@@ -36,7 +37,7 @@ export async function design(
   } as const;
   const answer = await withProgress(
     session,
-    { title: progressTexts.design[language], params, token },
+    { title: translate(progressTexts.design, language), params, token },
     (stop, onShare) => session.longWork.do({ ...order, token: stop, onShare }),
   );
   return answer ?? null;

@@ -1,5 +1,15 @@
 /** The parts of a cluster that can fail, each once and named as people name them. */
-import { formatIn, groupBy, type Language, type Role, sanitizeLine, type Template } from '#core/base';
+import {
+  formatIn,
+  groupBy,
+  type Language,
+  type Role,
+  sanitizeLine,
+  type Template,
+  tr,
+  trAs,
+  translate,
+} from '#core/base';
 import { type Cluster, clusterId, isMachineLevel } from '#core/input';
 import { type DomainChoice, levelName, listDomains, type Node, nodesOf, partName } from '#core/model';
 import type { FailurePart } from '../../protocol/failure-menu';
@@ -13,27 +23,20 @@ const processLevels = ['store', 'pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /** The word before the name of a place, and the heading over such places. Other labels go by their keys. */
 const places: ReadonlyMap<string, readonly [one: Template, all: Template]> = new Map([
-  ['region', place('Region', 'Regions', '地域')],
-  ['zone', place('Zone', 'Zones', '可用区')],
-  ['az', place('Zone', 'Zones', '可用区')],
-  ['dc', place('Data centre', 'Data centres', '数据中心')],
-  ['room', place('Room', 'Rooms', '机房')],
-  ['rack', place('Rack', 'Racks', '机架')],
-  ['host', place('Host', 'Hosts', '主机')],
+  ['region', [trAs('before its name', 'Region'), trAs('cloud', 'Regions')]],
+  ['zone', [trAs('before its name', 'Zone'), tr('Zones')]],
+  ['az', [trAs('before its name', 'Zone'), tr('Zones')]],
+  ['dc', [trAs('before its name', 'Data centre'), tr('Data centres')]],
+  ['room', [trAs('before its name', 'Room'), tr('Rooms')]],
+  ['rack', [trAs('before its name', 'Rack'), tr('Racks')]],
+  ['host', [trAs('before its name', 'Host'), tr('Hosts')]],
 ]);
 
-function place(one: string, all: string, chinese: string): readonly [Template, Template] {
-  return [
-    { en: one, 'zh-cn': chinese },
-    { en: all, 'zh-cn': chinese },
-  ];
-}
-
 const groups = {
-  machines: { en: 'Machines', 'zh-cn': '机器' },
-  pods: { en: 'Pods', 'zh-cn': '各 Pod' },
-  processes: { en: 'Processes on shared machines', 'zh-cn': '混合部署的进程' },
-} satisfies Record<string, Template>;
+  machines: tr('Machines'),
+  pods: trAs('each', 'Pods'),
+  processes: tr('Processes on shared machines'),
+};
 
 type Named = Pick<FailurePart, 'label' | 'group'> & {
   readonly domain: DomainChoice;
@@ -108,6 +111,6 @@ function placeName(domain: DomainChoice, language: Language): Named {
   const [one, all] = places.get(level.toLowerCase()) ?? [];
   const name = partName(domain.path);
   const hasLevel = name.toLowerCase().startsWith(level.toLowerCase());
-  const label = hasLevel ? name : `${one?.[language] ?? level} ${name}`;
-  return { domain, label, group: all?.[language] ?? level };
+  const label = hasLevel ? name : `${translate(one, language) ?? level} ${name}`;
+  return { domain, label, group: translate(all, language) ?? level };
 }

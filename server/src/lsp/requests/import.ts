@@ -1,4 +1,4 @@
-import { render } from '#core/base';
+import { render, tr, translate } from '#core/base';
 import { importWarnings, pastedIn, wholeFiles } from '#core/commands';
 import { addToImport, type EarlierImport, importedPaths, importFiles } from '#core/generate';
 import { isPlanName } from '#core/workspace';
@@ -8,7 +8,7 @@ import { resolveUri } from '../documents/neighbours';
 import { languageOfAll, type Session } from '../session';
 
 /** It stands where the name of a file would, also within a sentence. */
-const source = { en: 'pasted text', 'zh-cn': '粘贴的文本' };
+const source = tr('pasted text');
 
 /** `regionwise/import`: the files that `regionwise import` writes for a text, or changes in the cluster that is open. */
 export async function importText(
@@ -17,7 +17,7 @@ export async function importText(
 ): Promise<ImportAnswer | null> {
   if (quiet === true && pastedIn({ path: 'pasted.yaml', text }) === undefined) return null;
   const language = languageOfAll(session);
-  const pasted = [{ path: source[language], text }];
+  const pasted = [{ path: translate(source, language), text }];
   const earlier = into === undefined ? undefined : await earlierImport(session, into);
   const added = earlier && addToImport(earlier, pasted, { language });
   const isAddition = added !== undefined && (added.ok || added.isUnrelated !== true);
@@ -32,7 +32,7 @@ export async function importText(
     }),
     ...(isAddition && { isAddition }),
     warnings: importWarnings(result, language),
-    page: { title: importTitle[language], html: importPage(result, isAddition, language) },
+    page: { title: translate(importTitle, language), html: importPage(result, isAddition, language) },
   };
 }
 

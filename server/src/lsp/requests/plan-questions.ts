@@ -1,4 +1,4 @@
-import { changeBetween, formatIn, LineIndex, render, type Template } from '#core/base';
+import { changeBetween, formatIn, LineIndex, render, tr, translate } from '#core/base';
 import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
 import { refusingFile } from '#core/workspace';
@@ -11,17 +11,11 @@ import { languageOf, type Session } from '../session';
 import { type PlanFile, planFileOf } from './new-plan';
 
 const messages = {
-  broken: {
-    en: '{path} cannot be read as a plan. Correct it first.',
-    'zh-cn': '无法将 {path} 读取为规划文件，请先修正。',
-  },
-  complete: {
-    en: 'There is nothing to ask. To change a value, edit {path}.',
-    'zh-cn': '没有需要询问的内容。如需修改，请编辑 {path}。',
-  },
-  unanswered: { en: 'No value was given, so nothing was written.', 'zh-cn': '未填写任何值，未写入文件。' },
-  title: { en: 'Plan for the cluster in {name}.', 'zh-cn': '{name} 中集群的规划。' },
-} satisfies Readonly<Record<string, Template>>;
+  broken: tr('{path} cannot be read as a plan. Correct it first.'),
+  complete: tr('There is nothing to ask. To change a value, edit {path}.'),
+  unanswered: tr('No value was given, so nothing was written.'),
+  title: tr('Plan for the cluster in {name}.'),
+};
 
 /** The change of a plan that holds the answers. */
 export interface PlanChange extends Omit<PlanEdit, 'edit'> {
@@ -43,7 +37,7 @@ export function planQuestions(session: Session, params: PlanQuestionsParams): Pl
 export function planStep(session: Session, { uri, answers = {}, keys }: PlanQuestionsParams): PlanStep {
   const document = session.documents.get(uri);
   const language = languageOf(session, uri);
-  if (document === undefined) return { message: common.saveWhole[language] };
+  if (document === undefined) return { message: translate(common.saveWhole, language) };
   const reading = session.documents.read(document);
   return nextPlanStep(planFileOf(session, document, reading), reading, { answers, keys, language });
 }

@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { translate } from '#core/base';
 import type { ReportPage } from '../../protocol/report-page';
 import { type ReportParams, readTab } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
@@ -16,7 +17,7 @@ export async function report(
 ): Promise<ReportPage | null> {
   const document = session.documents.get(params.uri);
   if (document === undefined) return null;
-  const title = progressTexts.report[languageOf(session, document.uri)];
+  const title = translate(progressTexts.report, languageOf(session, document.uri));
   const made = await withProgress(session, { title, params, token }, (...waiting) =>
     makeReport(session, document, waiting, { tab: readTab(params.tab) }),
   );

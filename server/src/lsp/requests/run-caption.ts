@@ -1,16 +1,16 @@
-import { formatIn, joinList, type Language, sanitizeLine, type Template } from '#core/base';
+import { formatIn, joinList, type Language, sanitizeLine, tr } from '#core/base';
 import { type SimulateResult, statusMarks } from '#core/model';
 import type { Run } from '../../protocol/requests';
 import type { RunCaption } from '../../protocol/run-caption';
 import { runName, takesDown } from '../../protocol/run-name';
 
 const messages = {
-  down: { en: '{name} down: {verdict}', 'zh-cn': '{name} 故障：{verdict}' },
-  downWithReason: { en: '{name} down · {verdict}', 'zh-cn': '{name} 故障 · {verdict}' },
-  other: { en: '{name}: {verdict}', 'zh-cn': '{name}：{verdict}' },
-  many: { en: '{count} parts', 'zh-cn': '{count} 处' },
-  clear: { en: 'Clear', 'zh-cn': '清除' },
-} satisfies Record<string, Template>;
+  down: tr('{name} down: {verdict}'),
+  downWithReason: tr('{name} down · {verdict}'),
+  other: tr('{name}: {verdict}'),
+  many: tr('{count} parts'),
+  clear: tr('Clear'),
+};
 
 /** More parts than this are counted. */
 const namedMost = 3;

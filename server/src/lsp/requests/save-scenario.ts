@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import type { Template } from '#core/base';
+import { tr, translate } from '#core/base';
 import { failureDraft } from '#core/generate';
 import { clusterId } from '#core/input';
 import type { SimulateResult } from '#core/model';
@@ -10,19 +10,10 @@ import { languageOf, type Session } from '../session';
 import { freeName } from './new-scenario';
 
 const messages = {
-  unsaved: {
-    en: 'A scenario names the file of its topology. Save the topology first.',
-    'zh-cn': '场景需要引用拓扑文件，请先保存拓扑。',
-  },
-  nothingDown: {
-    en: 'Nothing is down. Click a part of the drawing first.',
-    'zh-cn': '当前没有故障，请先点击图中的某个部分。',
-  },
-  notFirst: {
-    en: 'A scenario runs on the first cluster of a file. Move this cluster to a file of its own.',
-    'zh-cn': '场景只在文件中的第一个集群上运行。请将此集群移到单独的文件中。',
-  },
-} satisfies Record<string, Template>;
+  unsaved: tr('A scenario names the file of its topology. Save the topology first.'),
+  nothingDown: tr('Nothing is down. Click a part of the drawing first.'),
+  notFirst: tr('A scenario runs on the first cluster of a file. Move this cluster to a file of its own.'),
+};
 
 /** A scenario passes only if service returns. Where it would not, the parts come back after so long. */
 const outageMs = 3_600_000;
@@ -35,8 +26,9 @@ export async function saveScenario(
 ): Promise<SaveScenarioAnswer | null> {
   const language = languageOf(session, uri);
   const document = session.documents.get(uri);
-  if (document === undefined || uri.startsWith('untitled:')) return { problem: messages.unsaved[language] };
-  if (!takesDown(run)) return { problem: messages.nothingDown[language] };
+  if (document === undefined || uri.startsWith('untitled:'))
+    return { problem: translate(messages.unsaved, language) };
+  if (!takesDown(run)) return { problem: translate(messages.nothingDown, language) };
   const { path } = document;
   const first = session.documents.read(document).clusters.find(({ fragment }) => !fragment);
 
@@ -45,7 +37,7 @@ export async function saveScenario(
     const answer = await session.longWork.do({ work: 'failure', asked, document, token });
     if (answer === undefined || 'problem' in answer) return answer ?? null;
     const isFirst = first !== undefined && answer.cluster === clusterId(first);
-    return isFirst ? JSON.parse(answer.played) : { problem: messages.notFirst[language] };
+    return isFirst ? JSON.parse(answer.played) : { problem: translate(messages.notFirst, language) };
   };
   const shown = await simulate(run);
   if (shown === null || 'problem' in shown) return shown;

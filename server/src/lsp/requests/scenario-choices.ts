@@ -1,4 +1,4 @@
-import { type Language, sanitizeLine, type Template } from '#core/base';
+import { type Language, sanitizeLine, tr, translate } from '#core/base';
 import { scenarioIn } from '#core/check';
 import { type Cluster, clusterId, isDescribedIn } from '#core/input';
 import { isScenarioName, neighboursMost, resolvePath, sameFolder } from '#core/workspace';
@@ -12,9 +12,9 @@ import { failureParts } from './failure-parts';
 import { writeChoices } from './write-choices';
 
 const labels = {
-  restart: { en: 'Rolling restart of TiKV', 'zh-cn': '滚动重启 TiKV' },
-  scaleIn: { en: 'Scale-in of a store…', 'zh-cn': '缩容一个 store…' },
-} satisfies Record<string, Template>;
+  restart: tr('Rolling restart of TiKV'),
+  scaleIn: tr('Scale-in of a store…'),
+};
 
 /** `regionwise/scenarios`: the scenario files beside a topology, then the usual ones. A scenario offers only itself. */
 export async function scenarioChoices(session: Session, { uri }: ScenariosParams): Promise<ScenariosAnswer> {
@@ -64,7 +64,7 @@ function nameOf(path: string): string {
 
 function usual(clusters: readonly Cluster[], language: Language): ScenarioChoice[] {
   const choice = (kind: keyof typeof labels, runs: ScenarioChoice['runs']) => ({
-    label: labels[kind][language],
+    label: translate(labels[kind], language),
     detail: '',
     runs,
   });

@@ -145,7 +145,7 @@ function eventsLine({ documents }: Session, scenario: OpenDocument): number {
 
 function summaryLine(result: SimulateResult, language: Language): string {
   const { outcome, figures } = simulateSummary(result, { language });
-  const { colon } = punctuation[language];
+  const { colon } = punctuation(language);
   return [formatOutcome(outcome), ...figures.map(({ label, text }) => label + colon + text)].join(' · ');
 }
 

@@ -1,5 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver';
-import { formatIn, type Language, render, type Template } from '#core/base';
+import { formatIn, type Language, render, tr } from '#core/base';
 import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
@@ -8,23 +8,11 @@ import { isBroken, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
 
 const messages = {
-  gone: {
-    en: 'The files no longer describe this whole cluster. Your values are kept.',
-    'zh-cn': '文件中已没有该集群的完整描述。已调整的数值会保留。',
-  },
-  broken: {
-    en: '{file} has a syntax error. Correct it to go on. Your values are kept.',
-    'zh-cn': '{file} 有语法错误，修正后即可继续。已调整的数值会保留。',
-  },
-  noNumber: {
-    en: 'The value of `{name}` must be a number that is not negative.',
-    'zh-cn': '`{name}` 的值必须是非负数。',
-  },
-  noName: {
-    en: '`{name}` cannot be changed. Use one of: {names}.',
-    'zh-cn': '无法修改 `{name}`。可用的名称：{names}。',
-  },
-} satisfies Record<string, Template>;
+  gone: tr('The files no longer describe this whole cluster. Your values are kept.'),
+  broken: tr('{file} has a syntax error. Correct it to go on. Your values are kept.'),
+  noNumber: tr('The value of `{name}` must be a number that is not negative.'),
+  noName: tr('`{name}` cannot be changed. Use one of: {names}.'),
+};
 
 /** `regionwise/whatIf`: the tab *Capacity* for other values. Null where it is cancelled, or the document is not open. */
 export async function whatIf(

@@ -1,26 +1,20 @@
 /** The usual scenarios in which data is written. */
-import { formatIn, type Language, sanitizeLine, type Template } from '#core/base';
+import { formatIn, type Language, sanitizeLine, tr } from '#core/base';
 import { bulkLoad, missingKey, tableNames, writeTitles } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import type { Run, ScenarioChoice } from '../../protocol/requests';
 import { failureParts } from './failure-parts';
 
 const messages = {
-  peak: { en: 'This failure at peak load…', 'zh-cn': '峰值负载下的故障…' },
-  needs: { en: 'needs {key} in the plan', 'zh-cn': '需要在规划文件中填写 {key}' },
-  allData: { en: 'All data', 'zh-cn': '全部数据' },
-  evenly: { en: 'spread evenly', 'zh-cn': '均匀写入' },
-  table: { en: 'table', 'zh-cn': '表' },
-  noTables: {
-    en: 'to load one table, set workload.tables in the plan',
-    'zh-cn': '如需导入单张表，请在规划文件中填写 workload.tables',
-  },
-  rate: {
-    en: 'How fast? One copy with its indexes, before compression',
-    'zh-cn': '写入速率是多少？按压缩前的单副本计，含索引',
-  },
-  duration: { en: 'For how long?', 'zh-cn': '持续多久？' },
-} satisfies Record<string, Template>;
+  peak: tr('This failure at peak load…'),
+  needs: tr('needs {key} in the plan'),
+  allData: tr('All data'),
+  evenly: tr('spread evenly'),
+  table: tr('table'),
+  noTables: tr('to load one table, set workload.tables in the plan'),
+  rate: tr('How fast? One copy with its indexes, before compression'),
+  duration: tr('For how long?'),
+};
 
 /** A year of growth, a bulk load and a failure at peak load. The detail of each names the key that the plan lacks. */
 export function writeChoices(

@@ -1,4 +1,4 @@
-import { mapProgress, Preview, render, type Template } from '#core/base';
+import { mapProgress, Preview, render, tr, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { answerPlan, costingObjectives, type Designed, designing, type Platform } from '#core/generate';
 import { type ObjectiveCost, shownDesigns } from '#core/model';
@@ -17,10 +17,9 @@ export interface DesignAsked extends Asked {
   readonly wantsPartial: boolean;
 }
 
-const nextStep: Template = {
-  en: 'Next: replace the example addresses and names. Then deploy with the command at the top of the topology.',
-  'zh-cn': '下一步：将示例地址和名称改为实际值。部署命令见拓扑文件开头的注释。',
-};
+const nextStep = tr(
+  'Next: replace the example addresses and names. Then deploy with the command at the top of the topology.',
+);
 
 /** What `regionwise design` answers for the plan, as a page and the files of each design. */
 export function* design(analysis: Analysis, asked: DesignAsked): Generator<unknown, DesignAnswer> {
@@ -28,14 +27,14 @@ export function* design(analysis: Analysis, asked: DesignAsked): Generator<unkno
   const plan = planAt(analysis, path);
   const form = inputs && answerPlan(plan, inputs, { language, platform });
   const pageOf = (designed?: Designed, problem?: string): DesignPage => ({
-    title: designsTitle[language],
+    title: translate(designsTitle, language),
     html:
       form === undefined && designed !== undefined
         ? designPage(designed, { language })
         : liveDesignPage(form?.fields ?? [], designed, language, problem),
     summary: designed?.result.summary ?? '',
     designs: designed === undefined ? [] : designsOf(designed, asked),
-    next: nextStep[language],
+    next: translate(nextStep, language),
   });
   if (form !== undefined && (asked.onlyForm || form.options === undefined)) return pageOf();
   const answer = yield* mapProgress(designing(plan, { language, platform, ...form?.options }), (step) =>

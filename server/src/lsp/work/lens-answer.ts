@@ -1,4 +1,4 @@
-import { type Language, render } from '#core/base';
+import { type Language, render, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import type { Cluster } from '#core/input';
 import { statusMarks } from '#core/model';
@@ -28,7 +28,7 @@ export function refusalOf(
   const unread = refusingFile(cluster, analysis);
   const title =
     unread === undefined
-      ? (unfilled(cluster, analysis) ? messages.notFilledIn : messages.tooLarge)[language]
+      ? translate(unfilled(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)
       : `${statusMarks.unknown} ${render(unreadHeadline(unread), language)}`;
   return { titles: [title, '?'], markdown: inlineMarkdown(sentence), tab: 'overview', sentence };
 }

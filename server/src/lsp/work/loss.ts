@@ -1,4 +1,4 @@
-import { message, render } from '#core/base';
+import { message, render, translate } from '#core/base';
 import { showMessage } from '../commands/show-message';
 import { messages, workTexts } from '../messages';
 import { languageOf, type Session } from '../session';
@@ -13,7 +13,7 @@ export function reportLoss(session: Session, why: string, lost: readonly Order<W
   session.log.report(`worker, at ${blamed.work}`, why);
   const language = languageOf(session, blamed.document.uri);
   const template = /memory/i.test(why) ? messages.outOfMemory : messages.workLost;
-  const what = workTexts[blamed.work][language];
+  const what = translate(workTexts[blamed.work], language);
   showMessage(session, 'error', render(message(template, { what }), language));
   if (!isForLens(blamed.work) && client.refreshesCodeLenses)
     void connection.sendRequest('workspace/codeLens/refresh');

@@ -1,5 +1,5 @@
 import { type Judgement, judgedOutcome, judgingObjectives } from '#core/answers';
-import { render } from '#core/base';
+import { render, translate } from '#core/base';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
 import { sizeDescribed } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
@@ -86,7 +86,11 @@ export function* plan(
     const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], [], language);
     const answer = answerOf(outcome, render(missed.message, language));
     if (answer.tab === 'findings') return answer;
-    const titles = [...answer.titles.slice(0, -1), messages.runsShort[language], ...answer.titles.slice(-1)];
+    const titles = [
+      ...answer.titles.slice(0, -1),
+      translate(messages.runsShort, language),
+      ...answer.titles.slice(-1),
+    ];
     return { ...answer, titles, tab: 'capacity' };
   }
   const verdict = followsVerdict(own, judged)

@@ -1,4 +1,4 @@
-import { firstSyntaxError, type Language, remembered, render, syntaxRefusal } from '#core/base';
+import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
@@ -53,7 +53,7 @@ export function* report(
   analysis: Analysis,
   { path, language, played, simulatedIn, compared, shown, tab, links }: ReportAsked,
 ): Generator<unknown, ReportMade> {
-  const title = `${messages.report[language]} · ${path.split('/').at(-1)}`;
+  const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
   const data = yield* reportsOf(analysis).answer(title, () =>
     reporting({ ...analysis, language }, { title, madeBy: { version } }),
   );

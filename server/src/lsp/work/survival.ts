@@ -1,5 +1,5 @@
 import { surviving } from '#core/answers';
-import { formatIn, type Language } from '#core/base';
+import { formatIn, type Language, translate } from '#core/base';
 import { type Analysis, withErrors } from '#core/check';
 import { type Derivation, derivationOf } from '#core/editor';
 import {
@@ -57,7 +57,10 @@ export function* survival(
   const next = whole.next.filter(({ commands }) => commands.length === 0);
   const summary = summaryMarkdown({ ...whole, next }, { language });
   return {
-    titles: [formatShortOutcome(outcome), `${statusMarks[outcome.status]} ${messages.seeReport[language]}`],
+    titles: [
+      formatShortOutcome(outcome),
+      `${statusMarks[outcome.status]} ${translate(messages.seeReport, language)}`,
+    ],
     tab: outcome.headline === found.result.outcome.headline ? 'failures' : 'findings',
     status: outcome.status,
     headline: formatOutcome(outcome),

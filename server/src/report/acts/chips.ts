@@ -1,16 +1,16 @@
 /** The assumptions of an answer as buttons that ask for them. A page that stands by itself has their sentences only. */
 
-import type { Template } from '#core/base';
+import { tr, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
 import type { Chip } from '#core/model';
 import { actButton, type View } from '../links';
 import { html, type Markup } from '../markup';
 
 const messages = {
-  needed: { en: 'For a firm answer:', 'zh-cn': '补充后可得出结论：' },
-  assumed: { en: 'Assumed:', 'zh-cn': '假设：' },
-  answer: { en: 'Add to the plan…', 'zh-cn': '填入规划文件…' },
-} satisfies Record<string, Template>;
+  needed: tr('For a firm answer:'),
+  assumed: tr('Assumed:'),
+  answer: tr('Add to the plan…'),
+};
 
 /** Chips that move only figures stay in view up to this many in all. */
 const shownMost = 6;
@@ -36,7 +36,7 @@ function chipRow(chips: readonly Chip[], kind: 'needed' | 'assumed', view: View)
         'assumed',
       ) ?? [],
   );
-  const title = messages[kind][view.language];
+  const title = translate(messages[kind], view.language);
   return buttons.length === 0
     ? undefined
     : html`<p class="acts assumptions ${kind}-chips" role="group" aria-label="${title}"><small>${title}</small>${buttons}</p>`;
@@ -48,5 +48,5 @@ export function askStepButton(keys: readonly string[], view: View): Markup | und
   const open = chips.filter(({ settles }) => settles.some((key) => keys.includes(key))).map(({ key }) => key);
   return open.length === 0
     ? undefined
-    : actButton({ kind: 'ask', keys: open }, messages.answer[view.language], view);
+    : actButton({ kind: 'ask', keys: open }, translate(messages.answer, view.language), view);
 }

@@ -1,12 +1,12 @@
 /** Gives each tab of a cluster the chips and the button of its answer. */
 
-import type { Template } from '#core/base';
+import { tr, translate } from '#core/base';
 import { rankChips } from '#core/generate';
 import type { ClusterReport, SimulateResult } from '#core/model';
 import { actButton, type View } from '../links';
 import { editsDigest } from './fix-digest';
 
-const addNodes: Template = { en: 'Add to topology', 'zh-cn': '加入拓扑' };
+const addNodes = tr('Add to topology');
 
 /** The overview shows the verdict of `survive`, and that of `size` in a card. */
 export function overviewView({ chips = [], survive, size }: ClusterReport, view: View): View {
@@ -29,7 +29,7 @@ export function capacityView({ chips = [], size, order }: ClusterReport, view: V
   if (size === undefined) return view;
   const measured = size.measureNext.map(({ key }) => key);
   // A headline names only the first of several steps, and the button adds the nodes of all.
-  const label = order && size.additions.length > 1 ? order.title : addNodes[view.language];
+  const label = order && size.additions.length > 1 ? order.title : translate(addNodes, view.language);
   return {
     ...view,
     chips: rankChips(chips, size.outcome.conditions, ['capacity'], measured),

@@ -1,6 +1,6 @@
 /** A budget as a bar: its parts from the left, what is kept for others at the right, and the free room between. */
 
-import { formatIn, type Language, punctuation, type Template } from '#core/base';
+import { formatIn, type Language, punctuation, tr } from '#core/base';
 import { type Budget, budgetMark, type SizeGlance } from '#core/model';
 import {
   atHorizon,
@@ -16,16 +16,13 @@ import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 
 const messages = {
-  today: { en: 'today', 'zh-cn': '当前' },
-  later: { en: 'Month {month} needs {bytes}', 'zh-cn': '第 {month} 个月需要 {bytes}' },
-  free: { en: 'free', 'zh-cn': '空闲' },
-  missing: { en: '{bytes} are missing.', 'zh-cn': '缺少 {bytes}。' },
-  mayTake: { en: 'The processes may take up to {bytes}.', 'zh-cn': '各进程最多可占用 {bytes}。' },
-  unknown: {
-    en: 'Its size is unknown; it needs at least {bytes}.',
-    'zh-cn': '实际容量未知，至少需要 {bytes}。',
-  },
-} satisfies Record<string, Template>;
+  today: tr('today'),
+  later: tr('Month {month} needs {bytes}'),
+  free: tr('free'),
+  missing: tr('{bytes} are missing.'),
+  mayTake: tr('The processes may take up to {bytes}.'),
+  unknown: tr('Its size is unknown; it needs at least {bytes}.'),
+};
 
 /** A part has one shade in all bars. */
 const shades: Readonly<Record<NamedPart['name'], number | 'kept'>> = {
@@ -87,7 +84,7 @@ export function budgetBar(
     html`<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: bytesOf(later, later.neededBytes.mid), month: horizonOf(size) }))}</p>`;
   return html`<div class="budget"><h4>${sign(budget)}${budgetTitle(budget, language)} <small>· ${prose(about.join(' · '))}</small>${tag}</h4>${laterKey}
 ${gauge(budget, scale, language)}${later && gauge(later, scale, language, 'thin')}<ul class="legend">${key}${free > 0 ? html`<li><i></i>${format(messages.free)} ${prose(bytesOf(budget, free))}</li>` : undefined}</ul>
-${sentences.length === 0 ? undefined : html`<p class="note">${prose(sentences.join(punctuation[language].sentence))}</p>`}</div>`;
+${sentences.length === 0 ? undefined : html`<p class="note">${prose(sentences.join(punctuation(language).sentence))}</p>`}</div>`;
 }
 
 /** `scale` is the bytes of the whole width. It is an SVG, because a page may not have inline styles. */

@@ -1,6 +1,6 @@
 /** Which budgets get a bar, and where. */
 
-import { formatIn, type Language, type Template } from '#core/base';
+import { formatIn, type Language, tr, translate } from '#core/base';
 import type { Budget, SizeGlance } from '#core/model';
 import { isSized, type SummaryFigure, sizeLines, tightest } from '#core/present';
 import type { View } from '../links';
@@ -9,10 +9,10 @@ import { fold } from '../summary';
 import { budgetBar } from './bars';
 
 const messages = {
-  others: { en: 'Other disks and machines', 'zh-cn': '其他磁盘与机器' },
-  line: { en: '{label}: {text}.', 'zh-cn': '{label}：{text}。' },
-  sentence: { en: '{text}.', 'zh-cn': '{text}。' },
-} satisfies Record<string, Template>;
+  others: tr('Other disks and machines'),
+  line: tr('{label}: {text}.'),
+  sentence: tr('{text}.'),
+};
 
 /** More bars than this push the curve out of sight. The fold has at most `foldedMost`, and the table of parts all. */
 const [barsMost, foldedMost] = [4, 24];
@@ -41,7 +41,7 @@ export function budgetBars(size: SizeGlance, { id, language }: View, tag?: Marku
     folded:
       rest.length === 0
         ? undefined
-        : fold(`${id}-others`, messages.others[language], rest.length, html`${rest.map(bar)}`),
+        : fold(`${id}-others`, translate(messages.others, language), rest.length, html`${rest.map(bar)}`),
   };
 }
 

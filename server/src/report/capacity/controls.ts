@@ -1,21 +1,21 @@
 /** The controls of *What if*. They show the values of the files; the page's script adds those that the reader chooses. */
 
-import { formatIn, type Template } from '#core/base';
+import { formatIn, tr, translate } from '#core/base';
 import { type WhatIfControl, workloadKeys } from '#core/generate';
 import type { Control } from '../../protocol/what-if';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 
 const messages = {
-  title: { en: 'What if', 'zh-cn': '假设分析' },
-  reset: { en: 'Reset', 'zh-cn': '重置' },
-  apply: { en: 'Apply', 'zh-cn': '应用' },
-  applyHint: { en: 'Write these values into the files', 'zh-cn': '将这些数值写入文件' },
-  less: { en: 'Decrease: {label}', 'zh-cn': '减少：{label}' },
-  more: { en: 'Increase: {label}', 'zh-cn': '增加：{label}' },
-  was: { en: '{text}, was {present}', 'zh-cn': '{text}，原为 {present}' },
-  refusal: { en: '{label}: {reason}', 'zh-cn': '{label}：{reason}' },
-} satisfies Record<string, Template>;
+  title: tr('What if'),
+  reset: tr('Reset'),
+  apply: tr('Apply'),
+  applyHint: tr('Write these values into the files'),
+  less: tr('Decrease: {label}'),
+  more: tr('Increase: {label}'),
+  was: tr('{text}, was {present}'),
+  refusal: tr('{label}: {reason}'),
+};
 
 /** A longer label takes room from its value. */
 const lettersMost = 12;
@@ -35,7 +35,7 @@ export function controlPanel(controls: readonly WhatIfControl[], view: View): Ma
   return html`<header><h4 id="${id}-title">${format(messages.title)}</h4>
 <button type="button" class="act" id="${id}-reset" data-reset aria-disabled="true">${format(messages.reset)}</button>
 <button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></header>
-<div class="controls" role="group" aria-labelledby="${id}-title" data-was="${messages.was[language]}"><div class="sliders">${sliders}</div><div class="steppers">${steppers}</div>${refusals}</div>`;
+<div class="controls" role="group" aria-labelledby="${id}-title" data-was="${translate(messages.was, language)}"><div class="sliders">${sliders}</div><div class="steppers">${steppers}</div>${refusals}</div>`;
 }
 
 function slider(control: WhatIfControl, { id }: View): Markup {

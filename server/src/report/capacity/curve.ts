@@ -1,22 +1,22 @@
 /** The use of the resource that decides, against its limit. */
 
 import { monthName } from '#core/answers';
-import { formatIn, type Language, render, type Template } from '#core/base';
+import { formatIn, type Language, render, tr, translate } from '#core/base';
 import { componentNames, type LimitCurve, percent, type SizeGlance } from '#core/model';
 import { type Chart, lineChart, type Point, type Series } from '../chart';
 import { html, type Markup } from '../markup';
 
 const messages = {
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  range: { en: 'likely range', 'zh-cn': '可能的范围' },
-  limit: { en: 'limit {share}', 'zh-cn': '上限 {share}' },
-  now: { en: 'now', 'zh-cn': '现在' },
-  reached: { en: 'over the limit', 'zh-cn': '超过上限' },
-  before: { en: 'The files: {nodes}', 'zh-cn': '当前文件：{nodes}' },
-  beforeOther: { en: 'The files: {title}, limit {share}', 'zh-cn': '当前文件：{title}，上限 {share}' },
-  after: { en: 'What if: {nodes}', 'zh-cn': '假设分析：{nodes}' },
-  reachedBefore: { en: 'the files', 'zh-cn': '当前文件' },
-} satisfies Record<string, Template>;
+  nodes: tr('{count} {name}'),
+  range: tr('likely range'),
+  limit: tr('limit {share}'),
+  now: tr('now'),
+  reached: tr('over the limit'),
+  before: tr('The files: {nodes}'),
+  beforeOther: tr('The files: {title}, limit {share}'),
+  after: tr('What if: {nodes}'),
+  reachedBefore: tr('the files'),
+};
 
 const looks = {
   present: 'information',
@@ -31,7 +31,7 @@ export function limitPicture(size: SizeGlance, language: Language): Markup | und
   if (curve === null) return undefined;
   return picture(curve, limitChart(curve, language), [
     [looks.present, nodesOf(size, 'present', language)],
-    [looks.range, messages.range[language]],
+    [looks.range, translate(messages.range, language)],
     [looks.ordered, nodesOf(size, 'needed', language)],
   ]);
 }

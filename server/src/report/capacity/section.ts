@@ -1,6 +1,6 @@
 /** The tab of the capacity: what fills the disks and the memory, the limit that decides, and the nodes to have. */
 
-import type { Template } from '#core/base';
+import { tr, translate } from '#core/base';
 import type { Headline, SizeResult } from '#core/model';
 import { sizeSummary } from '#core/present';
 import type { View } from '../links';
@@ -12,9 +12,9 @@ import { whatIfFrame } from './what-if';
 
 /** These show only beside a what-if. */
 const messages = {
-  above: { en: 'As the files are now', 'zh-cn': '当前文件的结果' },
-  below: { en: 'The rest is as the files are now', 'zh-cn': '以下为当前文件的结果' },
-} satisfies Record<string, Template>;
+  above: tr('As the files are now'),
+  below: tr('The rest is as the files are now'),
+};
 
 export function capacitySection(size: SizeResult, input: readonly string[], view: View): Markup {
   const { language } = view;
@@ -22,7 +22,7 @@ export function capacitySection(size: SizeResult, input: readonly string[], view
   const { main, more, folded } = budgetBars(size, formView(view));
   const below = html`${limitPicture(size, language)}${more}${folded}`;
   const lead = isLive(view)
-    ? html`<span class="tag of-files">${messages.above[language]}</span>${whatIfFrame(main, below, formView(view))}<h4 class="of-files">${messages.below[language]}</h4>`
+    ? html`<span class="tag of-files">${translate(messages.above, language)}</span>${whatIfFrame(main, below, formView(view))}<h4 class="of-files">${translate(messages.below, language)}</h4>`
     : html`${main}${below}`;
   const picture = html`${table && tableBlock(table, view, 'answer')}`;
   return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}</div>`;

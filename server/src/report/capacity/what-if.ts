@@ -1,6 +1,6 @@
 /** *What if* in the tab *Capacity*. A report has only its frame; `regionwise/whatIf` fills it once the tab is open. */
 
-import { formatIn, type Language, punctuation, type Template } from '#core/base';
+import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
 import type { WhatIfResult, WhatIfTile } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
 import { type OutcomeStatus, statusMarks } from '#core/model';
@@ -12,15 +12,12 @@ import { controlPanel } from './controls';
 import { comparedPicture, limitPicture } from './curve';
 
 const messages = {
-  tag: { en: 'What if', 'zh-cn': '假设分析' },
-  hint: {
-    en: 'Move a slider, or press − or +. No file changes until you press Apply.',
-    'zh-cn': '拖动滑块，或点击 −、+。点击“应用”之前不会修改任何文件。',
-  },
-  error: { en: 'New error: {message}', 'zh-cn': '新增错误：{message}' },
-  warning: { en: 'New warning: {message}', 'zh-cn': '新增警告：{message}' },
-  more: { en: 'Further new errors and warnings: {count}.', 'zh-cn': '另有 {count} 个新增的错误或警告。' },
-} satisfies Record<string, Template>;
+  tag: tr('What if'),
+  hint: tr('Move a slider, or press − or +. No file changes until you press Apply.'),
+  error: tr('New error: {message}'),
+  warning: tr('New warning: {message}'),
+  more: tr('Further new errors and warnings: {count}.'),
+};
 
 /** More new findings than this would push the curve out of sight. */
 const findingsMost = 3;
@@ -53,7 +50,7 @@ export function whatIfParts(
     return parts({ controls: panel, status: line('failed', result), isRefused: true }, view);
   const { isChanged, before, after } = result;
   const { size } = after;
-  const tag = isChanged ? html`<span class="tag">${messages.tag[language]}</span>` : undefined;
+  const tag = isChanged ? html`<span class="tag">${translate(messages.tag, language)}</span>` : undefined;
   const bars = size === null ? undefined : budgetBars(size, view, tag);
   const curve = isChanged
     ? size && comparedPicture(before.size, size, language)
@@ -69,7 +66,7 @@ export function whatIfParts(
       tiles: html`<dl class="tiles">${result.tiles.map((one) => tile(one, isChanged))}</dl>`,
       status: isChanged
         ? html`${verdict}${remarks(result, language)}`
-        : html`<p class="note">${messages.hint[language]}</p>`,
+        : html`<p class="note">${translate(messages.hint, language)}</p>`,
       below: html`${curve ?? undefined}${bars?.more}${bars?.folded}`,
     },
     view,
@@ -104,7 +101,7 @@ function remarks({ findings, notes }: WhatIfResult, language: Language): Markup 
     );
   const count = findings.length - shown.length;
   const texts = [...(count > 0 ? [format(messages.more, { count })] : []), ...notes];
-  return html`${shown}${texts.length === 0 ? undefined : html`<p class="note">${prose(texts.join(punctuation[language].sentence))}</p>`}`;
+  return html`${shown}${texts.length === 0 ? undefined : html`<p class="note">${prose(texts.join(punctuation(language).sentence))}</p>`}`;
 }
 
 function line(status: OutcomeStatus, text: string, tag?: Markup): Markup {

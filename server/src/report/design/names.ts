@@ -1,11 +1,11 @@
 /** A design in a few words, the same in the plot, on its card and in a list to choose from. */
 
-import { formatIn, type Language, render, sum, type Template } from '#core/base';
+import { formatIn, type Language, render, sum, tr } from '#core/base';
 import { costMessage } from '#core/generate';
 import type { Design, DesignResult } from '#core/model';
 import { designTitle, factsOf } from '#core/present';
 
-const machines: Template = { en: '{count} machines', 'zh-cn': '{count} 台机器' };
+const machines = tr('{count} machines');
 
 /** Without prices, `cost` is the number of machines: points mean nothing to a buyer. */
 export function designWords(

@@ -1,6 +1,6 @@
 /** The designs for a plan side by side, the recommended one first. In an editor each has a button, and the answers stand beside them. */
 
-import { formatIn, type Language, printShare, type Template } from '#core/base';
+import { formatIn, type Language, printShare, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
 import { type AnswerField, type Designed, relativeCosts } from '#core/generate';
 import { componentNames, type Design, shownDesigns, topologyOf } from '#core/model';
@@ -16,18 +16,18 @@ import { statusSign, summaryBlock, tableBlock } from '../summary';
 import { designWords } from './names';
 import { designPlot, plotStyle } from './plot';
 
-export const designsTitle: Template = { en: 'Designs', 'zh-cn': '设计方案' };
+export const designsTitle = tr('Designs');
 
 const messages = {
-  write: { en: 'Write this design', 'zh-cn': '生成此方案的文件' },
-  more: { en: 'costs {share} more', 'zh-cn': '成本高 {share}' },
-  less: { en: 'costs {share} less', 'zh-cn': '成本低 {share}' },
-  order: { en: 'The whole order: {name}', 'zh-cn': '采购清单：{name}' },
-  answers: { en: 'Your answers', 'zh-cn': '需求' },
-  searching: { en: 'Searching for designs…', 'zh-cn': '正在搜索设计方案…' },
-  searchingMore: { en: 'Searching for other designs…', 'zh-cn': '正在搜索其他方案…' },
-  refused: { en: 'Correct “{label}” to see the designs.', 'zh-cn': '请修正“{label}”后查看设计方案。' },
-} satisfies Record<string, Template>;
+  write: tr('Write this design'),
+  more: tr('costs {share} more'),
+  less: tr('costs {share} less'),
+  order: tr('The whole order: {name}'),
+  answers: tr('Your answers'),
+  searching: tr('Searching for designs…'),
+  searchingMore: tr('Searching for other designs…'),
+  refused: tr('Correct “{label}” to see the designs.'),
+};
 
 const style = `
 main { max-width: 1440px; }
@@ -107,7 +107,7 @@ export function liveDesignPage(
 }
 
 function pageOf(content: Markup, own: string, language: Language): string {
-  const title = designsTitle[language];
+  const title = translate(designsTitle, language);
   return wholePage(
     title,
     language,
@@ -129,7 +129,7 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const isInDoubt = leading !== undefined && result.outcome.status !== 'ok';
   const doubts = isInDoubt ? [...result.notes.slice(0, 1), ...result.instead] : [];
   // The switch beside a live page stands in for the note on how to get prices.
-  const elsewhere = [...onCards, ...doubts, ...(isLive ? [relativeCosts[language]] : [])];
+  const elsewhere = [...onCards, ...doubts, ...(isLive ? [translate(relativeCosts, language)] : [])];
   const shown = {
     ...summary,
     // A page leaves out the first and the last part.

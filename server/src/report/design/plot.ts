@@ -1,17 +1,17 @@
 /** Cost against safety. Safety is an order and no number, so each design has a row: the safest at the top. */
 
-import { type Language, printNumber, type Template } from '#core/base';
+import { type Language, printNumber, tr, translate } from '#core/base';
 import type { Design, DesignResult } from '#core/model';
 import { roundTicks } from '../chart';
 import { html, type Markup } from '../markup';
 import { designWords } from './names';
 
 const messages = {
-  title: { en: 'Cost against safety', 'zh-cn': '成本与安全性' },
-  safer: { en: '↑ safer', 'zh-cn': '↑ 更安全' },
-  USD: { en: 'USD a month →', 'zh-cn': '美元/月 →' },
-  relative: { en: 'relative cost →', 'zh-cn': '相对成本 →' },
-} satisfies Record<string, Template>;
+  title: tr('Cost against safety'),
+  safer: tr('↑ safer'),
+  USD: tr('USD a month →'),
+  relative: tr('relative cost →'),
+};
 
 const levels = ['none', 'store', 'host', 'zone', 'region'];
 
@@ -51,7 +51,7 @@ export function designPlot(result: DesignResult, language: Language): Markup | u
   const labels = ticks.map(
     (tick) => html`<text x="${x(tick)}" y="16" text-anchor="middle">${printNumber(tick)}</text>`,
   );
-  return html`<h3>${messages.title[language]}</h3><figure class="plot"><p><small>${messages.safer[language]}</small></p><span></span>${designs.toSorted(saferFirst).map(row)}<span></span><svg class="axis" width="100%" height="38" aria-hidden="true">${labels}<text x="100%" y="33" text-anchor="end">${messages[first.costUnit][language]}</text></svg></figure>`;
+  return html`<h3>${translate(messages.title, language)}</h3><figure class="plot"><p><small>${translate(messages.safer, language)}</small></p><span></span>${designs.toSorted(saferFirst).map(row)}<span></span><svg class="axis" width="100%" height="38" aria-hidden="true">${labels}<text x="100%" y="33" text-anchor="end">${translate(messages[first.costUnit], language)}</text></svg></figure>`;
 }
 
 /** By the failure that it survives, then by its replicas, then by the futures in which it holds. */

@@ -1,6 +1,6 @@
 /** Servers must be able to open their data with the configuration that an action leaves, and so with that of a rollback. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, type Template, tr } from '../../../base/messages/message';
 import type { Applied, ClusterState } from '../action';
 import type { KeyHolder } from './key-holder';
 import { keyAfterStart, keyInUse, type MasterKey, noKey, obstacleToStart } from './master-key';
@@ -9,44 +9,32 @@ import { tiupHolders } from './tiup-holders';
 
 const refusals = {
   'previous-master-key': {
-    reason: {
-      en: '{node} would not start: its data needs today’s master key, and security.encryption.previous-master-key does not name it.',
-      'zh-cn':
-        '{node} 将无法启动：其数据需要当前的主密钥，而 security.encryption.previous-master-key 未指定该密钥。',
-    },
-    instead: {
-      en: 'Copy today’s security.encryption.master-key to security.encryption.previous-master-key in the new file.',
-      'zh-cn':
-        '请在新文件中将当前的 security.encryption.master-key 复制到 security.encryption.previous-master-key。',
-    },
+    reason: tr(
+      '{node} would not start: its data needs today’s master key, and security.encryption.previous-master-key does not name it.',
+    ),
+    instead: tr(
+      'Copy today’s security.encryption.master-key to security.encryption.previous-master-key in the new file.',
+    ),
   },
   'master-key': {
-    reason: {
-      en: '{node} would not start without its master key. Data that was once encrypted needs the key also when encryption is off.',
-      'zh-cn': '缺少主密钥时 {node} 将无法启动。数据一旦加密过，即使关闭加密也仍需要该密钥。',
-    },
-    instead: {
-      en: 'Keep security.encryption.master-key, and set security.encryption.data-encryption-method to plaintext.',
-      'zh-cn':
-        '请保留 security.encryption.master-key，并将 security.encryption.data-encryption-method 设为 plaintext。',
-    },
+    reason: tr(
+      '{node} would not start without its master key. Data that was once encrypted needs the key also when encryption is off.',
+    ),
+    instead: tr(
+      'Keep security.encryption.master-key, and set security.encryption.data-encryption-method to plaintext.',
+    ),
   },
   exposed: {
-    reason: {
-      en: '{node} would not start: it has stored its data keys without a master key, and cannot take one again.',
-      'zh-cn': '{node} 将无法启动：其数据密钥已以明文保存，无法再改用主密钥。',
-    },
-    instead: {
-      en: 'Scale out new stores with the key in their own configuration, then scale in the old ones.',
-      'zh-cn': '请扩容新的 store 并在其实例配置中指定密钥，再缩容旧 store。',
-    },
+    reason: tr(
+      '{node} would not start: it has stored its data keys without a master key, and cannot take one again.',
+    ),
+    instead: tr('Scale out new stores with the key in their own configuration, then scale in the old ones.'),
   },
 } satisfies Record<string, { readonly reason: Template; readonly instead: Template }>;
 
-export const noWayBack: Template = {
-  en: 'The stores do not start with the old configuration any more: their data keys are stored in another way.',
-  'zh-cn': 'store 无法再以原配置启动：其数据密钥的保存方式已改变。',
-};
+export const noWayBack = tr(
+  'The stores do not start with the old configuration any more: their data keys are stored in another way.',
+);
 
 function holdersOf(state: ClusterState): KeyHolder[] {
   return [...tiupHolders(state), ...podHolders(state)];

@@ -1,6 +1,6 @@
 /** What the class of a setting or a field forbids, and what has no class. */
 
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { Dependence } from '../../../input/schemas/changes/change-class';
 import { dependenceWords, procedureWords } from '../../../input/schemas/changes/words';
 import type { Difference } from '../difference/difference';
@@ -8,30 +8,25 @@ import { isPersisted, type SettingChange } from '../difference/settings';
 import { isOfApiSwitch } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
 
-const newCluster: Template = {
-  en: 'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
-  'zh-cn': '保持不变；或用新值创建新集群，再通过导出导入（Dumpling、TiDB Lightning）迁移数据。',
-};
+const newCluster = tr(
+  'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
+);
 
-const newNodes: Template = {
-  en: 'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
-  'zh-cn': '保持不变。如需修改，请用新值扩容新节点，再缩容旧节点。',
-};
+const newNodes = tr(
+  'Keep it as it is. To change it, scale out new nodes with the new value, then scale in the old ones.',
+);
 
 const waysOut: Readonly<Record<Dependence, Template>> = {
   bootstrap: newCluster,
   format: newCluster,
   files: newNodes,
   identity: newNodes,
-  blobs: {
-    en: 'Set rocksdb.defaultcf.titan.blob-run-mode to fallback. Switch Titan off by hand once compaction has removed all blob files.',
-    'zh-cn':
-      '请将 rocksdb.defaultcf.titan.blob-run-mode 设为 fallback，待 compaction 清除全部 blob 文件后再手动关闭 Titan。',
-  },
-  peers: {
-    en: 'Keep it as it is, or change it by hand in a maintenance window, as TiDB’s documentation describes it.',
-    'zh-cn': '保持不变；或在维护窗口内参照 TiDB 文档手动修改。',
-  },
+  blobs: tr(
+    'Set rocksdb.defaultcf.titan.blob-run-mode to fallback. Switch Titan off by hand once compaction has removed all blob files.',
+  ),
+  peers: tr(
+    'Keep it as it is, or change it by hand in a maintenance window, as TiDB’s documentation describes it.',
+  ),
 };
 
 function because(dependence: Dependence): RefusalKind {

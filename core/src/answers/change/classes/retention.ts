@@ -1,6 +1,6 @@
 /** Prometheus deletes the metrics beyond a new retention, and no rollback brings them back. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { asMap } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import type { Cluster } from '../../../input/cluster/cluster';
@@ -13,10 +13,7 @@ import type { Difference } from '../difference/difference';
 import { counterpart, type Manifest, manifestsOf } from '../difference/manifests';
 import { deployedAs } from '../difference/tiup-fields';
 
-const lost: Template = {
-  en: 'Prometheus deletes the metrics beyond the new retention for good.',
-  'zh-cn': 'Prometheus 会永久删除超出新保留范围的监控数据。',
-};
+const lost = tr('Prometheus deletes the metrics beyond the new retention for good.');
 
 /** It has no command: Prometheus does this by itself after its restart. */
 const expiry: Action = {

@@ -1,25 +1,32 @@
 /** A difference in a few words: "adds 2 TiKV in z2". For the summary of a plan, and for the lenses of changed sections. */
 
 import { roleName } from '../../../base/facts/roles';
-import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+} from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { objectKey } from '../../actions/kubectl-objects';
 import type { Difference } from './difference';
 import { changesPlacement } from './placement';
 
 const messages = {
-  adds: { en: 'adds {nodes}', 'zh-cn': '新增 {nodes}', short: { en: '+{few}', 'zh-cn': '+{few}' } },
-  removes: { en: 'removes {nodes}', 'zh-cn': '移除 {nodes}', short: { en: '−{few}', 'zh-cn': '−{few}' } },
-  redeploys: { en: 'redeploys {nodes}', 'zh-cn': '重新部署 {nodes}' },
-  relabels: { en: 'relabels {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
-  changes: { en: 'changes {keys} of {role}', 'zh-cn': '修改 {role} 的 {keys}' },
-  changesAll: { en: 'changes {keys}', 'zh-cn': '修改 {keys}' },
-  several: { en: '{count} settings', 'zh-cn': '{count} 项配置' },
-  version: { en: 'goes from {from} to {to}', 'zh-cn': '从 {from} 变更为 {to}' },
-  placement: { en: 'changes placement rules or policies', 'zh-cn': '修改放置规则或策略' },
-  counted: { en: '{count} {role}', 'zh-cn': '{count} 个 {role}' },
-  placed: { en: '{count} {role} in {places}', 'zh-cn': '{places} 的 {count} 个 {role}' },
-} satisfies Record<string, Template>;
+  adds: { ...tr('adds {nodes}'), short: tr('+{few}') },
+  removes: { ...tr('removes {nodes}'), short: tr('−{few}') },
+  redeploys: tr('redeploys {nodes}'),
+  relabels: tr('relabels {nodes}'),
+  changes: tr('changes {keys} of {role}'),
+  changesAll: tr('changes {keys}'),
+  several: tr('{count} settings'),
+  version: tr('goes from {from} to {to}'),
+  placement: tr('changes placement rules or policies'),
+  counted: tr('{count} {role}'),
+  placed: tr('{count} {role} in {places}'),
+};
 
 export interface Phrase {
   /** Undefined for what is about the whole cluster. */

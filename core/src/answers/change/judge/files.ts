@@ -2,7 +2,7 @@
 
 import { once } from '../../../base/collections/remembered';
 import type { Finding } from '../../../base/findings/finding';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
@@ -21,10 +21,7 @@ export interface Checker {
   readonly findings: (cluster: Cluster) => readonly Finding[];
 }
 
-const noPump: Template = {
-  en: 'TiDB does not start with binlog.enable while there is no Pump.',
-  'zh-cn': '没有 Pump 时，开启了 binlog.enable 的 TiDB 无法启动。',
-};
+const noPump = tr('TiDB does not start with binlog.enable while there is no Pump.');
 
 /** The errors of these families are the validation of TiUP and of the servers. */
 const validation = /^(?:tiup|config)\//;

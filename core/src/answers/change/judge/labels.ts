@@ -1,15 +1,14 @@
 /** Whether the stores of a state have the location labels that PD then asks for. No stored file shows that. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { labelValueIn } from '../../../engines/placement/store/label';
 import type { Description } from '../../../model/description/describe';
 import type { Sides } from '../sides';
 import type { Flaw } from './flaw';
 
-const missing: Template = {
-  en: '{store} has no label {level}, so PD cannot keep its copies apart from others on that level.',
-  'zh-cn': '{store} 缺少 {level} 标签，PD 无法在该层级上将其副本与其他副本隔离。',
-};
+const missing = tr(
+  '{store} has no label {level}, so PD cannot keep its copies apart from others on that level.',
+);
 
 /** `ids`: the nodes that serve. A Pod gets its labels from its Node. */
 export function labelFlaws({ today, wanted }: Sides, cluster: Description, ids: ReadonlySet<string>): Flaw[] {

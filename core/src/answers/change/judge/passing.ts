@@ -1,26 +1,19 @@
 /** The flaws that are left in the chosen order: each is a risk with its duration, or refuses the change. */
 
-import { type Language, type Message, message, type Template } from '../../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../../base/messages/message';
 import { printMinutes } from '../../../model/results/amounts';
 import type { ClusterState } from '../../actions/action';
 import type { RefusalKind } from '../runbook';
 import type { PassingFlaw } from './flaw';
 import type { StateJudge } from './state';
 
-const risk: Template = {
-  en: 'From step {from} until step {to} ends, for about {time}: {why} Regionwise found no order that avoids this.',
-  'zh-cn': '从第 {from} 步起至第 {to} 步结束，约 {time}：{why}未找到可避免此情况的执行顺序。',
-};
+const risk = tr(
+  'From step {from} until step {to} ends, for about {time}: {why} Regionwise found no order that avoids this.',
+);
 
 export const noOrder: RefusalKind = {
-  reason: {
-    en: 'Regionwise found no order of the steps that avoids this error: {why}',
-    'zh-cn': '未找到可避免以下错误的执行顺序：{why}',
-  },
-  instead: {
-    en: 'Make it two changes, with a file between them that `regionwise check` accepts.',
-    'zh-cn': '请拆分为两次变更，并确保中间状态的文件能通过 `regionwise check`。',
-  },
+  reason: tr('Regionwise found no order of the steps that avoids this error: {why}'),
+  instead: tr('Make it two changes, with a file between them that `regionwise check` accepts.'),
 };
 
 /** One entry for each run of states with the same flaw. `states`: after each step; the last is the end of the change. */

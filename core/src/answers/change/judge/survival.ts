@@ -1,7 +1,7 @@
 /** Whether a state survives the failures that both ends of the change survive. */
 
 import { once } from '../../../base/collections/remembered';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { toEnd } from '../../../base/steps';
 import type { Description } from '../../../model/description/describe';
 import { withStores } from '../../../model/description/with-stores';
@@ -13,7 +13,7 @@ import { sqlEntries } from '../state';
 import { afterChange, judgedLevels, safetyOf } from '../survival';
 import type { Flaw } from './flaw';
 
-const sentence: Template = { en: '{why}', 'zh-cn': '{why}' };
+const sentence = tr('{why}');
 
 /** `ids`: the nodes that serve in the state. */
 export function survivalJudge(book: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {

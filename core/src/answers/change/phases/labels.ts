@@ -1,6 +1,6 @@
 /** What PD needs besides the restart when stores get other labels. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 import type { StoreLabel } from '../../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../../engines/placement/store/label';
@@ -11,21 +11,15 @@ import { storeNameOf } from '../../actions/tiup';
 import type { Phase, RefusalKind, Runbook } from '../runbook';
 
 const namedByPolicy: RefusalKind = {
-  reason: {
-    en: 'The policy {subject} names a label value that is renamed. Relabelled stores would match it no longer.',
-    'zh-cn': '放置策略 {subject} 引用了被重命名的标签值，改完标签的 store 将不再匹配。',
-  },
-  instead: {
-    en: 'Make it three changes: add a second label, let the policy name that one, then rename.',
-    'zh-cn': '请分三次变更：先增加另一个标签，再让策略改用该标签，最后重命名。',
-  },
+  reason: tr(
+    'The policy {subject} names a label value that is renamed. Relabelled stores would match it no longer.',
+  ),
+  instead: tr('Make it three changes: add a second label, let the policy name that one, then rename.'),
 };
 
-const reverted: Template = {
-  en: 'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
-  'zh-cn':
-    '重启后 {names} 会恢复为文件中的标签，PD 可能因此迁移数据。如需保留 PD 中的标签，请将其写入新文件。',
-};
+const reverted = tr(
+  'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
+);
 
 /** Each relabelled store as PD has it, with the labels that it gets. */
 function relabelledStores({ cluster, difference }: Runbook) {

@@ -1,5 +1,6 @@
 /** PD reads its scheduling and replication settings from the file only at its first start; later they take pd-ctl. */
 
+import { tr } from '../../../base/messages/message';
 import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/with-setting';
 import type { Action } from '../../actions/action';
@@ -9,55 +10,33 @@ import { isPersisted, notPlain, valueInForce } from '../difference/settings';
 import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
 
 export const pdSetting: StepKind = {
-  title: { en: 'Set {keys} in PD', 'zh-cn': '在 PD 中设置 {keys}' },
+  title: tr('Set {keys} in PD'),
   before: [],
-  waitFor: { en: 'pd-ctl config show has the new value.', 'zh-cn': 'pd-ctl config show 显示新值。' },
-  ifSkipped: {
-    en: 'Nothing changes: PD reads this from its file only when the cluster is created.',
-    'zh-cn': '不会生效：PD 只在集群创建时从文件读取该配置。',
-  },
-  undo: { en: 'Set it back: {old}.', 'zh-cn': '改回原值：{old}。' },
+  waitFor: tr('pd-ctl config show has the new value.'),
+  ifSkipped: tr('Nothing changes: PD reads this from its file only when the cluster is created.'),
+  undo: tr('Set it back: {old}.'),
   minutes: 1,
 };
 
 const recording: StepKind = {
-  title: {
-    en: 'Write PD’s new settings into the deployed topology',
-    'zh-cn': '将 PD 的新配置写入已部署的拓扑',
-  },
+  title: tr('Write PD’s new settings into the deployed topology'),
   before: [],
-  waitFor: {
-    en: 'The change is saved, and all PD members are Up.',
-    'zh-cn': '修改已保存，且所有 PD 成员均为 Up。',
-  },
-  ifSkipped: {
-    en: 'The cluster works, but its topology says something else than what is in force.',
-    'zh-cn': '集群可正常工作，但拓扑与实际生效的配置不一致。',
-  },
-  undo: { en: 'Write the old values.', 'zh-cn': '写回原值。' },
+  waitFor: tr('The change is saved, and all PD members are Up.'),
+  ifSkipped: tr('The cluster works, but its topology says something else than what is in force.'),
+  undo: tr('Write the old values.'),
   minutes: 1,
 };
 
 const refused = {
   noDefault: {
-    reason: {
-      en: 'The default of {subject} is unknown, so it cannot be set back.',
-      'zh-cn': '{subject} 的默认值未知，无法恢复为默认值。',
-    },
-    instead: {
-      en: 'Write the value that you want into the new file.',
-      'zh-cn': '请在新文件中写明所需的值。',
-    },
+    reason: tr('The default of {subject} is unknown, so it cannot be set back.'),
+    instead: tr('Write the value that you want into the new file.'),
   },
   notPlain: {
-    reason: {
-      en: '{subject} has no effect in the file of a running cluster, and pd-ctl config set does not take it.',
-      'zh-cn': '{subject} 写在运行中集群的文件里不生效，pd-ctl config set 也不支持。',
-    },
-    instead: {
-      en: 'Keep it as it is here. Use pd-ctl scheduler, pd-ctl store limit or placement rules.',
-      'zh-cn': '此处保持不变，改用 pd-ctl scheduler、pd-ctl store limit 或放置规则。',
-    },
+    reason: tr(
+      '{subject} has no effect in the file of a running cluster, and pd-ctl config set does not take it.',
+    ),
+    instead: tr('Keep it as it is here. Use pd-ctl scheduler, pd-ctl store limit or placement rules.'),
   },
 } satisfies Record<string, RefusalKind>;
 

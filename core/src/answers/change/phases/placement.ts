@@ -3,7 +3,7 @@
  * Only the last of these steps waits for the data, so that no copy is moved twice.
  */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { withFigures } from '../../../model/description/with-stores';
 import { saveRules } from '../../actions/pd-rules';
 import { setPdSetting } from '../../actions/pd-settings';
@@ -21,77 +21,47 @@ import { restarting } from './server-settings';
 
 const relabelling: StepKind = {
   ...restarting,
-  title: { en: 'Change the labels of {nodes}', 'zh-cn': '修改 {nodes} 的标签' },
-  waitFor: {
-    en: 'pd-ctl store shows the new labels.',
-    'zh-cn': 'pd-ctl store 显示新标签。',
-  },
-  ifSkipped: {
-    en: 'PD takes stores without a label to be in one place, and cannot keep copies apart by it.',
-    'zh-cn': 'PD 会把缺少标签的 store 视为同一位置，无法据此隔离副本。',
-  },
+  title: tr('Change the labels of {nodes}'),
+  waitFor: tr('pd-ctl store shows the new labels.'),
+  ifSkipped: tr('PD takes stores without a label to be in one place, and cannot keep copies apart by it.'),
 };
 
 const ruling: StepKind = {
-  title: { en: 'Change the placement rules and policies', 'zh-cn': '修改放置规则与策略' },
-  before: [
-    allHealthy,
-    {
-      en: 'You have saved today’s rules (pd-ctl config placement-rules rule-bundle load).',
-      'zh-cn': '已备份现有规则（pd-ctl config placement-rules rule-bundle load）。',
-    },
-  ],
-  waitFor: {
-    en: 'pd-ctl config placement-rules show has the new rules.',
-    'zh-cn': 'pd-ctl config placement-rules show 显示新规则。',
-  },
-  ifSkipped: {
-    en: 'Copies and leaders stay where the old rules put them.',
-    'zh-cn': '副本与 leader 仍按旧规则放置。',
-  },
-  undo: {
-    en: 'Apply the old rules and policies. PD then moves the data back.',
-    'zh-cn': '重新应用旧的规则与策略，PD 会迁回数据。',
-  },
+  title: tr('Change the placement rules and policies'),
+  before: [allHealthy, tr('You have saved today’s rules (pd-ctl config placement-rules rule-bundle load).')],
+  waitFor: tr('pd-ctl config placement-rules show has the new rules.'),
+  ifSkipped: tr('Copies and leaders stay where the old rules put them.'),
+  undo: tr('Apply the old rules and policies. PD then moves the data back.'),
   minutes: 2,
 };
 
 const widening: StepKind = {
   ...ruling,
-  title: { en: 'Let the rules match both the old and the new labels', 'zh-cn': '让放置规则同时匹配新旧标签' },
-  ifSkipped: {
-    en: 'A relabelled store matches no rule, and PD moves its data and leaders away.',
-    'zh-cn': '改完标签的 store 不匹配任何规则，PD 会迁走其数据和 leader。',
-  },
+  title: tr('Let the rules match both the old and the new labels'),
+  ifSkipped: tr('A relabelled store matches no rule, and PD moves its data and leaders away.'),
 };
 
 const unlabelling: StepKind = {
-  title: { en: 'Delete the old labels in PD', 'zh-cn': '在 PD 中删除旧标签' },
+  title: tr('Delete the old labels in PD'),
   before: [],
-  waitFor: { en: 'pd-ctl store shows only the new labels.', 'zh-cn': 'pd-ctl store 只显示新标签。' },
-  ifSkipped: {
-    en: 'PD keeps them. They still match rules, and with strictly-match-label no such store can start again.',
-    'zh-cn': 'PD 会保留旧标签：它们仍会匹配规则；开启 strictly-match-label 后，这些 store 将无法再次启动。',
-  },
-  undo: { en: 'Set the labels again.', 'zh-cn': '重新设置这些标签。' },
+  waitFor: tr('pd-ctl store shows only the new labels.'),
+  ifSkipped: tr(
+    'PD keeps them. They still match rules, and with strictly-match-label no such store can start again.',
+  ),
+  undo: tr('Set the labels again.'),
   minutes: 1,
 };
 
-const settled: Template = {
-  en: 'PD has nothing left to move: pd-ctl operator show, region check miss-peer and region check extra-peer are empty.',
-  'zh-cn': 'PD 已完成调度：pd-ctl operator show、region check miss-peer 与 region check extra-peer 均为空。',
-};
+const settled = tr(
+  'PD has nothing left to move: pd-ctl operator show, region check miss-peer and region check extra-peer are empty.',
+);
 
 const risks = {
-  database: {
-    en: 'The policy of the database {name} applies only to tables that are created later.',
-    'zh-cn': '数据库 {name} 的放置策略只对之后创建的表生效。',
-  },
-  unsized: {
-    en: 'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
-    'zh-cn': '无法得知 {name} 有多少数据随策略迁移，耗时与磁盘使用率可能有较大偏差。',
-  },
-} satisfies Record<string, Template>;
+  database: tr('The policy of the database {name} applies only to tables that are created later.'),
+  unsized: tr(
+    'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
+  ),
+};
 
 /** Adds one step. `waits`: until PD has moved everything. */
 type Move = (waits: boolean) => void;

@@ -1,25 +1,17 @@
 /** DR auto-sync on, off, or with other sites. Source: docs.pingcap.com, two-data-centers-in-one-city-deployment. */
 
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { isPersisted } from '../difference/settings';
 import type { Phase } from '../runbook';
 import { pdSetting, setInPd } from './pd-settings';
 
 const modeKey = 'replication-mode.replication-mode';
 
-const inSync: Template = {
-  en: 'pd-ctl config show replication-mode has the new values, and PD’s /pd/api/v1/replication_mode/status has the state sync.',
-  'zh-cn':
-    'pd-ctl config show replication-mode 显示新值，且 PD 的 /pd/api/v1/replication_mode/status 状态为 sync。',
-};
-const wasInSync: Template = {
-  en: 'PD’s /pd/api/v1/replication_mode/status has the state sync.',
-  'zh-cn': 'PD 的 /pd/api/v1/replication_mode/status 状态为 sync。',
-};
-const off: Template = {
-  en: 'pd-ctl config show replication-mode has majority.',
-  'zh-cn': 'pd-ctl config show replication-mode 显示 majority。',
-};
+const inSync = tr(
+  'pd-ctl config show replication-mode has the new values, and PD’s /pd/api/v1/replication_mode/status has the state sync.',
+);
+const wasInSync = tr('PD’s /pd/api/v1/replication_mode/status has the state sync.');
+const off = tr('pd-ctl config show replication-mode has majority.');
 
 export const replicationMode: Phase = (book) => {
   const changes = book.difference.settings.filter(

@@ -1,6 +1,6 @@
 /** Changed policies as SQL, and changed rules as commands of pd-ctl. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { Rule } from '../../../engines/placement/model/rule';
 import type { Action } from '../../actions/action';
 import { groupIn, ruleKey, saveBundles, saveRules, setRuleGroup } from '../../actions/pd-rules';
@@ -8,11 +8,9 @@ import { attachPolicy, dropPolicy, writePolicy } from '../../actions/sql';
 import type { Runbook } from '../runbook';
 import { optionsOf, ruleTexts, writtenRules } from '../state';
 
-const keepsDefault: Template = {
-  en: 'A list of rules is added to PD’s own, so pd/default stays and its copies add up with the others. To replace it, write a bundle for the group pd.',
-  'zh-cn':
-    '规则列表会叠加在 PD 自带的规则之上，因此 pd/default 仍然生效，副本数会累加。如需替换，请为 pd 分组编写 bundle。',
-};
+const keepsDefault = tr(
+  'A list of rules is added to PD’s own, so pd/default stays and its copies add up with the others. To replace it, write a bundle for the group pd.',
+);
 
 /** New policies first: a policy cannot be dropped while a table has it. */
 export function ruleCommands(book: Runbook): Action[] {

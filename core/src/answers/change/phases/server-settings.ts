@@ -1,7 +1,7 @@
 /** Settings and fields of running servers: online where the server allows it, else by a rolling restart of those concerned. */
 
 import { roleName } from '../../../base/facts/roles';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { holdsSecret } from '../../../base/secrets/in-tree';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../../input/cluster/cluster';
@@ -22,47 +22,40 @@ import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
 export const restarting: StepKind = {
-  title: { en: 'Change {keys}, and restart {role} one by one', 'zh-cn': '修改 {keys}，并滚动重启 {role}' },
+  title: tr('Change {keys}, and restart {role} one by one'),
   before: [allHealthy],
-  waitFor: { en: 'All of them have restarted and are Up.', 'zh-cn': '所有相关节点均已重启并变为 Up。' },
-  ifSkipped: {
-    en: 'The servers keep the old values: they read these only when they start.',
-    'zh-cn': '仍使用旧值：这些配置只在启动时读取。',
-  },
-  undo: { en: 'Do the same with the old values.', 'zh-cn': '用原值再执行一次。' },
+  waitFor: tr('All of them have restarted and are Up.'),
+  ifSkipped: tr('The servers keep the old values: they read these only when they start.'),
+  undo: tr('Do the same with the old values.'),
   minutes: 2,
 };
 
 const online: StepKind = {
   ...restarting,
-  title: { en: 'Change {keys} of {role} without a restart', 'zh-cn': '在线修改 {role} 的 {keys}' },
+  title: tr('Change {keys} of {role} without a restart'),
   before: [],
-  waitFor: {
-    en: 'SHOW CONFIG has the new values on every node. A warning means that this version needs a restart for it.',
-    'zh-cn': 'SHOW CONFIG 在每个节点上均显示新值。若出现 warning，说明此版本需要重启才能生效。',
-  },
-  ifSkipped: {
-    en: 'The old values stay. Without the edit of the topology, the next reload or upgrade brings them back.',
-    'zh-cn': '仍使用旧值。若不同步修改拓扑，下次 reload 或升级会恢复旧值。',
-  },
+  waitFor: tr(
+    'SHOW CONFIG has the new values on every node. A warning means that this version needs a restart for it.',
+  ),
+  ifSkipped: tr(
+    'The old values stay. Without the edit of the topology, the next reload or upgrade brings them back.',
+  ),
 };
 
-const byRestart: Template = {
-  en: 'Write the old configuration, and restart {role} one by one. To avoid that, note the old values with SHOW CONFIG first.',
-  'zh-cn': '写回原配置，并滚动重启 {role}。如需避免重启，请事先用 SHOW CONFIG 记录原值。',
-};
+const byRestart = tr(
+  'Write the old configuration, and restart {role} one by one. To avoid that, note the old values with SHOW CONFIG first.',
+);
 
 const quiet: StepKind = {
   ...online,
-  title: { en: 'Change {keys}; nothing restarts', 'zh-cn': '修改 {keys}，无需重启' },
-  waitFor: { en: 'The change is saved.', 'zh-cn': '修改已保存。' },
-  ifSkipped: { en: 'The old values stay.', 'zh-cn': '仍使用旧值。' },
+  title: tr('Change {keys}; nothing restarts'),
+  waitFor: tr('The change is saved.'),
+  ifSkipped: tr('The old values stay.'),
 };
 
-const binlogEnds: Template = {
-  en: 'A TiCDC changefeed has taken over from each Drainer, or nothing needs their data. Binlog’s replication ends here.',
-  'zh-cn': '各 Drainer 的同步已由 TiCDC changefeed 接管，或下游不再需要这些数据。Binlog 同步将在此步骤终止。',
-};
+const binlogEnds = tr(
+  'A TiCDC changefeed has taken over from each Drainer, or nothing needs their data. Binlog’s replication ends here.',
+);
 
 /** What restarts nothing, then what restarts every component. */
 export function sharedFields(book: Runbook): void {

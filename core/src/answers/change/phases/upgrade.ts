@@ -2,7 +2,7 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import { configKeys } from '../../../input/schemas/config/catalogue';
@@ -11,53 +11,29 @@ import { allHealthy, type Phase, type StepKind } from '../runbook';
 import { isPin, versionKeyOf } from '../tiup';
 
 const upgrading: StepKind = {
-  title: { en: 'Upgrade from {from} to {to}', 'zh-cn': '从 {from} 升级到 {to}' },
+  title: tr('Upgrade from {from} to {to}'),
   before: [
-    {
-      en: 'You have a full backup (br backup full), and have tried to restore it.',
-      'zh-cn': '已完成全量备份（br backup full），并验证过可以恢复。',
-    },
-    {
-      en: 'No DDL, backup, restore or import is running (ADMIN SHOW DDL).',
-      'zh-cn': '没有正在执行的 DDL、备份、恢复或导入任务（ADMIN SHOW DDL）。',
-    },
-    {
-      en: 'The release notes allow this step for your operating system and SQL.',
-      'zh-cn': '已根据 Release Notes 确认操作系统与 SQL 的兼容性。',
-    },
+    tr('You have a full backup (br backup full), and have tried to restore it.'),
+    tr('No DDL, backup, restore or import is running (ADMIN SHOW DDL).'),
+    tr('The release notes allow this step for your operating system and SQL.'),
     allHealthy,
   ],
-  waitFor: {
-    en: 'All nodes are Up, and information_schema.cluster_info shows the new version.',
-    'zh-cn': '所有节点均为 Up，且 information_schema.cluster_info 显示新版本。',
-  },
-  ifSkipped: {
-    en: 'The cluster stays at {from}, and settings that only {to} knows are refused.',
-    'zh-cn': '集群保持 {from}，仅 {to} 支持的配置会被拒绝。',
-  },
-  undo: {
-    en: 'There is no downgrade. Restore the backup into a new cluster of {from}.',
-    'zh-cn': '不支持降级。只能将备份恢复到新的 {from} 集群。',
-  },
+  waitFor: tr('All nodes are Up, and information_schema.cluster_info shows the new version.'),
+  ifSkipped: tr('The cluster stays at {from}, and settings that only {to} knows are refused.'),
+  undo: tr('There is no downgrade. Restore the backup into a new cluster of {from}.'),
   isFinal: true,
   minutes: 10,
 };
 
 const images: StepKind = {
   ...upgrading,
-  title: { en: 'Change the version of {roles}', 'zh-cn': '更换 {roles} 的版本' },
+  title: tr('Change the version of {roles}'),
 };
 
 const messages = {
-  defaults: {
-    en: 'These defaults of {role} change with the upgrade. Set them before it to keep them: {list}.',
-    'zh-cn': '{role} 的以下默认值随升级改变，如需保持请在升级前显式设置：{list}。',
-  },
-  kept: {
-    en: '{role} keeps its old values, although new clusters have other defaults: {list}.',
-    'zh-cn': '新集群的默认值已改变，但 {role} 升级后仍保持原值：{list}。',
-  },
-} satisfies Record<string, Template>;
+  defaults: tr('These defaults of {role} change with the upgrade. Set them before it to keep them: {list}.'),
+  kept: tr('{role} keeps its old values, although new clusters have other defaults: {list}.'),
+};
 
 /** From this release on TiKV keeps the Region size that it last ran with. Source: tikv/tikv#18503. */
 const keepsRegionSizeSince = 'v8.5.3';

@@ -1,6 +1,7 @@
 /** Volumes on Kubernetes grow first: TiDB Operator resizes none while a scale-in runs (pingcap/tidb-operator#6035). */
 
 import { roleName } from '../../../base/facts/roles';
+import { tr } from '../../../base/messages/message';
 import { asSequence, find } from '../../../base/text/tree/walk';
 import { withFigures } from '../../../model/description/with-stores';
 import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
@@ -8,47 +9,23 @@ import { type Pods, podsOf } from '../kubectl';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 
 const growing: StepKind = {
-  title: { en: 'Grow the volumes of {role}', 'zh-cn': '扩容 {role} 的存储卷' },
-  before: [
-    {
-      en: 'The StorageClass has allowVolumeExpansion: true.',
-      'zh-cn': 'StorageClass 已设置 allowVolumeExpansion: true。',
-    },
-    { en: 'No scale-in or upgrade is running.', 'zh-cn': '没有进行中的缩容或升级。' },
-  ],
-  waitFor: {
-    en: 'Every volume claim shows the new capacity, and all Pods are ready.',
-    'zh-cn': '每个 PVC 均显示新容量，且所有 Pod 已就绪。',
-  },
-  ifSkipped: {
-    en: 'The disks stay small, and later steps may run out of space.',
-    'zh-cn': '磁盘容量不变，后续步骤可能因空间不足而卡住。',
-  },
-  undo: { en: 'None: a volume cannot shrink.', 'zh-cn': '无法回退：存储卷不能缩小。' },
+  title: tr('Grow the volumes of {role}'),
+  before: [tr('The StorageClass has allowVolumeExpansion: true.'), tr('No scale-in or upgrade is running.')],
+  waitFor: tr('Every volume claim shows the new capacity, and all Pods are ready.'),
+  ifSkipped: tr('The disks stay small, and later steps may run out of space.'),
+  undo: tr('None: a volume cannot shrink.'),
   isFinal: true,
-  bottleneck: { en: 'the storage provider', 'zh-cn': '存储提供方的扩容速度' },
+  bottleneck: tr('the storage provider'),
   minutes: 15,
 };
 
 const appending: StepKind = {
   ...growing,
-  title: { en: 'Add volumes to {role}', 'zh-cn': '为 {role} 新增存储卷' },
-  before: [
-    allHealthy,
-    { en: 'The new volumes are at the end of the list.', 'zh-cn': '新增的卷位于列表末尾。' },
-  ],
-  waitFor: {
-    en: 'The operator has made the StatefulSet anew, and each Pod is ready with all its volumes.',
-    'zh-cn': 'Operator 已重建 StatefulSet，且每个 Pod 挂载全部卷并就绪。',
-  },
-  ifSkipped: {
-    en: 'With the patch alone the operator fails, and stops working on the whole cluster.',
-    'zh-cn': '若只执行 patch，Operator 会报错并停止处理整个集群。',
-  },
-  undo: {
-    en: 'None once data is on them: a volume cannot be taken out.',
-    'zh-cn': '写入数据后无法回退：存储卷不能移除。',
-  },
+  title: tr('Add volumes to {role}'),
+  before: [allHealthy, tr('The new volumes are at the end of the list.')],
+  waitFor: tr('The operator has made the StatefulSet anew, and each Pod is ready with all its volumes.'),
+  ifSkipped: tr('With the patch alone the operator fails, and stops working on the whole cluster.'),
+  undo: tr('None once data is on them: a volume cannot be taken out.'),
 };
 
 function volumeCount({ set }: Pods): number {

@@ -4,23 +4,21 @@
  * (check_critical_cfg_with), so that setting can change in the same restart.
  */
 
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { isTiKV } from '../../../input/cluster/cluster';
 import type { Assumption } from '../../../model/results/verdict';
 import type { Difference } from '../difference/difference';
 import type { SettingChange } from '../difference/settings';
 
 const messages = {
-  before: {
-    en: 'TiKV holds only TiDB’s data: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
-    'zh-cn': 'TiKV 中只有 TiDB 的数据，没有 RawKV 或 TxnKV 客户端写入过。store 发现其他 key 时将无法启动。',
-  },
-  undo: {
-    en: 'Do the same with the old values, but only while TiKV holds only TiDB’s data. After another client’s first write there is no rollback.',
-    'zh-cn': '用原值再执行一次，前提是 TiKV 中仍只有 TiDB 的数据。其他客户端一旦写入，便无法回退。',
-  },
-  assumed: { en: 'TiKV holds only TiDB’s data', 'zh-cn': 'TiKV 中只有 TiDB 的数据' },
-} satisfies Record<string, Template>;
+  before: tr(
+    'TiKV holds only TiDB’s data: no client of RawKV or TxnKV has written to it. A store that finds another key does not start.',
+  ),
+  undo: tr(
+    'Do the same with the old values, but only while TiKV holds only TiDB’s data. After another client’s first write there is no rollback.',
+  ),
+  assumed: tr('TiKV holds only TiDB’s data'),
+};
 
 /**
  * Says whether a setting changes as a part of the switch. For that, all stores that stay must get the other version. A cluster without

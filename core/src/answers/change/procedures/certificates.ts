@@ -1,39 +1,30 @@
 /** Certificates in the configurations are no way to switch TLS: a rolling restart would cut the nodes off from one another. */
 
+import { tr } from '../../../base/messages/message';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import type { Phase, RefusalKind } from '../runbook';
 
 const refusals = {
   byHand: {
-    reason: {
-      en: '{subject} switches TLS for single nodes. A restarted node could not talk to the others.',
-      'zh-cn': '{subject} 只会逐个节点切换 TLS，已重启的节点将无法与其余节点通信。',
-    },
-    instead: {
-      en: 'Leave the certificates as they are, and change global.enable_tls. TiUP then switches all nodes at once, with certificates of its own.',
-      'zh-cn': '请保持证书配置不变，改为修改 global.enable_tls。TiUP 会用自己签发的证书同时切换所有节点。',
-    },
+    reason: tr('{subject} switches TLS for single nodes. A restarted node could not talk to the others.'),
+    instead: tr(
+      'Leave the certificates as they are, and change global.enable_tls. TiUP then switches all nodes at once, with certificates of its own.',
+    ),
   },
   onPods: {
-    reason: {
-      en: '{subject} switches TLS for single Pods. A restarted Pod could not talk to the others.',
-      'zh-cn': '{subject} 只会逐个 Pod 切换 TLS，已重启的 Pod 将无法与其余 Pod 通信。',
-    },
-    instead: {
-      en: 'Leave the certificates as they are. TiDB Operator sets them in a cluster that is created with tlsCluster.enabled.',
-      'zh-cn': '请保持证书配置不变。对于以 tlsCluster.enabled 创建的集群，TiDB Operator 会自动设置这些配置。',
-    },
+    reason: tr('{subject} switches TLS for single Pods. A restarted Pod could not talk to the others.'),
+    instead: tr(
+      'Leave the certificates as they are. TiDB Operator sets them in a cluster that is created with tlsCluster.enabled.',
+    ),
   },
   ownCertificates: {
-    reason: {
-      en: 'TiUP does not take {subject} out of server_configs, so those nodes would keep TLS while the others drop it.',
-      'zh-cn': 'TiUP 不会移除 server_configs 中的 {subject}，这些节点将继续使用 TLS，而其余节点已关闭 TLS。',
-    },
-    instead: {
-      en: 'First take the certificates out of server_configs, as a change of its own. With enable_tls they have no effect.',
-      'zh-cn': '请先单独从 server_configs 中移除证书配置。开启 enable_tls 时这些配置不生效。',
-    },
+    reason: tr(
+      'TiUP does not take {subject} out of server_configs, so those nodes would keep TLS while the others drop it.',
+    ),
+    instead: tr(
+      'First take the certificates out of server_configs, as a change of its own. With enable_tls they have no effect.',
+    ),
   },
 } satisfies Record<string, RefusalKind>;
 

@@ -1,6 +1,6 @@
 /** What the answer says of the rollback. */
 
-import { type Language, message, render, type Template } from '../../../base/messages/message';
+import { type Language, message, render, tr, translate } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import type { ChangeResult, ChangeStep } from '../../../model/results/change-result';
 import { listed } from '../../survive/messages';
@@ -8,17 +8,13 @@ import type { Runbook, StepRollback } from '../runbook';
 import { printedCommands } from '../step-result';
 
 const messages = {
-  refused: { en: 'There is no safe rollback. {reason}', 'zh-cn': '没有安全的回退方式。{reason}' },
-  keeps: { en: 'The rollback does not restore {names}.', 'zh-cn': '回退不会还原 {names}。' },
-  earlier: {
-    en: 'Once this step has ended, the rollbacks of earlier steps no longer apply. Plan a new change instead.',
-    'zh-cn': '此步骤完成后，之前各步骤的回退命令不再适用，请重新生成变更计划。',
-  },
-  ends: {
-    en: 'Once step {n} has ended, no rollback leads to the old cluster.',
-    'zh-cn': '第 {n} 步完成后，无法再回退到原集群。',
-  },
-} satisfies Record<string, Template>;
+  refused: tr('There is no safe rollback. {reason}'),
+  keeps: tr('The rollback does not restore {names}.'),
+  earlier: tr(
+    'Once this step has ended, the rollbacks of earlier steps no longer apply. Plan a new change instead.',
+  ),
+  ends: tr('Once step {n} has ended, no rollback leads to the old cluster.'),
+};
 
 /** The step with what the plan of its rollback has shown. */
 export function withRollback(step: ChangeStep, { steps, rollback, language }: Runbook): ChangeStep {
@@ -29,7 +25,7 @@ export function withRollback(step: ChangeStep, { steps, rollback, language }: Ru
     ...(keeps.length === 0
       ? []
       : [render(message(messages.keeps, { names: listed(keeps, language) }), language)]),
-    ...(ends.length > 0 && hasEarlier ? [messages.earlier[language]] : []),
+    ...(ends.length > 0 && hasEarlier ? [translate(messages.earlier, language)] : []),
   ];
   const isFinal = step.isFinal || refusal !== undefined || steps[step.n - 1]?.lost.length !== 0;
   return { ...step, undo: joined(sentences, language), isFinal };
@@ -66,5 +62,5 @@ export function rollbackResult({
 }
 
 function joined(sentences: readonly string[], language: Language): string {
-  return sentences.join(punctuation[language].sentence);
+  return sentences.join(punctuation(language).sentence);
 }

@@ -1,38 +1,30 @@
 /** Nodes on which the dumps contradict both files. No line of the change is about them, so they stay as they are. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { asRunning, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { withDumpedMembers } from '../../../model/description/describe';
 import type { Phase, RefusalKind } from '../runbook';
 
 const risks = {
-  unlisted: {
-    en: 'Only the dumps have {names}. This plan keeps them, and a restart or an upgrade may skip them. To remove them, add them to the old file.',
-    'zh-cn':
-      '{names} 只出现在转储中。本计划会保留这些节点，重启或升级可能不包含它们。如需缩容，请先将其写入旧文件。',
-  },
-  tombstone: {
-    en: 'Both files have {names}, but PD shows Tombstone. This plan does not count on them. To deploy them again, prune them and take them out of the old file.',
-    'zh-cn':
-      '新旧文件中都有 {names}，但在 PD 中已是 Tombstone，本计划不将其计入。如需重新部署，请先清理这些节点，并从旧文件中删除。',
-  },
-  offline: {
-    en: 'The new file keeps {names}, but PD shows Offline and moves their data away. This plan does not stop that.',
-    'zh-cn': '新文件保留了 {names}，但它们在 PD 中处于 Offline，数据正在迁出。本计划不会中止下线。',
-  },
-} satisfies Record<string, Template>;
+  unlisted: tr(
+    'Only the dumps have {names}. This plan keeps them, and a restart or an upgrade may skip them. To remove them, add them to the old file.',
+  ),
+  tombstone: tr(
+    'Both files have {names}, but PD shows Tombstone. This plan does not count on them. To deploy them again, prune them and take them out of the old file.',
+  ),
+  offline: tr(
+    'The new file keeps {names}, but PD shows Offline and moves their data away. This plan does not stop that.',
+  ),
+};
 
 const morePods: RefusalKind = {
-  reason: {
-    en: 'The dumps have {subject}, and the old manifest does not. A new number of replicas could remove Pods that this change does not name.',
-    'zh-cn': '转储中有 {subject}，而旧清单中没有。修改 replicas 可能会删除本次变更未涉及的 Pod。',
-  },
-  instead: {
-    en: 'Take the old manifest from `kubectl get -o yaml`. If a failover has added the Pods, end it first. Then take new dumps.',
-    'zh-cn':
-      '请用 `kubectl get -o yaml` 导出旧清单。若这些 Pod 由故障转移创建，请先结束故障转移，再重新获取转储。',
-  },
+  reason: tr(
+    'The dumps have {subject}, and the old manifest does not. A new number of replicas could remove Pods that this change does not name.',
+  ),
+  instead: tr(
+    'Take the old manifest from `kubectl get -o yaml`. If a failover has added the Pods, end it first. Then take new dumps.',
+  ),
 };
 
 /** The stores and PD members that the file lacks. */

@@ -1,7 +1,7 @@
 /** Why the running cluster cannot take a step now. The same step may be safe later, once a dead node has left. */
 
 import type { Role } from '../../../base/facts/roles';
-import type { Arguments } from '../../../base/messages/message';
+import { type Arguments, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
@@ -15,73 +15,46 @@ import { storeAhead } from './store-versions';
 
 const refusals = {
   deadStore: {
-    reason: {
-      en: '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
-      'zh-cn': '{subject} 已宕机。此时重启、缩容或减少副本都可能使 Region 失去多数派。',
-    },
-    instead: {
-      en: 'Bring it back first, or scale it in as a change of its own. Then take new dumps.',
-      'zh-cn': '请先恢复它，或单独将其缩容，然后重新获取转储。',
-    },
+    reason: tr(
+      '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
+    ),
+    instead: tr('Bring it back first, or scale it in as a change of its own. Then take new dumps.'),
   },
   deadPd: {
-    reason: {
-      en: 'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
-      'zh-cn': 'PD 成员 {subject} 已宕机。此时重启或变更成员可能使 PD 失去多数派。',
-    },
-    instead: {
-      en: 'Bring it back first, or replace it as a change of its own. Then take new dumps.',
-      'zh-cn': '请先恢复该成员，或单独替换它，然后重新导出状态。',
-    },
+    reason: tr(
+      'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
+    ),
+    instead: tr('Bring it back first, or replace it as a change of its own. Then take new dumps.'),
   },
   doubtful: {
-    reason: {
-      en: 'No dump shows whether {subject} is up, and another node of its machine is down. The safe order depends on that.',
-      'zh-cn':
-        '转储中没有 {subject} 的状态，而同一机器上的其他节点已宕机。安全的执行顺序取决于该节点是否存活。',
-    },
-    instead: {
-      en: 'Save the output of `pd-ctl {dump}` as {dump}.json beside the other dumps.',
-      'zh-cn': '请将 `pd-ctl {dump}` 的输出保存为 {dump}.json，与其他转储放在一起。',
-    },
+    reason: tr(
+      'No dump shows whether {subject} is up, and another node of its machine is down. The safe order depends on that.',
+    ),
+    instead: tr('Save the output of `pd-ctl {dump}` as {dump}.json beside the other dumps.'),
   },
   offline: {
-    reason: {
-      en: '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
-      'zh-cn': '{subject} 仍处于 Offline：同一 Region 的两个 store 将同时下线，且其间存储卷无法扩容。',
-    },
-    instead: {
-      en: 'Wait until it is Tombstone, then take new dumps.',
-      'zh-cn': '请等它变为 Tombstone 后重新获取转储。',
-    },
+    reason: tr(
+      '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
+    ),
+    instead: tr('Wait until it is Tombstone, then take new dumps.'),
   },
   member: {
-    reason: {
-      en: '{subject} is a PD member already, and only the old file lacks it. A scale-out would fail.',
-      'zh-cn': '{subject} 已是 PD 成员，只是旧文件中没有它。再次扩容会失败。',
-    },
-    instead: { en: 'Add it to the old file.', 'zh-cn': '请将其写入旧文件。' },
+    reason: tr('{subject} is a PD member already, and only the old file lacks it. A scale-out would fail.'),
+    instead: tr('Add it to the old file.'),
   },
   ahead: {
-    reason: {
-      en: '{subject} runs {found}, and the old file says {stated}. Nodes could restart in a version that this plan has not checked.',
-      'zh-cn': '{subject} 运行的是 {found}，而旧文件中为 {stated}。节点重启后可能运行本计划未检查过的版本。',
-    },
-    instead: {
-      en: 'If an upgrade to {found} broke off, finish it first, as a change of its own. If the file is old, correct its version.',
-      'zh-cn': '若升级到 {found} 的过程曾中断，请先单独完成升级。若文件已过时，请更正其中的版本。',
-    },
+    reason: tr(
+      '{subject} runs {found}, and the old file says {stated}. Nodes could restart in a version that this plan has not checked.',
+    ),
+    instead: tr(
+      'If an upgrade to {found} broke off, finish it first, as a change of its own. If the file is old, correct its version.',
+    ),
   },
   strict: {
-    reason: {
-      en: 'strictly-match-label is on, so PD would refuse {subject}: its labels differ from location-labels in {keys}.',
-      'zh-cn':
-        '已开启 strictly-match-label，PD 会拒绝 {subject}：其标签与 location-labels 在 {keys} 上不一致。',
-    },
-    instead: {
-      en: 'Give it exactly the location labels, or switch strictly-match-label off.',
-      'zh-cn': '请为其设置与 location-labels 完全一致的标签，或关闭 strictly-match-label。',
-    },
+    reason: tr(
+      'strictly-match-label is on, so PD would refuse {subject}: its labels differ from location-labels in {keys}.',
+    ),
+    instead: tr('Give it exactly the location labels, or switch strictly-match-label off.'),
   },
 } satisfies Record<string, RefusalKind>;
 

@@ -1,4 +1,4 @@
-import { type Language, type Message, message, type Template } from '../../../base/messages/message';
+import { type Language, type Message, message, type Template, trAs } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
 import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';
@@ -29,7 +29,7 @@ export function forAny<One>(nodes: readonly One[], action: (nodes: readonly One[
   return nodes.length === 0 ? [] : [action(nodes)];
 }
 
-const andMore = { en: '{names} and {count} more', 'zh-cn': '{names} 等共 {all} 个' } satisfies Template;
+const andMore = trAs('with the total', '{names} and {count} more') satisfies Template;
 
 const namedMost = 3;
 
@@ -39,7 +39,7 @@ export function situationOf(trouble: Trouble, language: Language): Situation {
     language,
     names: (addresses) => {
       if (addresses.length <= namedMost) return joinList(addresses, language);
-      const names = addresses.slice(0, namedMost).join(punctuation[language].comma);
+      const names = addresses.slice(0, namedMost).join(punctuation(language).comma);
       const count = addresses.length - namedMost;
       return message(andMore, { names, count, all: addresses.length });
     },

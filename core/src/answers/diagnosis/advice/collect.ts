@@ -1,6 +1,6 @@
 /** The commands that dump the state of a running cluster. All of them only read. */
 import { atLeast } from '../../../base/facts/versions';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import { pdCtlOf } from '../../actions/pd-ctl';
 import { shellWord } from '../../actions/shell';
 import type { Subject } from './subject';
@@ -16,32 +16,17 @@ export interface DumpCommand {
 }
 
 const about = {
-  store: {
-    en: 'Stores: which ones are up, how full they are, their labels and weights.',
-    'zh-cn': 'Store：是否在线、空间使用、标签与权重。',
-  },
-  config: { en: "PD's settings in force.", 'zh-cn': 'PD 当前生效的配置。' },
-  members: {
-    en: 'PD members: their names and addresses.',
-    'zh-cn': 'PD 成员：名称与地址。',
-  },
-  health: { en: 'Which PD members are alive.', 'zh-cn': '各 PD 成员是否存活。' },
-  paused: { en: 'Schedulers that are paused.', 'zh-cn': '已暂停的调度器。' },
-  evict: { en: 'Stores whose leaders are evicted, if any.', 'zh-cn': '正在驱逐 leader 的 store（如有）。' },
-  grant: {
-    en: 'Stores that all leaders are moved to, if any.',
-    'zh-cn': '被指定集中承载 leader 的 store（如有）。',
-  },
-  rules: {
-    en: 'Placement rules, also those that SQL policies made.',
-    'zh-cn': 'Placement Rules，包括由 SQL 放置策略生成的规则。',
-  },
-  region: {
-    en: 'All Regions with their peers: about 0.5 KB each, 500 MB for a million. You can leave it out: \
-answers then assume that the Regions are spread as PD balances them.',
-    'zh-cn':
-      '所有 Region 及其 peer：每个约 0.5 KB，一百万个约 500 MB。若数据量过大可省略，此时按 PD 均衡后的分布估算。',
-  },
+  store: tr('Stores: which ones are up, how full they are, their labels and weights.'),
+  config: tr("PD's settings in force."),
+  members: tr('PD members: their names and addresses.'),
+  health: tr('Which PD members are alive.'),
+  paused: tr('Schedulers that are paused.'),
+  evict: tr('Stores whose leaders are evicted, if any.'),
+  grant: tr('Stores that all leaders are moved to, if any.'),
+  rules: tr('Placement rules, also those that SQL policies made.'),
+  region: tr(
+    'All Regions with their peers: about 0.5 KB each, 500 MB for a million. You can leave it out: answers then assume that the Regions are spread as PD balances them.',
+  ),
 };
 
 /** In the order in which PD should be asked: the Regions last, since they take longest. */

@@ -1,6 +1,6 @@
 /** After the loss of a zone or a rack, advice names it in place of its nodes. */
 
-import { type Language, message, type Template } from '../../../base/messages/message';
+import { type Language, message, tr } from '../../../base/messages/message';
 import { joinList } from '../../../base/messages/punctuation';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { type FailedDomain, fixedKinds } from '../../../model/description/failures/failure-domain';
@@ -11,25 +11,13 @@ import { forgottenStores } from './silent-stores';
 import { isStore, type Trouble } from './trouble';
 
 const messages = {
-  start: { en: 'Bring back {domains}.', 'zh-cn': '恢复 {domains}。' },
-  forQuorum: {
-    en: 'Bring back {domains} to restore the quorum.',
-    'zh-cn': '恢复 {domains}，使 Region 重获多数派。',
-  },
-  forPd: {
-    en: 'Bring back {domains}. Nothing else works without PD’s majority.',
-    'zh-cn': '恢复 {domains}。PD 失去多数派时，其他操作都无法进行。',
-  },
-  others: {
-    en: 'Do not stop or remove another node before that.',
-    'zh-cn': '在此之前不要停止或下线其他节点。',
-  },
-  keep: {
-    en: 'Do not stop, add or remove a node before that.',
-    'zh-cn': '在此之前不要停止、扩容或下线任何节点。',
-  },
-  stores: { en: 'the {count} stores of {domains}', 'zh-cn': '{domains} 的 {count} 个 store' },
-} satisfies Record<string, Template>;
+  start: tr('Bring back {domains}.'),
+  forQuorum: tr('Bring back {domains} to restore the quorum.'),
+  forPd: tr('Bring back {domains}. Nothing else works without PD’s majority.'),
+  others: tr('Do not stop or remove another node before that.'),
+  keep: tr('Do not stop, add or remove a node before that.'),
+  stores: tr('the {count} stores of {domains}'),
+};
 
 /** Those that are named by a location label above the machines. */
 export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {

@@ -1,5 +1,5 @@
 /** Why a Region does not get what it wants, as a sentence that names the figures and the way out. */
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Explainer } from '../explainer';
 import type { Blocked, Reason } from '../want';
@@ -7,55 +7,29 @@ import { constraintsText, ruleName } from './constraints';
 import { failures } from './failures';
 
 const messages = {
-  place: {
-    en: 'PD finds no store for a peer of {rule}. {stores}: {why}.',
-    'zh-cn': '{rule} 的副本无处放置。{stores}：{why}。',
-  },
-  nobodyFits: {
-    en: '{rule} needs stores with {constraints}: {count} of them, and {found} of {all} fit. Give more stores such labels, or change the rule.',
-    'zh-cn':
-      '{rule} 要求 {count} 个满足 {constraints} 的 store，而 {all} 个中只有 {found} 个符合：请为更多 store 添加标签，或修改规则。',
-  },
-  exclusive: {
-    en: '{rule} needs {count} stores, and may use {found} of {all}: the others have exclusive labels that it does not name.',
-    'zh-cn': '{rule} 需要 {count} 个 store，而 {all} 个中只能使用 {found} 个：其余带有规则未指定的专属标签。',
-  },
-  fittingHaveOne: {
-    en: 'All stores that fit {rule} ({constraints}) already have a peer of the Region. It needs another such store.',
-    'zh-cn': '符合 {rule}（{constraints}）的 store 均已有该 Region 的副本：需要增加这样的 store。',
-  },
-  everyStore: {
-    en: 'Every store already has a peer of the Region. Another copy needs another store.',
-    'zh-cn': '每个 store 都已有该 Region 的副本：需要增加 store 才能再放副本。',
-  },
-  noLeader: {
-    en: 'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
-    'zh-cn': 'PD 无法修复失去多数派的 Region。请恢复相关 store；若确定无法恢复，只能使用 unsafe recovery。',
-  },
-  halted: {
-    en: 'Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.',
-    'zh-cn': '调度已暂停（schedule.halt-scheduling）：PD 不会产生任何 operator。',
-  },
-  limitZero: {
-    en: 'replica-schedule-limit is 0: PD’s checkers repair nothing.',
-    'zh-cn': 'replica-schedule-limit 为 0：PD 的 checker 不做任何修复。',
-  },
-  noPd: {
-    en: 'PD has lost its majority, so it makes no operators, however much room there is.',
-    'zh-cn': 'PD 失去多数派：无论空间是否充足，都不会产生 operator。',
-  },
-  notYet: {
-    en: 'A peer is down. PD replaces it only after its store has been silent for max-store-down-time.',
-    'zh-cn': '有 peer 已 down，但其 store 的失联时间尚未达到 max-store-down-time：届时 PD 才会替换。',
-  },
-  failed: { en: 'PD cannot create the operator: {why}.', 'zh-cn': '无法生成 operator：{why}。' },
-  unexplained: {
-    en: 'PD’s checkers can do nothing while the Region’s peers are pending or down.',
-    'zh-cn': '在其副本 pending 或 down 期间，PD 的 checker 无法进行任何操作。',
-  },
-  likewise: { en: '{stores} (and {count} more)', 'zh-cn': '{stores}（另有 {count} 个同样如此）' },
-  replication: { en: 'max-replicas', 'zh-cn': 'max-replicas' },
-} satisfies Record<string, Template>;
+  place: tr('PD finds no store for a peer of {rule}. {stores}: {why}.'),
+  nobodyFits: tr(
+    '{rule} needs stores with {constraints}: {count} of them, and {found} of {all} fit. Give more stores such labels, or change the rule.',
+  ),
+  exclusive: tr(
+    '{rule} needs {count} stores, and may use {found} of {all}: the others have exclusive labels that it does not name.',
+  ),
+  fittingHaveOne: tr(
+    'All stores that fit {rule} ({constraints}) already have a peer of the Region. It needs another such store.',
+  ),
+  everyStore: tr('Every store already has a peer of the Region. Another copy needs another store.'),
+  noLeader: tr(
+    'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
+  ),
+  halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
+  limitZero: tr('replica-schedule-limit is 0: PD’s checkers repair nothing.'),
+  noPd: tr('PD has lost its majority, so it makes no operators, however much room there is.'),
+  notYet: tr('A peer is down. PD replaces it only after its store has been silent for max-store-down-time.'),
+  failed: tr('PD cannot create the operator: {why}.'),
+  unexplained: tr('PD’s checkers can do nothing while the Region’s peers are pending or down.'),
+  likewise: tr('{stores} (and {count} more)'),
+  replication: tr('max-replicas'),
+};
 
 /** Stores that are named; more are only counted. */
 const namedMost = 3;

@@ -1,7 +1,7 @@
 /** What TiKV's block caches take of the memory. */
 
 import { cached } from '../../../base/collections/maps';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import type { Sheet } from '../../../engines/formula/sheet';
@@ -12,10 +12,10 @@ import { idleNeeds } from '../../../model/sizing/memory/process-needs';
 import { computed, type FigureContext, figure } from './figure';
 
 const titles = {
-  machineCache: { en: 'Block caches of the machine', 'zh-cn': '整机 block cache' },
-  cacheUse: { en: 'Block caches against memory', 'zh-cn': 'block cache 占内存比例' },
-  memory: { en: 'Memory of the machine', 'zh-cn': '整机内存' },
-} as const satisfies Readonly<Record<string, Template>>;
+  machineCache: tr('Block caches of the machine'),
+  cacheUse: tr('Block caches against memory'),
+  memory: tr('Memory of the machine'),
+};
 
 /** A thousand stores share a few derivations. */
 export function cacheFigures(context: FigureContext, machines: readonly MachineCaches[]): Figure[] {

@@ -2,7 +2,7 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { databaseRoles } from '../../../base/facts/hardware';
-import type { Template } from '../../../base/messages/message';
+import { tr, trAs } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import type { Sheet } from '../../../engines/formula/sheet';
@@ -14,15 +14,12 @@ import { usableBytes } from '../usable';
 import { computed, type FigureContext, figure } from './figure';
 
 const titles = {
-  usable: { en: 'Data that fits', 'zh-cn': '可容纳的数据量' },
-  capacity: { en: 'Disk', 'zh-cn': '磁盘容量' },
-  present: { en: 'Nodes in the topology', 'zh-cn': '拓扑中的节点数' },
-} as const satisfies Readonly<Record<string, Template>>;
-
-const usableSource: Template = {
-  en: 'PD: one copy of a Region for each failure domain; unequal disks fill unequally',
-  'zh-cn': 'PD：每个故障域放置 Region 的一个副本；磁盘不等时填充不均',
+  usable: tr('Data that fits'),
+  capacity: trAs('size', 'Disk'),
+  present: tr('Nodes in the topology'),
 };
+
+const usableSource = tr('PD: one copy of a Region for each failure domain; unequal disks fill unequally');
 
 export function usableFigure(context: FigureContext, sheet: Sheet, suffix: string): Figure | undefined {
   const { subject, cluster, language } = context;

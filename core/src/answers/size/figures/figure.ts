@@ -1,6 +1,6 @@
 /** Figures out of derivations, in the reader's language. */
 
-import type { Language, Template } from '../../../base/messages/message';
+import { type Language, type Template, translate } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { ByteFamily } from '../../../base/units/unit';
 import { type Derivation, printFigureInterval } from '../../../engines/formula/derivation';
@@ -64,9 +64,9 @@ export function computed(
     name,
     ...value,
     unit,
-    title: title[language],
+    title: translate(title, language),
     expression,
-    source: source[language],
+    source: translate(source, language),
     explanation: '',
     children: children.filter((child) => child !== undefined),
   };

@@ -1,7 +1,7 @@
 /** The memory budgets as figures, so that `--explain` derives them. */
 
 import { cached } from '../../../base/collections/maps';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import { derived } from '../../../engines/formula/formula';
@@ -14,16 +14,13 @@ import type { ProcessNeeds } from '../../../model/sizing/memory/process-needs';
 import { computed, type FigureContext, figure } from './figure';
 
 const titles = {
-  needed: { en: 'Memory that is needed', 'zh-cn': '所需内存' },
-  atLeast: {
-    en: 'Memory that is needed, without the shares of the unknown memory',
-    'zh-cn': '所需内存（不含按未知内存比例计算的部分）',
-  },
-  tenants: { en: 'Processes of other clusters', 'zh-cn': '其他集群的进程' },
-  limits: { en: 'Limits of the processes together', 'zh-cn': '各进程的内存上限之和' },
-  total: { en: 'Memory of the machine', 'zh-cn': '整机内存' },
-  use: { en: 'Processes against the machine’s memory', 'zh-cn': '各进程占整机内存的比例' },
-} as const satisfies Readonly<Record<string, Template>>;
+  needed: tr('Memory that is needed'),
+  atLeast: tr('Memory that is needed, without the shares of the unknown memory'),
+  tenants: tr('Processes of other clusters'),
+  limits: tr('Limits of the processes together'),
+  total: tr('Memory of the machine'),
+  use: tr('Processes against the machine’s memory'),
+};
 
 /**
  * `memory.needed` for the first of each set of equal machines in that month, `memory.process` for each process with a
@@ -92,10 +89,7 @@ function machineUse(context: FigureContext, budget: MemoryBudget, limits: readon
     'max(needed_memory, memory_limits) / machine_memory',
     derived,
     [
-      bytes('needed_memory', titles.needed, neededBytes.mid, {
-        en: 'memory.needed',
-        'zh-cn': 'memory.needed',
-      }),
+      bytes('needed_memory', titles.needed, neededBytes.mid, tr('memory.needed')),
       bytes('memory_limits', titles.limits, limitBytes ?? 0, derived, own),
       bytes('machine_memory', titles.total, totalBytes, sources.plan),
     ],

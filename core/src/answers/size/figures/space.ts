@@ -1,7 +1,7 @@
 /** The parts of the space budgets as figures, so that `--explain` derives them. */
 
 import { groupBy } from '../../../base/collections/maps';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import { namesIn } from '../../../engines/formula/expression';
@@ -13,9 +13,9 @@ import { bytesBy, bytesIn, type DiskPart } from '../../../model/sizing/disk/part
 import { computed, type FigureContext, figure } from './figure';
 
 const totals = {
-  disk: { en: 'Space needed on the disk at the horizon', 'zh-cn': '规划期末所需磁盘空间' },
-  s3: { en: 'Space needed in S3 at the horizon', 'zh-cn': '规划期末所需 S3 空间' },
-} as const satisfies Readonly<Record<string, Template>>;
+  disk: tr('Space needed on the disk at the horizon'),
+  s3: tr('Space needed in S3 at the horizon'),
+};
 
 /** `disk.needed`, `disk.repair`, `s3.data` and so on. Of the disks with the same components, the fullest stands for all. */
 export function spaceFigures(context: FigureContext, month: number): Figure[] {

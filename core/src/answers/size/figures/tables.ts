@@ -1,5 +1,5 @@
 /** The printed figures of each table of the plan: keys, Regions and hot spots. */
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
@@ -11,22 +11,22 @@ const split = 'max(bytes / region-split-size, keys / region-split-keys, partitio
 
 const kinds = {
   keys: {
-    title: { en: 'Keys of rows and indexes', 'zh-cn': '行与索引的 key 数' },
+    title: tr('Keys of rows and indexes'),
     unit: 'count',
     how: 'rows * (1 + indexes)',
   },
   rowRegions: {
-    title: { en: 'Regions of the rows', 'zh-cn': '行数据的 Region 数' },
+    title: tr('Regions of the rows'),
     unit: 'count',
     how: split,
   },
   indexRegions: {
-    title: { en: 'Regions of each index', 'zh-cn': '每个索引的 Region 数' },
+    title: tr('Regions of each index'),
     unit: 'count',
     how: split,
   },
   hotShare: {
-    title: { en: 'Writes that go to its last Region', 'zh-cn': '落在最后一个 Region 的写入占比' },
+    title: tr('Writes that go to its last Region'),
     unit: 'share',
     how: 'bytes / bytes of all tables / partitions',
   },

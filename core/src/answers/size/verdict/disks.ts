@@ -1,7 +1,7 @@
 /** What the space budgets add to the verdict of `size`: the size that an unknown disk needs, and a disk that is too small. */
 
 import { advisedStoreBytes } from '../../../base/facts/hardware';
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, roundedUp } from '../../../base/units/print';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
@@ -12,29 +12,16 @@ import { componentNames, instancesOf, roleOf } from '../../../model/sizing/compo
 import { familiesOf } from '../../../model/sizing/families';
 
 const messages = {
-  store: {
-    en: 'Each store needs a disk of at least {size}',
-    'zh-cn': '每个 TiKV 节点至少需要 {size} 的磁盘',
-  },
-  huge: {
-    en: 'Each store needs a disk of at least {size}, more than the advised 4 TB',
-    'zh-cn': '每个 TiKV 节点至少需要 {size} 的磁盘，超过了建议的 4 TB',
-  },
-  each: { en: 'Each {name} needs a disk of at least {size}', 'zh-cn': '每个 {name} 至少需要 {size} 的磁盘' },
-  one: { en: '{scope} needs a disk of at least {size}', 'zh-cn': '{scope} 至少需要 {size} 的磁盘' },
-  ask: {
-    en: 'The size of some disks is unknown. Give it in the plan as {keys}.',
-    'zh-cn': '部分磁盘的容量未知。请在规划文件的 {keys} 中填写。',
-  },
+  store: tr('Each store needs a disk of at least {size}'),
+  huge: tr('Each store needs a disk of at least {size}, more than the advised 4 TB'),
+  each: tr('Each {name} needs a disk of at least {size}'),
+  one: tr('{scope} needs a disk of at least {size}'),
+  ask: tr('The size of some disks is unknown. Give it in the plan as {keys}.'),
   small: {
-    en: 'The disk of {scope} is too small: {total}, needs {size}',
-    'zh-cn': '{scope} 的磁盘过小：现有 {total}，需要 {size}',
-    short: {
-      en: 'A disk is too small: {total}, needs {size}',
-      'zh-cn': '磁盘过小：现有 {total}，需要 {size}',
-    },
+    ...tr('The disk of {scope} is too small: {total}, needs {size}'),
+    short: tr('A disk is too small: {total}, needs {size}'),
   },
-} satisfies Record<string, Template>;
+};
 
 export interface DiskOrder {
   readonly component: Component;

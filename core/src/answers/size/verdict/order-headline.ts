@@ -2,7 +2,15 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  translate,
+} from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { resourceNames } from '../../../model/results/resource';
 import type { Addition } from '../../../model/results/size-result';
@@ -11,20 +19,20 @@ import { monthName } from '../dates';
 import { lacksRepairRoom, lossOf, type Order } from '../order';
 
 const messages = {
-  now: { en: 'Add {nodes} now', 'zh-cn': '现在需增加 {nodes}' },
-  later: { en: 'Add {nodes} by {when}', 'zh-cn': '{when}前需增加 {nodes}' },
-  second: { en: '{first}, {nodes} by {when}', 'zh-cn': '{first}，{when}前再增加 {nodes}' },
-  several: { en: '{first}, {nodes} from {when} on', 'zh-cn': '{first}，{when}起陆续再增加 {nodes}' },
-  because: { en: '{order}: {reason}', 'zh-cn': '{order}，{reason}' },
-  bare: { en: '{order}', 'zh-cn': '{order}', short: { en: '{start}', 'zh-cn': '{start}' } },
-  limited: { en: 'limited by {reasons}', 'zh-cn': '瓶颈：{reasons}' },
-  repair: { en: 'no disk space to repair a lost {lost}', 'zh-cn': '否则 {lost} 故障后没有磁盘空间补齐副本' },
-  named: { en: '{more} {name}', 'zh-cn': '{more} 个 {name}' },
-  total: { en: '{more} {name} ({total} in all)', 'zh-cn': '{more} 个 {name}（共 {total} 个）' },
-  more: { en: '{more} more', 'zh-cn': '{more} 个' },
-  redundancy: { en: 'redundancy', 'zh-cn': '冗余度' },
-  formula: { en: 'the plan’s formula', 'zh-cn': '规划文件中的公式' },
-} satisfies Record<string, Template>;
+  now: tr('Add {nodes} now'),
+  later: tr('Add {nodes} by {when}'),
+  second: tr('{first}, {nodes} by {when}'),
+  several: tr('{first}, {nodes} from {when} on'),
+  because: tr('{order}: {reason}'),
+  bare: { ...tr('{order}'), short: tr('{start}') },
+  limited: tr('limited by {reasons}'),
+  repair: tr('no disk space to repair a lost {lost}'),
+  named: tr('{more} {name}'),
+  total: tr('{more} {name} ({total} in all)'),
+  more: tr('{more} more'),
+  redundancy: tr('redundancy'),
+  formula: tr('the plan’s formula'),
+};
 
 /** Nodes to add in one month. */
 export type Step = Omit<Addition, 'sentence'>;
@@ -45,7 +53,7 @@ export function orderHeadlines(
   language: Language,
 ): Message[] {
   if (first === undefined) return [];
-  const { comma } = punctuation[language];
+  const { comma } = punctuation(language);
   const soonest = [first, ...others.filter(({ month }) => month === first.month)];
   const rest = others.filter(({ month }) => month > first.month);
   const nodes = (steps: readonly Step[], each: Template) =>
@@ -75,7 +83,7 @@ export function orderHeadlines(
             when: monthName(next),
           }),
         ];
-  const reasons = [...new Set(short.map((order) => reasonOf(order)[language]))].join(comma);
+  const reasons = [...new Set(short.map((order) => translate(reasonOf(order), language)))].join(comma);
   const limited = message(messages.limited, { reasons });
   const [lost, other] = new Set(short.map(lossOf));
   const isRepair = short.every(lacksRepairRoom) && lost !== undefined && other === undefined;

@@ -1,7 +1,7 @@
 /** Whether the nodes that serve are enough without those that are down or leaving. */
 
 import { fewest } from '../../../base/collections/fewest';
-import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { joinList } from '../../../base/messages/punctuation';
 import { fleetInService, outOfService } from '../../../model/capacity/in-service';
 import { lacksNodes } from '../../../model/capacity/judge';
@@ -16,18 +16,14 @@ import { monthName } from '../dates';
 
 const messages = {
   now: {
-    en: 'Bring back or replace {nodes} now: those in service are too few',
-    'zh-cn': '请立即恢复或替换 {nodes}：在线节点已不够用',
-    short: { en: 'Bring back or replace {nodes} now', 'zh-cn': '请立即恢复或替换 {nodes}' },
+    ...tr('Bring back or replace {nodes} now: those in service are too few'),
+    short: tr('Bring back or replace {nodes} now'),
   },
-  later: { en: 'Bring back or replace {nodes} by {when}', 'zh-cn': '请在{when}前恢复或替换 {nodes}' },
-  spare: {
-    en: 'The nodes in service are enough. Down: {nodes}',
-    'zh-cn': '在线节点够用。已宕机：{nodes}',
-  },
-  down: { en: 'Down: {nodes}', 'zh-cn': '已宕机：{nodes}' },
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-} satisfies Record<string, Template>;
+  later: tr('Bring back or replace {nodes} by {when}'),
+  spare: tr('The nodes in service are enough. Down: {nodes}'),
+  down: tr('Down: {nodes}'),
+  nodes: tr('{count} {name}'),
+};
 
 type Counted = Pick<Need, 'component' | 'present' | 'count' | 'because' | 'outOfService'>;
 

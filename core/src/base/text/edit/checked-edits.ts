@@ -1,7 +1,7 @@
 /** The one way from edits to a user's files. It merges equal edits, tries them, and refuses those that would do damage. */
 
 import { groupBy } from '../../collections/maps';
-import { message, type Template } from '../../messages/message';
+import { message, tr } from '../../messages/message';
 import type { Result } from '../../result';
 import { parseFile } from '../parse';
 import { parseToml } from '../toml/toml';
@@ -13,19 +13,12 @@ import { sideEffectOf } from './side-effects';
 import { haveOverlap, spliced, splicesOf } from './splice';
 
 const messages = {
-  syntax: {
-    en: 'This edit would add a syntax error to {path}, so it was not made. Edit the file by hand.',
-    'zh-cn': '该修改会使 {path} 出现语法错误，因此未执行。请手动修改。',
-  },
-  shared: {
-    en: 'This edit would also change {key} in {path}, which comes from a YAML anchor. Give it a value of its own first.',
-    'zh-cn': '该修改会同时改变 {path} 中的 {key}，其值来自 YAML 锚点。请先为它单独填写取值。',
-  },
-  other: {
-    en: 'This edit would also change {key} in {path}, so it was not made. Edit the file by hand.',
-    'zh-cn': '该修改会同时改变 {path} 中的 {key}，因此未执行。请手动修改。',
-  },
-} satisfies Record<string, Template>;
+  syntax: tr('This edit would add a syntax error to {path}, so it was not made. Edit the file by hand.'),
+  shared: tr(
+    'This edit would also change {key} in {path}, which comes from a YAML anchor. Give it a value of its own first.',
+  ),
+  other: tr('This edit would also change {key} in {path}, so it was not made. Edit the file by hand.'),
+};
 
 /** The checked edits of one file. */
 export interface FileChange {

@@ -1,26 +1,22 @@
 /** Rows for the constants that `npm run calibrate` fits to published benchmarks. */
 
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import { constant, type Formula } from '../formula';
 import { calibration } from '../generated/calibration';
 
-export const fittedSource: Template = {
-  en: `fitted to ${calibration.reports.length} benchmark reports in TiDB’s documentation`,
-  'zh-cn': `由 TiDB 文档中的 ${calibration.reports.length} 份性能测试报告拟合`,
-};
+export const fittedSource = tr('fitted to {count} benchmark reports in TiDB’s documentation', {
+  count: calibration.reports.length,
+});
 
 /** One coefficient. Its error is in a factor that it shares with the others. */
-export function fitted(name: string, value: number, unit: string, en: string, zh: string): Formula {
+export function fitted(name: string, value: number, unit: string, title: Template): Formula {
   return {
     name,
     unit,
     expression: unit === 'factor' ? `${value}` : `${value} ${unit}`,
-    title: { en, 'zh-cn': zh },
-    explanation: {
-      en: 'For prepared statements like those of sysbench.',
-      'zh-cn': '以 sysbench 一类的预处理语句为准。',
-    },
+    title,
+    explanation: tr('For prepared statements like those of sysbench.'),
     source: fittedSource,
   };
 }

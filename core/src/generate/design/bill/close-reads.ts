@@ -1,6 +1,6 @@
 /** Reads from the replica in TiDB's own zone: what they ask of a design, and what they would save. */
 
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { costMessage, type Found, type Search } from '../attempt';
 import type { Role } from '../catalogue';
@@ -8,23 +8,13 @@ import { changed, type Wish } from '../wish';
 import { costIn } from './bill';
 
 const messages = {
-  offer: {
-    en: '`replicaRead: closest-replicas` saves {saved}: the cheapest design then costs {cost}.',
-    'zh-cn': '`replicaRead: closest-replicas` 可节省{saved}，成本最低的方案降至{cost}。',
-  },
-  set: {
-    en: "Once the cluster is up, run SET GLOBAL tidb_replica_read = '{mode}'.",
-    'zh-cn': "集群启动后，请执行 SET GLOBAL tidb_replica_read = '{mode}'。",
-  },
-  adaptive: {
-    en: 'The bill counts all reads as local. With closest-adaptive, results under 4 KiB still come from the leader.',
-    'zh-cn': '费用按全部就近读取计算。使用 closest-adaptive 时，小于 4 KiB 的结果仍从 leader 读取。',
-  },
-  oneZone: {
-    en: 'The design does not use workload.replicaRead: all its nodes are in one zone.',
-    'zh-cn': '设计方案未使用 workload.replicaRead：所有节点位于同一可用区。',
-  },
-} satisfies Record<string, Template>;
+  offer: tr('`replicaRead: closest-replicas` saves {saved}: the cheapest design then costs {cost}.'),
+  set: tr("Once the cluster is up, run SET GLOBAL tidb_replica_read = '{mode}'."),
+  adaptive: tr(
+    'The bill counts all reads as local. With closest-adaptive, results under 4 KiB still come from the leader.',
+  ),
+  oneZone: tr('The design does not use workload.replicaRead: all its nodes are in one zone.'),
+};
 
 /** Close reads make each read ask the leader for its read index, so a smaller share of the bill is not worth them. */
 const savingLeast = 0.05;

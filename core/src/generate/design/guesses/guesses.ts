@@ -2,7 +2,7 @@
 
 import { countersOf } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
-import { type Language, type Message, message, render, type Template } from '../../../base/messages/message';
+import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { joinList } from '../../../base/messages/punctuation';
 import type { Steps } from '../../../base/steps';
 import { printNumber } from '../../../base/units/print';
@@ -17,15 +17,12 @@ import { cents } from '../bill/bill';
 import { openGuesses } from './open-guesses';
 
 const messages = {
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  more: { en: 'it takes {nodes}', 'zh-cn': '则需要 {nodes}' },
-  traffic: { en: 'traffic costs {usd} USD a month more', 'zh-cn': '流量费每月增加 {usd} 美元' },
-  both: {
-    en: 'it takes {nodes}, and traffic costs {usd} USD a month more',
-    'zh-cn': '则需要 {nodes}，且流量费每月增加 {usd} 美元',
-  },
-  none: { en: 'it takes no more nodes', 'zh-cn': '也无需增加节点' },
-} satisfies Record<string, Template>;
+  nodes: tr('{count} {name}'),
+  more: tr('it takes {nodes}'),
+  traffic: tr('traffic costs {usd} USD a month more'),
+  both: tr('it takes {nodes}, and traffic costs {usd} USD a month more'),
+  none: tr('it takes no more nodes'),
+};
 
 interface Judged {
   readonly cluster: Description;

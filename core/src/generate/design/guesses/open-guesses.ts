@@ -1,6 +1,6 @@
 /** What a plan may leave open, each with the demand that follows if it turns out badly. */
 
-import type { Message, Template } from '../../../base/messages/message';
+import { type Message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import { exactly } from '../../../base/units/quantity';
 import { usualSampling } from '../../../engines/formula/sampling';
@@ -33,106 +33,70 @@ const ranges: readonly Range[] = [
     key: 'workload.data',
     names: ['data'],
     print: bytes,
-    template: {
-      en: 'The data is {mid} ({key}). With {high}, {effect}.',
-      'zh-cn': '数据量按 {mid} 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('The data is {mid} ({key}). With {high}, {effect}.'),
   },
   {
     key: 'workload.qps',
     names: ['qps'],
     print: printNumber,
-    template: {
-      en: 'The peak is {mid} QPS ({key}). With {high}, {effect}.',
-      'zh-cn': '峰值按 {mid} QPS 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('The peak is {mid} QPS ({key}). With {high}, {effect}.'),
   },
   {
     key: 'workload.costPerQuery',
     names: ['tidb_query_factor', 'tikv_query_factor'],
     print: printNumber,
     applies: ({ costPerQuery }) => costPerQuery === undefined,
-    template: {
-      en: 'A query costs as in sysbench ({key}). At {high} times that, {effect}.',
-      'zh-cn': '假定查询开销与 sysbench 相当（{key}）。若为其 {high} 倍，{effect}。',
-    },
+    template: tr('A query costs as in sysbench ({key}). At {high} times that, {effect}.'),
   },
   {
     key: 'observed.tidbCpu',
     names: ['tidb_query_factor'],
     print: printNumber,
     applies: ({ costPerQuery }) => costPerQuery !== undefined,
-    template: {
-      en: 'Queries cost {mid} times as much as in sysbench ({key}). At {high} times, {effect}.',
-      'zh-cn': '查询开销按 sysbench 的 {mid} 倍计（{key}）。若为 {high} 倍，{effect}。',
-    },
+    template: tr('Queries cost {mid} times as much as in sysbench ({key}). At {high} times, {effect}.'),
   },
   {
     key: 'formulas.compression_ratio',
     names: ['compression_ratio'],
     print: printShare,
-    template: {
-      en: 'Data shrinks to {mid} ({key}). At {high}, {effect}.',
-      'zh-cn': '数据按压缩到 {mid} 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('Data shrinks to {mid} ({key}). At {high}, {effect}.'),
   },
   {
     key: 'workload.autocommit',
     names: ['autocommit_share'],
     print: printShare,
-    template: {
-      en: '{mid} of the writes use autocommit ({key}). At {high}, {effect}.',
-      'zh-cn': '自动提交的写语句按 {mid} 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('{mid} of the writes use autocommit ({key}). At {high}, {effect}.'),
   },
   {
     key: 'workload.reads',
     names: ['write_share'],
     print: (writes) => printShare(1 - writes),
-    template: {
-      en: '{mid} of the queries read ({key}). At {high}, {effect}.',
-      'zh-cn': '读占比按 {mid} 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('{mid} of the queries read ({key}). At {high}, {effect}.'),
   },
   {
     key: 'workload.tables[].row',
     names: ['row_bytes', 'indexed_row_bytes'],
     print: bytes,
-    template: {
-      en: 'A row has {mid} ({key}). With {high}, {effect}.',
-      'zh-cn': '行大小按 {mid} 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('A row has {mid} ({key}). With {high}, {effect}.'),
   },
   {
     key: 'workload.statements',
     names: ['rows_read'],
     print: (rows) => printNumber(Math.round(rows)),
-    template: {
-      en: 'A read returns {mid} rows ({key}). With {high}, {effect}.',
-      'zh-cn': '每次读取按返回 {mid} 行计（{key}）。若为 {high} 行，{effect}。',
-    },
+    template: tr('A read returns {mid} rows ({key}). With {high}, {effect}.'),
   },
   {
     key: 'formulas.cold_share',
     names: ['cold_share'],
     print: printShare,
-    template: {
-      en: '{mid} of the reads go to cold data ({key}). At {high}, {effect}.',
-      'zh-cn': '读取冷数据的比例按 {mid} 计（{key}）。若为 {high}，{effect}。',
-    },
+    template: tr('{mid} of the reads go to cold data ({key}). At {high}, {effect}.'),
   },
 ];
 
 const withoutGrowth = {
-  growth: {
-    en: 'The data does not grow ({key}). With {rate} a year, {effect}.',
-    'zh-cn': '假定数据量不增长（{key}）。若每年增长 {rate}，{effect}。',
-  },
-  qpsGrowth: {
-    en: 'The QPS does not grow ({key}). With {rate} a year, {effect}.',
-    'zh-cn': '假定 QPS 不增长（{key}）。若每年增长 {rate}，{effect}。',
-  },
-} satisfies Record<string, Template>;
+  growth: tr('The data does not grow ({key}). With {rate} a year, {effect}.'),
+  qpsGrowth: tr('The QPS does not grow ({key}). With {rate} a year, {effect}.'),
+};
 
 /** A plan without growth has no range for it, so this example stands in. A share a year. */
 const exampleGrowth = 0.3;

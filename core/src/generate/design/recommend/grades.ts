@@ -1,7 +1,7 @@
 /** What TiDB's documentation says that a machine is good for. */
 
 import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
 import { componentNames, roleOf } from '../../../model/sizing/components';
 import type { Arrangement } from '../arrangements';
@@ -11,21 +11,14 @@ import { nodesOn } from '../sharing';
 import { type Grade, grades, isForTests, type Wish } from '../wish';
 
 const messages = {
-  tests: {
-    en: '{name} has {cores} cores and {memory}. TiDB’s documentation asks for {leastCores} cores and {leastMemory} in production.',
-    'zh-cn':
-      '{name} 只有 {cores} 核、{memory} 内存。TiDB 文档要求生产环境至少 {leastCores} 核、{leastMemory} 内存。',
-  },
-  any: {
-    en: '{name} has {cores} cores and {memory}, too little even for tests. Production takes {leastCores} cores and {leastMemory}.',
-    'zh-cn':
-      '{name} 只有 {cores} 核、{memory} 内存，低于测试环境的要求。生产环境至少需要 {leastCores} 核、{leastMemory} 内存。',
-  },
-  large: {
-    en: 'A TiKV store has {disk} of disk. TiDB’s documentation advises at most 4 TB.',
-    'zh-cn': '单个 TiKV 的磁盘为 {disk}。TiDB 文档建议不超过 4 TB。',
-  },
-} satisfies Record<string, Template>;
+  tests: tr(
+    '{name} has {cores} cores and {memory}. TiDB’s documentation asks for {leastCores} cores and {leastMemory} in production.',
+  ),
+  any: tr(
+    '{name} has {cores} cores and {memory}, too little even for tests. Production takes {leastCores} cores and {leastMemory}.',
+  ),
+  large: tr('A TiKV store has {disk} of disk. TiDB’s documentation advises at most 4 TB.'),
+};
 
 type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
 

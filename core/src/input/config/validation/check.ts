@@ -1,6 +1,6 @@
 /** One step of a server's validation, and the usual kinds of steps. */
 import type { Severity } from '../../../base/findings/finding';
-import { type Arguments, message, type Template } from '../../../base/messages/message';
+import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
 import type { InForce } from './in-force';
 import { type Amount, setting, type Term, unitOf } from './terms';
 
@@ -37,17 +37,17 @@ export interface Change {
 }
 
 /** A sentence without its full stop, and its consequence. */
-export function refuses(en: string, zh: string): Template {
-  return { en: `${en}: {program} refuses to start.`, 'zh-cn': `${zh}：{program} 拒绝启动。` };
+export function refuses(fault: Template): Template {
+  return tr('{fault}: {program} refuses to start.', { fault });
 }
 
 type Order = '<' | '<=' | '>=' | '>';
 
 const orders = {
-  '<': { turned: '>', step: -1, template: refuses('{a} must be less than {b}', '{a} 必须小于 {b}') },
-  '<=': { turned: '>=', step: 0, template: refuses('{a} must be at most {b}', '{a} 不得大于 {b}') },
-  '>=': { turned: '<=', step: 0, template: refuses('{a} must be at least {b}', '{a} 不得小于 {b}') },
-  '>': { turned: '<', step: 1, template: refuses('{a} must be more than {b}', '{a} 必须大于 {b}') },
+  '<': { turned: '>', step: -1, template: refuses(tr('{a} must be less than {b}')) },
+  '<=': { turned: '>=', step: 0, template: refuses(tr('{a} must be at most {b}')) },
+  '>=': { turned: '<=', step: 0, template: refuses(tr('{a} must be at least {b}')) },
+  '>': { turned: '<', step: 1, template: refuses(tr('{a} must be more than {b}')) },
 } as const;
 
 /** Every comparison with NaN is false, so an unknown value breaks nothing. */
@@ -147,8 +147,7 @@ export function explained(check: Check, reason: Template): Check {
     judge: (values) => {
       const refusal = check.judge(values);
       if (refusal === undefined) return undefined;
-      const { en, 'zh-cn': zh } = refusal.template;
-      const template = { en: `${en} {reason}`, 'zh-cn': `${zh}{reason}` };
+      const template = tr('{refusal} {reason}', { refusal: refusal.template });
       return { ...refusal, template, args: { ...refusal.args, reason: message(reason) } };
     },
   };

@@ -3,7 +3,7 @@
  * etcd (embed.Config.Validate), then its first election. Read in tikv/pd, every release from v5.0.0 to v26.3.4. Types, words and plain bounds are judged
  * one setting at a time, from the catalogue.
  */
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import { asScalar, asSequence } from '../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../base/units/duration';
 import { pdLogLevels } from '../pd-words';
@@ -39,7 +39,7 @@ function refusedText(key: string, isRefused: (text: string) => boolean, template
 
 /** PD keeps a zero that the file states for this key. For most others it takes the default. */
 function notZero(key: string): Check {
-  const template = refuses(`${key} must not be 0`, `${key} 不能为 0`);
+  const template = refuses(tr('{key} must not be 0', { key }));
   return alone(refusedIf([key], (values) => numberOf(values, key) === 0, template));
 }
 
@@ -64,7 +64,7 @@ const quotedSwitch: readonly Check[] = [true, false].map((value) =>
         const scalar = asScalar(set.get(redaction)?.value);
         return scalar?.text === String(value) && resolved(scalar, config).type === 'string';
       },
-      refuses(`${redaction} must be ${value} without quotes`, `${redaction} 的 ${value} 不能加引号`),
+      refuses(tr('{redaction} must be {word} without quotes', { redaction, word: String(value) })),
     ),
   ),
 );
@@ -72,26 +72,19 @@ const quotedSwitch: readonly Check[] = [true, false].map((value) =>
 const decoding: readonly Check[] = [
   ...quotedSwitch,
   // It is a struct in Go, which no text decodes into.
-  refusedText(
-    'cluster-version',
-    () => true,
-    refuses('cluster-version cannot be set in the file', 'cluster-version 不能写在配置文件中'),
-  ),
+  refusedText('cluster-version', () => true, refuses(tr('cluster-version cannot be set in the file'))),
 ];
 
 const joining: readonly Check[] = [
   refusedIf(
     ['join'],
     (values) => values.config.deployer === 'tiup' && isStated(values, 'join'),
-    refuses(
-      'join cannot be combined with the --initial-cluster that TiUP passes',
-      'join 不能与 TiUP 传入的 --initial-cluster 同时使用',
-    ),
+    refuses(tr('join cannot be combined with the --initial-cluster that TiUP passes')),
   ),
   refusedIf(
     ['join', 'initial-cluster'],
     (values) => isStated(values, 'join') && isStated(values, 'initial-cluster'),
-    refuses('join and initial-cluster cannot both be set', 'join 和 initial-cluster 不能同时设置'),
+    refuses(tr('join and initial-cluster cannot both be set')),
   ),
 ];
 
@@ -102,7 +95,7 @@ function oldSwitch(name: string): Check {
     [old, current],
     (values) =>
       isStated(values, old) && isStated(values, current) && flagOf(values, old) === flagOf(values, current),
-    refuses(`${old} contradicts ${current}`, `${old} 与 ${current} 相互矛盾`),
+    refuses(tr('{old} contradicts {current}', { old, current })),
   );
 }
 
@@ -142,17 +135,15 @@ const server: readonly Check[] = [
       flagOf(values, traceFlow) === true &&
       isStated(values, roundFlow) &&
       numberOf(values, roundFlow) === 3,
-    refuses(
-      `${traceFlow}: true conflicts with ${roundFlow}: 3`,
-      `${traceFlow}: true 与 ${roundFlow}: 3 冲突`,
-    ),
+    refuses(tr('{traceFlow}: true conflicts with {roundFlow}: 3', { traceFlow, roundFlow })),
   ),
   refusedText(
     'pd-server.dashboard-address',
     (text) => text !== 'auto' && text !== 'none' && !/^[a-z][a-z0-9+.-]*:\/\/[^/\s]+(?:\/|$)/i.test(text),
     refuses(
-      'pd-server.dashboard-address must be auto, none or a URL with its scheme, such as http://10.0.1.1:2379',
-      'pd-server.dashboard-address 必须为 auto、none 或带协议的 URL（如 http://10.0.1.1:2379）',
+      tr(
+        'pd-server.dashboard-address must be auto, none or a URL with its scheme, such as http://10.0.1.1:2379',
+      ),
     ),
   ),
 ];
@@ -165,10 +156,7 @@ const logger: readonly Check[] = [
         isStated(values, 'log-level') &&
         (!values.set.has('log.level') || wordOf(values, 'log.level') === '') &&
         !pdLogLevels.includes(wordOf(values, 'log-level')?.toLowerCase() ?? ''),
-      refuses(
-        'log-level must be debug, info, warn, error or fatal',
-        'log-level 必须为 debug、info、warn、error 或 fatal',
-      ),
+      refuses(tr('log-level must be debug, info, warn, error or fatal')),
     ),
   ),
 ];
@@ -183,10 +171,7 @@ const etcd: readonly Check[] = [
       refusedIf(
         [allowedNames],
         ({ set }) => (asSequence(set.get(allowedNames)?.value)?.items.length ?? 0) > 1,
-        refuses(
-          `Before v8.4.0, ${allowedNames} may list only one name`,
-          `v8.4.0 之前，${allowedNames} 只能包含一个名称`,
-        ),
+        refuses(tr('Before v8.4.0, {allowedNames} may list only one name', { allowedNames })),
       ),
     ),
     until: ['v8.4.0'],
@@ -202,10 +187,7 @@ const etcd: readonly Check[] = [
   refusedText(
     'auto-compaction-retention',
     (text) => !/^[-+]?\d*$/.test(text) && parseGoDuration(text) === undefined,
-    refuses(
-      'auto-compaction-retention must be a whole number or a duration with the units h, m, s',
-      'auto-compaction-retention 必须为整数，或以 h、m、s 为单位的时长',
-    ),
+    refuses(tr('auto-compaction-retention must be a whole number or a duration with the units h, m, s')),
   ),
 ];
 
@@ -228,25 +210,24 @@ const serving: readonly Check[] = [
     'quota-backend-bytes',
     (bytes) => bytes >= 1 && bytes < emptyDatabaseBytes,
     refuses(
-      'quota-backend-bytes is smaller than an empty database, and a number without a unit counts bytes',
-      'quota-backend-bytes 小于空数据库的大小（不带单位的数字按字节计）',
+      tr('quota-backend-bytes is smaller than an empty database, and a number without a unit counts bytes'),
     ),
   ),
   notZero('max-request-bytes'),
-  unusable('lease', (seconds) => seconds < 0 || seconds > longestLeaseSeconds, {
-    en: 'lease must be from 1 to 9000000000 seconds: with this value PD never gets a leader.',
-    'zh-cn': 'lease 必须在 1 到 9000000000 秒之间：以此值 PD 始终无法选出 leader。',
-  }),
+  unusable(
+    'lease',
+    (seconds) => seconds < 0 || seconds > longestLeaseSeconds,
+    tr('lease must be from 1 to 9000000000 seconds: with this value PD never gets a leader.'),
+  ),
   refusedIf(
     [`${masterKey}.type`, `${masterKey}.path`, method],
     (values) =>
       /^aes/.test(wordOf(values, method) ?? '') &&
       wordOf(values, `${masterKey}.type`) === 'file' &&
       wordOf(values, `${masterKey}.path`) === '',
-    {
-      en: `A master key of the type file needs ${masterKey}.path: without it PD never gets a leader.`,
-      'zh-cn': `file 类型的主密钥需要 ${masterKey}.path：否则 PD 始终无法选出 leader。`,
-    },
+    tr('A master key of the type file needs {masterKey}.path: without it PD never gets a leader.', {
+      masterKey,
+    }),
   ),
 ];
 

@@ -1,5 +1,5 @@
 /** The numbers that a server compares: settings, the machine, and what it computes from them. Each can explain its value. */
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, type Template, tr, verbatim } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import { printBytes, printDuration, printNumber } from '../../../base/units/print';
 import { configKey } from '../../schemas/config/catalogue';
@@ -28,12 +28,12 @@ export interface Term {
 }
 
 const texts = {
-  stated: { en: '{key} ({value})', 'zh-cn': '{key}（{value}）' },
-  default: { en: '{key} ({value} by default)', 'zh-cn': '{key}（默认值 {value}）' },
-  derived: { en: '{key} ({value} by default: {formula})', 'zh-cn': '{key}（默认值 {value}，即 {formula}）' },
-  result: { en: '{formula} = {value}', 'zh-cn': '{formula} = {value}' },
-  cores: { en: '{value} cores', 'zh-cn': '{value} 核' },
-} satisfies Record<string, Template>;
+  stated: tr('{key} ({value})'),
+  default: tr('{key} ({value} by default)'),
+  derived: tr('{key} ({value} by default: {formula})'),
+  result: tr('{formula} = {value}'),
+  cores: tr('{value} cores'),
+};
 
 export function printAmount(value: number, unit: Unit): string {
   if (unit === 'size') return printBytes(Math.round(value), 'binary');
@@ -83,7 +83,7 @@ export function derived(
   parts: readonly Term[],
   compute: (...parts: number[]) => number,
 ): Term {
-  const template = typeof formula === 'string' ? { en: formula, 'zh-cn': formula } : formula;
+  const template = typeof formula === 'string' ? verbatim(formula) : formula;
   return {
     keys: parts.flatMap(({ keys }) => keys),
     of: (values) => {
@@ -103,7 +103,7 @@ export function derived(
 
 export function constant(value: number, unit: Unit = 'number'): Term {
   const printed = printAmount(value, unit);
-  return { keys: [], of: () => ({ value, keys: [], text: message({ en: printed, 'zh-cn': printed }) }) };
+  return { keys: [], of: () => ({ value, keys: [], text: message(verbatim(printed)) }) };
 }
 
 /** One of two terms, by a condition that reads `keys`. */

@@ -1,6 +1,8 @@
 /** Runs the checks of a server over one configuration. */
+
 import { append } from '../../../base/collections/maps';
 import { broughtBy, ltsReleases } from '../../../base/facts/versions';
+import { tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
 import type { ConfigEntry } from '../walk';
 import type { Change, Check, Refusal } from './check';
@@ -72,10 +74,9 @@ function doubted({ check, template, args }: Refused, values: InForce): Partial<R
   if (accepting === undefined) return {};
   return {
     severity: 'information',
-    template: {
-      en: `${template.en} This holds for {assumed}, not for {accepting}, and no file gives the version.`,
-      'zh-cn': `${template['zh-cn']}此结论针对 {assumed}，不适用于 {accepting}；没有文件说明版本。`,
-    },
+    template: tr('{template} This holds for {assumed}, not for {accepting}, and no file gives the version.', {
+      template,
+    }),
     args: { ...args, assumed: values.config.version, accepting },
   };
 }

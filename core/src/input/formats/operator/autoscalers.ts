@@ -1,7 +1,7 @@
 /** Autoscalers of Kubernetes that are set on what must not be scaled by load alone. */
 
 import type { Finding } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import { groupsApi } from '../../schemas/operator/groups';
@@ -10,25 +10,16 @@ import { detectTidbClusters, textAt } from './detect';
 import { risk } from './risk';
 
 const messages = {
-  statefulSet: {
-    en: 'TiDB Operator sets the replicas of {name} itself, from its TidbCluster, so the two undo each \
-other’s work again and again. Remove the autoscaler, and change “replicas” in the TidbCluster.',
-    'zh-cn':
-      '{name} 的副本数由 TiDB Operator 根据 TidbCluster 设置，两者会不断互相撤销。请删除自动伸缩，改为修改 TidbCluster 中的“replicas”。',
-  },
-  stores: {
-    en: '{kind} {name} holds data: each step up or down moves Regions for hours and is itself load, and PD members must not change with it at \
-all. Autoscaling of it is not supported. Scale TiDB instead, and this by hand.',
-    'zh-cn':
-      '{kind} {name} 保存数据：每次伸缩都会迁移 Region 数小时，迁移本身也是负载；PD 成员更不能随负载变化。不支持对其自动伸缩。请只对 TiDB 自动伸缩，对\
-它手动扩缩容。',
-  },
-  compute: {
-    en: 'Only Compute Nodes of TiFlash may be scaled by load, because they hold no data. Make sure that \
-{name} has only those.',
-    'zh-cn': '只有 TiFlash 计算节点可以按负载伸缩，因为它们不保存数据。请确认 {name} 只包含计算节点。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  statefulSet: tr(
+    'TiDB Operator sets the replicas of {name} itself, from its TidbCluster, so the two undo each other’s work again and again. Remove the autoscaler, and change “replicas” in the TidbCluster.',
+  ),
+  stores: tr(
+    '{kind} {name} holds data: each step up or down moves Regions for hours and is itself load, and PD members must not change with it at all. Autoscaling of it is not supported. Scale TiDB instead, and this by hand.',
+  ),
+  compute: tr(
+    'Only Compute Nodes of TiFlash may be scaled by load, because they hold no data. Make sure that {name} has only those.',
+  ),
+};
 
 /** What an autoscaler is set on, by the two names of the field. */
 function targetOf(root: MapNode): MapNode | undefined {

@@ -1,7 +1,7 @@
 /** Objects of TiDB Operator v2 as the API server and the chart's admission policies judge them. */
 
 import type { Finding } from '../../../base/findings/finding';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { MapNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
@@ -18,15 +18,12 @@ import { problem } from './problem';
 import { checkSchema } from './schema/check';
 import { itemsOf, textOf } from './validate/component';
 
-const zero: Template = {
-  en: 'This volume has a size of {text}, and the admission policy of TiDB Operator’s chart requires more \
-than 0. Give it a size.',
-  'zh-cn': '此卷大小为 {text}，TiDB Operator chart 中的准入策略要求大于 0。请填写容量。',
-};
-const shrunk: Template = {
-  en: 'The volume shrinks from {before} to {text}, which the admission policy of TiDB Operator’s chart refuses. Keep its size.',
-  'zh-cn': '卷从 {before} 缩小到 {text}，TiDB Operator chart 中的准入策略会拒绝。请保持原大小。',
-};
+const zero = tr(
+  'This volume has a size of {text}, and the admission policy of TiDB Operator’s chart requires more than 0. Give it a size.',
+);
+const shrunk = tr(
+  'The volume shrinks from {before} to {text}, which the admission policy of TiDB Operator’s chart refuses. Keep its size.',
+);
 
 /** All that is refused in an object of `core.pingcap.com`; `old` is what is updated. */
 export function checkGroup(root: MapNode, old?: MapNode): Finding[] {

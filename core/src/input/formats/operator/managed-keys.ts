@@ -1,7 +1,7 @@
 /** Keys of the configuration that TiDB Operator v2 sets itself: an instance whose file has one never starts. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { removePair } from '../../../base/text/edit/edit';
 import { removeTomlKey } from '../../../base/text/edit/toml-edit';
 import type { MapNode, Pair, YamlNode } from '../../../base/text/tree/node';
@@ -17,12 +17,11 @@ import { problem } from './problem';
 import { dataVolume } from './resources';
 import { itemsOf, textOf } from './validate/component';
 
-const managed: Template = {
-  en: '“{key}” is TiDB Operator’s to set: it refuses a configuration that has it, and the instance never starts. Remove it.',
-  'zh-cn': '“{key}”由 TiDB Operator 管理：配置中设置了它时会被拒绝，实例不会启动。请删除。',
-};
+const managed = tr(
+  '“{key}” is TiDB Operator’s to set: it refuses a configuration that has it, and the instance never starts. Remove it.',
+);
 
-const removal: Template = { en: 'Remove {key}', 'zh-cn': '删除 {key}' };
+const removal = tr('Remove {key}');
 
 /** `spec` describes the Pods: a group's template, or an instance's own. */
 export function checkManagedKeys(kind: string, spec: MapNode, path: string): Finding[] {

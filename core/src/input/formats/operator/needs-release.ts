@@ -1,7 +1,7 @@
 /** Kinds, and fields of a group or instance, that older releases of TiDB Operator v2 do not have. */
 
 import type { Finding } from '../../../base/findings/finding';
-import { message, type Template } from '../../../base/messages/message';
+import { message, type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Pair } from '../../../base/text/tree/node';
 import { asMap, entries, find } from '../../../base/text/tree/walk';
 import { fieldSince } from '../../schemas/operator/field-releases';
@@ -9,19 +9,12 @@ import { findPath } from '../keys';
 import { itemsOf } from './validate/component';
 
 const messages: Record<'kind' | 'needs' | 'more' | 'mount', Template> = {
-  kind: {
-    en: '{key} needs TiDB Operator {since}: older releases do not have this kind.',
-    'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本没有此类资源。',
-  },
-  needs: {
-    en: '{key} needs TiDB Operator {since}: older releases refuse it as an unknown field.',
-    'zh-cn': '{key} 需要 TiDB Operator {since}：更早的版本会将其视为未知字段而拒绝。',
-  },
-  mount: {
-    en: 'TiDB Operator v2.0 refuses a mount without a type, and only later releases take it. Give it a type.',
-    'zh-cn': 'TiDB Operator v2.0 会拒绝没有 type 的挂载，只有更新的版本才接受。请填写 type。',
-  },
-  more: { en: '{key} needs {since} too.', 'zh-cn': '{key} 同样需要 {since}。' },
+  kind: tr('{key} needs TiDB Operator {since}: older releases do not have this kind.'),
+  needs: tr('{key} needs TiDB Operator {since}: older releases refuse it as an unknown field.'),
+  mount: tr(
+    'TiDB Operator v2.0 refuses a mount without a type, and only later releases take it. Give it a type.',
+  ),
+  more: tr('{key} needs {since} too.'),
 };
 
 interface Young {

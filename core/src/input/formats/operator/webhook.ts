@@ -3,7 +3,7 @@
  * chart sets `admissionWebhook.create` and `admissionWebhook.validation.pingcapResources`.
  */
 import type { Finding } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { resolveScalar } from '../../../base/text/tree/scalar';
 import { asMap, asScalar, find, resolve } from '../../../base/text/tree/walk';
@@ -17,38 +17,23 @@ import { componentOf, textOf, valuePlace } from './validate/component';
 
 const own = ['pd', 'tikv', 'tidb'] as const;
 
-const empty: Template = {
-  en: '“{where}” is empty, so TiDB Operator’s webhook refuses a new cluster where it is on. Fill it in.',
-  'zh-cn': '“{where}”为空，开启 TiDB Operator 的 webhook 时会拒绝新建集群。请填写。',
-};
-const image: Template = {
-  en: '“{where}” is deprecated, and TiDB Operator’s webhook refuses a new cluster with it where it is on. Use “baseImage” \
-and “version”.',
-  'zh-cn': '“{where}”已废弃，开启 TiDB Operator 的 webhook 时会拒绝新建集群。请改用“baseImage”和“version”。',
-};
-const kept: Template = {
-  en: '“{where}” was set and is not any more, which TiDB Operator’s webhook refuses. Put it back.',
-  'zh-cn': '“{where}”原来已设置，现在没有了，TiDB Operator 的 webhook 会拒绝。请恢复。',
-};
-const inPd: Template = {
-  en: '[{section}] of PD’s configuration lives in PD once the cluster runs: the webhook refuses the change, and without the \
-webhook it has no effect. Change it by pd-ctl.',
-  'zh-cn':
-    '集群运行后 PD 配置的 [{section}] 保存在 PD 中：webhook 会拒绝修改；未开启 webhook 时修改也不生效。请用 pd-ctl 修改。',
-};
-const oneName: Template = {
-  en: '“cert-allowed-cn” takes one name, and TiDB Operator’s webhook refuses more.',
-  'zh-cn': '“cert-allowed-cn”只能有一个名称，TiDB Operator 的 webhook 会拒绝多个。',
-};
-const bootstrap: Template = {
-  en: '“bootstrapSQLConfigMapName” is used only at the first start: it may be removed later, but neither \
-added nor changed.',
-  'zh-cn': '“bootstrapSQLConfigMapName”只在首次启动时有效：之后可以删除，但不能添加或修改。',
-};
-const instance: Template = {
-  en: 'The label app.kubernetes.io/instance tells TiDB Operator which objects are the cluster’s, so it must not change.',
-  'zh-cn': 'TiDB Operator 用标签 app.kubernetes.io/instance 识别集群的对象，因此不能修改。',
-};
+const empty = tr(
+  '“{where}” is empty, so TiDB Operator’s webhook refuses a new cluster where it is on. Fill it in.',
+);
+const image = tr(
+  '“{where}” is deprecated, and TiDB Operator’s webhook refuses a new cluster with it where it is on. Use “baseImage” and “version”.',
+);
+const kept = tr('“{where}” was set and is not any more, which TiDB Operator’s webhook refuses. Put it back.');
+const inPd = tr(
+  '[{section}] of PD’s configuration lives in PD once the cluster runs: the webhook refuses the change, and without the webhook it has no effect. Change it by pd-ctl.',
+);
+const oneName = tr('“cert-allowed-cn” takes one name, and TiDB Operator’s webhook refuses more.');
+const bootstrap = tr(
+  '“bootstrapSQLConfigMapName” is used only at the first start: it may be removed later, but neither added nor changed.',
+);
+const instance = tr(
+  'The label app.kubernetes.io/instance tells TiDB Operator which objects are the cluster’s, so it must not change.',
+);
 
 /** What is refused when the cluster is created. */
 export function refusedAtCreation(root: MapNode): Finding[] {

@@ -1,25 +1,16 @@
 /** What the rows of the keys cannot say of a catalogue: it has machines, each complete, and prices for all or for none. */
 import type { Finding } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import type { MapNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find, resolve } from '../../../base/text/tree/walk';
 import { type Codes, schemaError } from '../schema/messages';
 
 const messages = {
-  empty: {
-    en: 'The catalogue has no machine. List at least one, or write `catalogue: generic`',
-    'zh-cn': 'catalogue 中没有机型。请至少列出一种，或写为 `catalogue: generic`',
-  },
-  missing: {
-    en: 'This machine has no {key}. Each needs name, cpu and memory',
-    'zh-cn': '该机型缺少 {key}。每种机型都需要 name、cpu 和 memory',
-  },
-  twice: { en: 'Another machine is named “{name}” too', 'zh-cn': '已有其他机型名为“{name}”' },
-  noPrice: {
-    en: 'This machine has no price, but others have one. Give a price for all or for none',
-    'zh-cn': '该机型没有价格，而其他机型有。请为全部机型填写价格，或全部不填',
-  },
-} satisfies Record<string, Template>;
+  empty: tr('The catalogue has no machine. List at least one, or write `catalogue: generic`'),
+  missing: tr('This machine has no {key}. Each needs name, cpu and memory'),
+  twice: tr('Another machine is named “{name}” too'),
+  noPrice: tr('This machine has no price, but others have one. Give a price for all or for none'),
+};
 
 /** The errors of the `catalogue` of a plan. */
 export function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {

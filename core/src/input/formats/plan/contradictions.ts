@@ -1,28 +1,18 @@
 /** Keys of a plan that are each valid, but contradict one another. */
 import type { Finding } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
 
 const messages = {
-  zone: {
-    en: 'The application’s zone “{zone}” is not in `sites`. Add it there, or name one of {zones}',
-    'zh-cn': '应用所在的可用区“{zone}”不在 `sites` 中。请将其加入，或改为 {zones} 之一',
-  },
-  budget: {
-    en: 'A budget needs prices, and this catalogue has none. Write `catalogue: aws`, or give each machine a price',
-    'zh-cn': '预算需要价格，而此 catalogue 没有价格。请写为 `catalogue: aws`，或为每种机型填写价格',
-  },
-  sum: {
-    en: 'The statements add up to {sum}, not to 100 %',
-    'zh-cn': '各类语句占比之和为 {sum}，而不是 100 %',
-  },
-  reads: {
-    en: 'reads is {reads}, but the statements read {sum}; leave one of them out',
-    'zh-cn': 'reads 为 {reads}，而 statements 中读占 {sum}；请删去其一',
-  },
-} satisfies Record<string, Template>;
+  zone: tr('The application’s zone “{zone}” is not in `sites`. Add it there, or name one of {zones}'),
+  budget: tr(
+    'A budget needs prices, and this catalogue has none. Write `catalogue: aws`, or give each machine a price',
+  ),
+  sum: tr('The statements add up to {sum}, not to 100 %'),
+  reads: tr('reads is {reads}, but the statements read {sum}; leave one of them out'),
+};
 
 /** Half a percent is left to rounding. */
 const slack = 0.005;

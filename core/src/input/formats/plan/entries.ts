@@ -1,7 +1,7 @@
 /** Writes values into the text of a plan. Comments and all other keys stay as they are written. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
 import { lineBreakOf, setPath } from '../../../base/text/edit/edit';
@@ -22,10 +22,9 @@ export interface PlanEntry {
 /** The edits would quote a quantity, so they write numbered marks, which the values replace. */
 const marks = /(["']?)REGIONWISE_VALUE_(\d+)\1/g;
 
-const blocked: Template = {
-  en: '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
-  'zh-cn': '无法写入 {key}：规划文件中其上级是别名、列表或单个值。请手动修改该处。',
-};
+const blocked = tr(
+  '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
+);
 
 /** Returns the text of the plan at `path` with all entries. Refuses if an alias, a list or a scalar is in the way of one. */
 export function withPlanEntries(path: string, text: string, entries: readonly PlanEntry[]): Result<string> {

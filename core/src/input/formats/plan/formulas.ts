@@ -1,7 +1,7 @@
 /** Formulas that a plan writes over ours. */
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { scalarOffsets } from '../../../base/text/tree/scalar-offsets';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
@@ -19,23 +19,11 @@ import type { PlannedFormula } from './plan';
 
 const messages = {
   unknown: {
-    plain: {
-      en: 'There is no formula “{name}”; `regionwise size` lists the names',
-      'zh-cn': '没有公式“{name}”；`regionwise size` 会列出可用的公式',
-    },
-    near: {
-      en: 'There is no formula “{name}”; did you mean “{near}”?',
-      'zh-cn': '没有公式“{name}”；是否应为“{near}”？',
-    },
-    input: {
-      en: '“{name}” comes from the plan or the topology and is not a formula; change it there',
-      'zh-cn': '“{name}”来自规划文件或拓扑，不是公式；请在原处修改',
-    },
+    plain: tr('There is no formula “{name}”; `regionwise size` lists the names'),
+    near: tr('There is no formula “{name}”; did you mean “{near}”?'),
+    input: tr('“{name}” comes from the plan or the topology and is not a formula; change it there'),
   },
-  shape: {
-    en: 'Expected a number, an expression or {low, mid, high}',
-    'zh-cn': '此处应为数字、表达式或 {low, mid, high}',
-  },
+  shape: tr('Expected a number, an expression or {low, mid, high}'),
 } as const satisfies Readonly<Record<string, Template | Readonly<Record<string, Template>>>>;
 
 /** The formulas as written; those whose shape cannot be one are left out, and told by `checkFormulas`. */

@@ -1,6 +1,6 @@
 /** Sizes that people can look up, and how much logical data (one copy with indexes, before compression) each stands for. */
 
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 
 /** Keys of `workload`. Where `data` is absent, the first one that is given stands in for it. */
@@ -21,29 +21,23 @@ export const otherSizes: Readonly<Record<OtherSizeKey, OtherSize>> = {
   // headers, most of all in indexes: the middle and the upper end are assumptions.
   innodbSize: {
     factor: { low: 0.5, mid: 0.85, high: 1.3 },
-    assumption: {
-      en: 'The data is assumed to be 0.85 × workload.innodbSize (0.5–1.3): InnoDB’s pages are 1/2 to 15/16 full, and TiKV’s keys are longer.',
-      'zh-cn':
-        '假定数据量为 workload.innodbSize 的 0.85 倍（0.5–1.3）：InnoDB 页的填充率为 1/2 到 15/16，而 TiKV 的 key 更长。',
-    },
+    assumption: tr(
+      'The data is assumed to be 0.85 × workload.innodbSize (0.5–1.3): InnoDB’s pages are 1/2 to 15/16 full, and TiKV’s keys are longer.',
+    ),
   },
   // TiDB's documentation (tidb-lightning-requirements) allows twice the source for each replica, for indexes and
   // amplification. The lower end, for text that is longer than its values, and the middle are assumptions.
   exportSize: {
     factor: { low: 0.8, mid: 1.3, high: 2 },
-    assumption: {
-      en: 'The data is assumed to be 1.3 × workload.exportSize (0.8–2): an export has no indexes, and TiDB Lightning’s guide allows twice its size.',
-      'zh-cn':
-        '假定数据量为 workload.exportSize 的 1.3 倍（0.8–2）：导出文件不含索引，TiDB Lightning 文档按 2 倍预留。',
-    },
+    assumption: tr(
+      'The data is assumed to be 1.3 × workload.exportSize (0.8–2): an export has no indexes, and TiDB Lightning’s guide allows twice its size.',
+    ),
   },
   // The replicas are those of the cluster that was measured, which need not be the one that is planned.
   sizeOnDisk: {
     factor: { low: dataPerDiskByte.low / 3, mid: dataPerDiskByte.mid / 3, high: dataPerDiskByte.high / 3 },
-    assumption: {
-      en: 'The data is assumed to be 0.75 × workload.sizeOnDisk (0.46–1): three replicas, each compressed to 33–52 %, with obsolete entries.',
-      'zh-cn':
-        '假定数据量为 workload.sizeOnDisk 的 0.75 倍（0.46–1）：三副本，压缩至 33–52 %，并含过期数据。',
-    },
+    assumption: tr(
+      'The data is assumed to be 0.75 × workload.sizeOnDisk (0.46–1): three replicas, each compressed to 33–52 %, with obsolete entries.',
+    ),
   },
 };

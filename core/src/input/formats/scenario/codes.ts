@@ -1,7 +1,7 @@
 /** What the reader of scenarios reports, described for the pages. */
 
 import type { Described } from '../../../base/findings/described';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 
 const scenario = (event: string, rest = '') => `topology: topology.yaml
 events:
@@ -10,10 +10,9 @@ ${event}${rest}`;
 
 const sources = ['Regionwise: schemas/scenario.schema.json'];
 
-const leftOut = {
-  en: 'Regionwise ignores what it cannot read, so it would simulate another scenario than the one you meant.',
-  'zh-cn': 'Regionwise 会忽略无法读取的内容，所模拟的就不是本来的场景。',
-} as const;
+const leftOut = tr(
+  'Regionwise ignores what it cannot read, so it would simulate another scenario than the one you meant.',
+);
 
 /** What only the topology shows. */
 export const scriptCodes = {
@@ -25,10 +24,9 @@ export const scriptCodes = {
   incomplete: { code: 'scenario/incomplete-operation', severity: 'error' },
 } as const;
 
-const cannotRun = {
-  en: 'The event cannot be simulated as it is written, so the result would not answer your question.',
-  'zh-cn': '该事件无法按所写内容模拟，结果也就回答不了你的问题。',
-} as const;
+const cannotRun = tr(
+  'The event cannot be simulated as it is written, so the result would not answer your question.',
+);
 
 /** `bad` and `good`: an event an hour after the failure. */
 function unrunnable(kind: keyof typeof scriptCodes, title: Template, bad: string, good: string): Described {
@@ -56,47 +54,39 @@ ${zones.map((zone) => `  - { host: 10.0.${zone}.3, config: { server.labels: { zo
 const described: readonly Described[] = [
   unrunnable(
     'noFile',
-    { en: 'A scenario names a topology that is not there', 'zh-cn': '场景所指的拓扑文件不存在' },
+    tr('A scenario names a topology that is not there'),
     'do: apply, topology: topolgy.yaml',
     'do: apply, topology: topology.yaml',
   ),
   unrunnable(
     'unknownName',
-    { en: 'A store or a domain that the cluster does not have', 'zh-cn': '集群中没有的 store 或故障域' },
+    tr('A store or a domain that the cluster does not have'),
     'fail: zone=z4',
     'fail: zone=z2',
   ),
-  unrunnable(
-    'notDown',
-    { en: '`heal` names something that has not failed', 'zh-cn': '恢复了并未故障的对象' },
-    'heal: zone=z2',
-    'heal: zone=z3',
-  ),
+  unrunnable('notDown', tr('`heal` names something that has not failed'), 'heal: zone=z2', 'heal: zone=z3'),
   unrunnable(
     'overlap',
-    {
-      en: 'An event overlaps another, or comes after the end',
-      'zh-cn': '事件与其他事件重叠，或晚于结束时间',
-    },
+    tr('An event overlaps another, or comes after the end'),
     'fail: host=h3',
     'fail: host=h2',
   ),
   unrunnable(
     'badSetting',
-    { en: 'A setting that PD refuses', 'zh-cn': 'PD 会拒绝的配置' },
+    tr('A setting that PD refuses'),
     'do: set, config: { store-limt: 30 }',
     'do: set, config: { store-limit: 30 }',
   ),
   unrunnable(
     'incomplete',
-    { en: 'An operation without anything to work on', 'zh-cn': '操作缺少对象' },
+    tr('An operation without anything to work on'),
     'do: evictLeader',
     'do: evictLeader, store: 10.0.1.3:20160',
   ),
   {
     code: 'scenario/unknown-key',
     severity: 'error',
-    title: { en: 'A key that scenarios do not have', 'zh-cn': '场景文件没有的键' },
+    title: tr('A key that scenarios do not have'),
     why: leftOut,
     sources,
     example: { bad: scenario('', 'untill: 6 h\n'), good: scenario('', 'until: 6 h\n') },
@@ -104,10 +94,7 @@ const described: readonly Described[] = [
   {
     code: 'scenario/wrong-type',
     severity: 'error',
-    title: {
-      en: 'A list, a map or a value where another kind is expected',
-      'zh-cn': '列表、映射与单个值用错',
-    },
+    title: tr('A list, a map or a value where another kind is expected'),
     why: leftOut,
     sources,
     example: { bad: scenario('', 'state: 60 %\n'), good: scenario('', 'state: { fill: 60 % }\n') },
@@ -115,7 +102,7 @@ const described: readonly Described[] = [
   {
     code: 'scenario/bad-quantity',
     severity: 'error',
-    title: { en: 'A quantity that is not valid or not possible', 'zh-cn': '不是数量，或不合情理的数量' },
+    title: tr('A quantity that is not valid or not possible'),
     why: leftOut,
     sources,
     example: {
@@ -126,7 +113,7 @@ const described: readonly Described[] = [
   {
     code: 'scenario/wrong-dimension',
     severity: 'error',
-    title: { en: 'A quantity of another kind', 'zh-cn': '量纲不符的数量' },
+    title: tr('A quantity of another kind'),
     why: leftOut,
     sources,
     example: { bad: scenario('', 'until: 6 GB\n'), good: scenario('', 'until: 6 h\n') },
@@ -134,7 +121,7 @@ const described: readonly Described[] = [
   {
     code: 'scenario/bad-value',
     severity: 'error',
-    title: { en: 'A value that is not allowed here', 'zh-cn': '不能用在此处的值' },
+    title: tr('A value that is not allowed here'),
     why: leftOut,
     sources,
     example: {

@@ -1,7 +1,7 @@
 /** Reads `<name>.scenario.yaml`. What is wrong is a finding; what is right is used. */
 
 import type { Finding } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
@@ -26,33 +26,17 @@ import { writeMetrics } from './write-keys';
 export const scenarioCodes = codesOf('scenario');
 
 const messages = {
-  tooMany: {
-    en: 'The scenario has {count} events. Regionwise simulates at most {limit}. Split it into several files',
-    'zh-cn': '场景包含 {count} 个事件，而 Regionwise 最多模拟 {limit} 个。请拆分为多个文件',
-  },
-  noTime: { en: 'An event needs `at`: when it happens', 'zh-cn': '事件需要 `at`：发生时间' },
-  noWhat: {
-    en: 'An event needs one of `fail`, `heal` and `do`',
-    'zh-cn': '事件需要 `fail`、`heal`、`do` 之一',
-  },
-  twoWhats: { en: 'An event does one thing; make two of it', 'zh-cn': '一个事件只做一件事；请拆成两个' },
-  noMoment: {
-    en: '“{text}” is not a time; write `45 min` or `end`',
-    'zh-cn': '“{text}”不是时间；请写 `45 min` 或 `end`',
-  },
-  noMetric: {
-    en: 'An expectation names downtime or one of {known}',
-    'zh-cn': '期望需要指定 downtime 或以下之一：{known}',
-  },
-  domain: {
-    en: '“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5',
-    'zh-cn': '“{text}”不是故障域；请写路径，例如 zone=z3 或 machine=10.0.1.5',
-  },
-  noTopology: {
-    en: 'A scenario names the topology to simulate: `topology: topology.yaml`',
-    'zh-cn': '场景需要指定所模拟的拓扑：`topology: topology.yaml`',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  tooMany: tr(
+    'The scenario has {count} events. Regionwise simulates at most {limit}. Split it into several files',
+  ),
+  noTime: tr('An event needs `at`: when it happens'),
+  noWhat: tr('An event needs one of `fail`, `heal` and `do`'),
+  twoWhats: tr('An event does one thing; make two of it'),
+  noMoment: tr('“{text}” is not a time; write `45 min` or `end`'),
+  noMetric: tr('An expectation names downtime or one of {known}'),
+  domain: tr('“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5'),
+  noTopology: tr('A scenario names the topology to simulate: `topology: topology.yaml`'),
+};
 
 export interface ScenarioFile {
   readonly scenario: Scenario;

@@ -1,5 +1,7 @@
 /** What the reader of settings reports, described for the pages. */
+
 import type { Described } from '../../../base/findings/described';
+import { tr } from '../../../base/messages/message';
 
 const settings = (line: string) => `ignore:
   - code: labels/value-slip
@@ -9,16 +11,13 @@ const settings = (line: string) => `ignore:
 const path = '.regionwise.yaml';
 const sources = ['Regionwise: schemas/settings.schema.json'];
 
-const leftOut = {
-  en: 'An entry that cannot be read is ignored, and its finding is reported.',
-  'zh-cn': '无法读取的内容会被忽略：本应忽略的问题仍会提示。',
-} as const;
+const leftOut = tr('An entry that cannot be read is ignored, and its finding is reported.');
 
 export const settingsDescribed: readonly Described[] = [
   {
     code: 'settings/unknown-key',
     severity: 'error',
-    title: { en: 'A key that `.regionwise.yaml` does not have', 'zh-cn': '`.regionwise.yaml` 没有的键' },
+    title: tr('A key that `.regionwise.yaml` does not have'),
     why: leftOut,
     sources,
     example: { bad: settings('untill: 2027-06-30'), good: settings('until: 2027-06-30'), path },
@@ -26,10 +25,7 @@ export const settingsDescribed: readonly Described[] = [
   {
     code: 'settings/wrong-type',
     severity: 'error',
-    title: {
-      en: 'A list, a map or a value where another kind is expected',
-      'zh-cn': '列表、映射与单个值用错',
-    },
+    title: tr('A list, a map or a value where another kind is expected'),
     why: leftOut,
     sources,
     example: { bad: settings('path: [staging/]'), good: settings('path: staging/'), path },
@@ -37,7 +33,7 @@ export const settingsDescribed: readonly Described[] = [
   {
     code: 'settings/bad-value',
     severity: 'error',
-    title: { en: 'A value that is not allowed here', 'zh-cn': '不能用在此处的值' },
+    title: tr('A value that is not allowed here'),
     why: leftOut,
     sources,
     example: { bad: settings('until: 2027-02-30'), good: settings('until: 2027-02-28'), path },

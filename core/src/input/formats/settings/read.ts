@@ -1,6 +1,8 @@
 /** Reads `.regionwise.yaml`. What is wrong is a finding; what is right is used. */
+
 import type { Finding, Severity } from '../../../base/findings/finding';
-import type { Template } from '../../../base/messages/message';
+import { languages } from '../../../base/messages/catalogues';
+import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import { codesOf, schemaError } from '../schema/messages';
@@ -11,15 +13,9 @@ import type { Ignore, Settings } from './settings';
 export const settingsCodes = codesOf('settings');
 
 const words = {
-  noCode: {
-    en: 'An entry of `ignore` needs `code`: the finding to silence, such as labels/value-slip',
-    'zh-cn': '`ignore` 的条目需要 `code`：要忽略的问题，例如 labels/value-slip',
-  },
-  noDate: {
-    en: '“{text}” is not a date; write it as in 2027-06-30',
-    'zh-cn': '“{text}”不是有效日期；写法如 2027-06-30',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  noCode: tr('An entry of `ignore` needs `code`: the finding to silence, such as labels/value-slip'),
+  noDate: tr('“{text}” is not a date; write it as in 2027-06-30'),
+};
 
 export interface SettingsFile {
   readonly settings: Settings;
@@ -38,7 +34,7 @@ export function readSettings(parsed: ParsedFile): SettingsFile {
   const read = items.flatMap((item) => (item === undefined ? [] : [readIgnore(item)]));
   const findings = [...validate(root, settingsTree, settingsCodes, '.regionwise.yaml')];
   const failOn = wordAt(map, 'failOn', ['error', 'warning', 'information', 'hint', 'never'] as const);
-  const language = wordAt(map, 'language', ['en', 'zh-cn'] as const);
+  const language = wordAt(map, 'language', languages);
   const version = validText(map, 'clusterVersion')?.text;
   const settings: Settings = {
     ignore: read.flatMap(({ ignore }) => (ignore === undefined ? [] : [ignore])),

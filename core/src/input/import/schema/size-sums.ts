@@ -1,24 +1,19 @@
 /** Rows of sums among the sizes of tables: those of a spreadsheet, and those of `WITH ROLLUP`. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Row } from '../terminal/block';
 import { cell, countOf, listOf, nameOf } from './size-cells';
 
 const messages = {
-  sums: {
-    en: 'Rows that are the sum of other rows are left out: {names}.',
-    'zh-cn': '以下行是其他行的合计，已忽略：{names}。',
-  },
-  nameless: {
-    en: 'Rows that name no table are left out: {names}. They are not the sum of the other rows, so tables may be missing.',
-    'zh-cn': '以下行没有表名，已忽略：{names}。其数值不等于其他行的合计，可能缺少部分表。',
-  },
-  kept: {
-    en: '{names} is counted as a table, because it is not the sum of the other rows. Delete its row if it is a total.',
-    'zh-cn': '{names} 不等于其他行的合计，已按表计入。如果它是合计行，请将其删除。',
-  },
-} satisfies Record<string, Template>;
+  sums: tr('Rows that are the sum of other rows are left out: {names}.'),
+  nameless: tr(
+    'Rows that name no table are left out: {names}. They are not the sum of the other rows, so tables may be missing.',
+  ),
+  kept: tr(
+    '{names} is counted as a table, because it is not the sum of the other rows. Delete its row if it is a total.',
+  ),
+};
 
 const summedColumns = ['table_rows', 'data_length', 'index_length'];
 /** As a word of its own, so `order_total` is a table. */

@@ -1,21 +1,17 @@
 /** Lengths that a query turned into KB, MB or GB. */
 
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { Row } from '../terminal/block';
 import { cell, countOf, isCompressed, nameOf } from './size-cells';
 
 const messages = {
-  notBytes: {
-    en: '{column} is not in bytes: the table {table} has {length} for {rows} rows. Select the column as it is, without dividing it.',
-    'zh-cn':
-      '{column} 的单位不是字节：表 {table} 有 {rows} 行，该值却只有 {length}。请直接查询该列，不要换算单位。',
-  },
-  fewBytes: {
-    en: '{column} of the table {table} is only {length} for {rows} rows, so the size may be too small. Check that the column is in bytes, or run ANALYZE TABLE.',
-    'zh-cn':
-      '表 {table} 有 {rows} 行，但 {column} 只有 {length}，数据量可能偏小。请确认该列的单位是字节，或执行 ANALYZE TABLE。',
-  },
-} satisfies Record<string, Template>;
+  notBytes: tr(
+    '{column} is not in bytes: the table {table} has {length} for {rows} rows. Select the column as it is, without dividing it.',
+  ),
+  fewBytes: tr(
+    '{column} of the table {table} is only {length} for {rows} rows, so the size may be too small. Check that the column is in bytes, or run ANALYZE TABLE.',
+  ),
+};
 
 /** An INT. Lengths in KB give less for all rows below 4 KB. */
 const rowBytesLeast = 4;

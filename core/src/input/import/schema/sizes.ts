@@ -1,6 +1,6 @@
 /** Tables from the rows of information_schema.TABLES, of MySQL, MariaDB or TiDB. */
 
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { ImportedTable, Read } from '../inventory';
 import type { Row } from '../terminal/block';
 import { cell, countOf, isCompressed, listOf, nameOf } from './size-cells';
@@ -9,27 +9,18 @@ import { checkUnits } from './size-units';
 import { isSystemSchema } from './system-schemas';
 
 const messages = {
-  notNumber: {
-    en: '{column} of the table {table} is “{text}”, which is not a count. Select the column as it is, without a unit.',
-    'zh-cn': '表 {table} 的 {column} 为“{text}”，不是有效的数值。请直接查询该列，不要换算单位。',
-  },
-  noIndexLength: {
-    en: 'The sizes lack INDEX_LENGTH, so indexes are not counted. Select that column too.',
-    'zh-cn': '表大小缺少 INDEX_LENGTH 列，因此未计入索引。请同时查询该列。',
-  },
-  repeated: {
-    en: 'The sizes repeat the same row for {tables}. It is counted once.',
-    'zh-cn': '表大小中 {tables} 的数据行完全重复，仅计一次。',
-  },
-  added: {
-    en: 'The sizes have several rows for {tables}. They are added up, as for partitions or for tables of several databases.',
-    'zh-cn': '表大小中 {tables} 有多行，已按分区或不同库的同名表累加。',
-  },
-  compressed: {
-    en: 'The sizes of compressed tables, such as {table}, are too small. Put their size before compression into the plan.',
-    'zh-cn': '压缩表（如 {table}）的大小偏小。请在规划文件中改用压缩前的大小。',
-  },
-} satisfies Record<string, Template>;
+  notNumber: tr(
+    '{column} of the table {table} is “{text}”, which is not a count. Select the column as it is, without a unit.',
+  ),
+  noIndexLength: tr('The sizes lack INDEX_LENGTH, so indexes are not counted. Select that column too.'),
+  repeated: tr('The sizes repeat the same row for {tables}. It is counted once.'),
+  added: tr(
+    'The sizes have several rows for {tables}. They are added up, as for partitions or for tables of several databases.',
+  ),
+  compressed: tr(
+    'The sizes of compressed tables, such as {table}, are too small. Put their size before compression into the plan.',
+  ),
+};
 
 const countColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_length'];
 const keyColumns = ['tidb_pk_type', 'tidb_row_id_sharding_info'];

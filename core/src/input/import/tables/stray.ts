@@ -1,24 +1,17 @@
 /** Lines between the rows of a table that are no rows: headings, and warnings of the client. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { Read } from '../inventory';
 import { isBlank, isPrompt, type Line } from '../terminal/lines';
 import { rowsInSet } from './table';
 
 const messages = {
-  one: {
-    en: 'Line {line} is not a row of its table, and is left out. The rows after it were read.',
-    'zh-cn': '第 {line} 行不是表格的数据行，已忽略。其后的数据行已正常读取。',
-  },
-  several: {
-    en: 'Lines {lines} are not rows of their table, and are left out. The rows after them were read.',
-    'zh-cn': '第 {lines} 行不是表格的数据行，已忽略。其后的数据行已正常读取。',
-  },
-  apart: {
-    en: 'The rows from line {line} on are left out, because other output separates them from their header. Put the header above them.',
-    'zh-cn': '从第 {line} 行开始的数据行与表头之间隔有其他输出，已忽略。请在这些行的上方补上表头。',
-  },
-} satisfies Record<string, Template>;
+  one: tr('Line {line} is not a row of its table, and is left out. The rows after it were read.'),
+  several: tr('Lines {lines} are not rows of their table, and are left out. The rows after them were read.'),
+  apart: tr(
+    'The rows from line {line} on are left out, because other output separates them from their header. Put the header above them.',
+  ),
+};
 
 const linesNamed = 5;
 /** A box, `\G`, JSON, a statement, `tiup cluster display` and kubectl. */

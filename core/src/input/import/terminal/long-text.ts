@@ -1,13 +1,12 @@
 /** Texts with so many lines that splitting them could fill the memory. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { Read } from '../inventory';
 import { refused } from './block';
 
-const tooManyLines: Template = {
-  en: 'The text has more than {limit} lines. Dump a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
-  'zh-cn': '文本超过 {limit} 行。表结构请用 `mysqldump --no-data` 导出，Region 请通过 --pd 或 --state 读取。',
-};
+const tooManyLines = tr(
+  'The text has more than {limit} lines. Dump a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
+);
 
 /** More than 256 MiB of `pd-ctl region` have. */
 const linesMost = 12_000_000;

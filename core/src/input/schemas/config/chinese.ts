@@ -1,17 +1,12 @@
 /** What the catalogue of configuration keys says, in Chinese; decoded when the first reader of Chinese asks. */
-import type { Template } from '../../../base/messages/message';
+import { composed, type Template } from '../../../base/messages/message';
 import { configSentences } from './catalogue';
 import { chineseText } from './generated/config-chinese';
 import type { PackedChinese } from './packed';
 
-/** A meaning, a default, a bound, a unit or a successor for readers of both; a formula or a key is the same in both. */
-export function inBothLanguages(english: string): Template {
-  return {
-    en: english,
-    get 'zh-cn'() {
-      return chineseOf(english) ?? english;
-    },
-  };
+/** Returns a meaning, a default, a bound, a unit or a successor as a template. Formulas and keys need no translation. */
+export function catalogueText(english: string): Template {
+  return composed((language) => (language === 'zh-cn' ? chineseOf(english) : undefined) ?? english);
 }
 
 export function chineseOf(english: string): string | undefined {

@@ -1,26 +1,17 @@
 /** What the copies of Regions take: on the disk of a TiKV or TiFlash store, and in TiFlash's bucket. */
 
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { Room } from '../../capacity/room';
 import type { Demand } from '../../sizing/demand';
 import { grownPart } from '../../sizing/disk/grown-part';
 import { type DiskPart, type Factor, formulaPart } from '../../sizing/disk/part';
 
 const titles = {
-  held: { en: 'This store’s share of all copies', 'zh-cn': '该节点承担的副本比例' },
-  repair: {
-    en: 'Share of all copies that a failure adds to it',
-    'zh-cn': '故障后该节点需额外承担的副本比例',
-  },
-  placement: {
-    en: 'PD’s placement, by the labels, the rules and the sizes of the disks',
-    'zh-cn': 'PD 按标签、放置规则和磁盘大小得出的分布',
-  },
-  failure: {
-    en: 'PD’s placement after the worst failure of objectives.survive, by default that of one store',
-    'zh-cn': 'objectives.survive 中最严重的故障（默认为单个节点）之后 PD 的分布',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  held: tr('This store’s share of all copies'),
+  repair: tr('Share of all copies that a failure adds to it'),
+  placement: tr('PD’s placement, by the labels, the rules and the sizes of the disks'),
+  failure: tr('PD’s placement after the worst failure of objectives.survive, by default that of one store'),
+};
 
 const formulas = {
   tikv: { all: 'stored_copies', data: 'stored_data', old: 'stored_old_versions' },

@@ -3,7 +3,7 @@
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
-import type { Template } from '../../../base/messages/message';
+import { tr, trAs } from '../../../base/messages/message';
 import { derived } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
@@ -26,9 +26,9 @@ export interface SpaceBudget extends OwnBudget {
 }
 
 const titles = {
-  disk: { en: 'Disk', 'zh-cn': '磁盘容量' },
-  others: { en: 'All other parts', 'zh-cn': '其余各部分之和' },
-} as const satisfies Readonly<Record<string, Template>>;
+  disk: trAs('size', 'Disk'),
+  others: tr('All other parts'),
+};
 
 const byMonth = remembered((_: Description) => new Map<number, readonly SpaceBudget[]>());
 

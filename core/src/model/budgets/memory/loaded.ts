@@ -2,7 +2,7 @@
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { placedFleetOf } from '../../capacity/assumed-domains';
 import { nodeParts } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
@@ -50,11 +50,8 @@ function loaderOf(
   partOf: (id: string) => number,
 ): Loader | undefined {
   const today = count === undefined ? undefined : sheet.value(count);
-  if (today === undefined) return undefined;
-  const source: Template = {
-    en: `this node’s part of ${count} in month ${month}`,
-    'zh-cn': `第 ${month} 个月 ${count} 中由该节点承担的部分`,
-  };
+  if (count === undefined || today === undefined) return undefined;
+  const source = tr('this node’s part of {count} in month {month}', { count, month });
   const equal = new Map<ProcessNeeds, Map<number, ProcessNeeds>>();
   return (id, idle) => {
     // The last digits of a part are noise, which would tell equal nodes apart.

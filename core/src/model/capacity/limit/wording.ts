@@ -1,12 +1,6 @@
 /** The deciding limit in words. */
 
-import {
-  formatIn,
-  type Language,
-  type Message,
-  message,
-  type Template,
-} from '../../../base/messages/message';
+import { formatIn, type Language, type Message, message, tr } from '../../../base/messages/message';
 import { printShare } from '../../../base/units/print';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
@@ -14,30 +8,21 @@ import { componentNames, scopeName } from '../../sizing/components';
 import type { Deciding } from './deciding';
 
 const titles = {
-  disk: { en: 'Fullest {name} disk', 'zh-cn': '{name} 最高磁盘使用率' },
-  other: { en: 'Use of {resource} on the busiest {name}', 'zh-cn': '最繁忙 {name} 的使用率（{resource}）' },
-  regions: { en: 'Regions per {name} store', 'zh-cn': '每个 {name} store 的 Region 数' },
-  afterLoss: { en: '{title} after one {level} is lost', 'zh-cn': '任一 {level} 故障后，{title}' },
-  afterMachine: { en: '{title} after one machine is lost', 'zh-cn': '任一机器故障后，{title}' },
-  afterFailure: { en: '{title} after a failure', 'zh-cn': '故障后，{title}' },
-} satisfies Record<string, Template>;
+  disk: tr('Fullest {name} disk'),
+  other: tr('Use of {resource} on the busiest {name}'),
+  regions: tr('Regions per {name} store'),
+  afterLoss: tr('{title} after one {level} is lost'),
+  afterMachine: tr('{title} after one machine is lost'),
+  afterFailure: tr('{title} after a failure'),
+};
 
 const sentences = {
-  now: {
-    en: '{title}: {use} today, over the limit of {limit}.',
-    'zh-cn': '{title}：当前为 {use}，已超过 {limit} 的上限。',
-  },
-  later: {
-    en: '{title}: {use} today, over {limit} from {month}.',
-    'zh-cn': '{title}：当前为 {use}，{month}起超过 {limit}。',
-  },
-  never: {
-    en: '{title}: {use} today, with a limit of {limit}.',
-    'zh-cn': '{title}：当前为 {use}，上限 {limit}。',
-  },
-} satisfies Record<string, Template>;
+  now: tr('{title}: {use} today, over the limit of {limit}.'),
+  later: tr('{title}: {use} today, over {limit} from {month}.'),
+  never: tr('{title}: {use} today, with a limit of {limit}.'),
+};
 
-const counted: Template = { en: 'month {month}', 'zh-cn': '第 {month} 个月' };
+const counted = tr('month {month}');
 
 /** The limit as a result has it. `use` is today's share, and `when` the limit's month in the calendar. */
 export function toDecidingLimit(

@@ -1,7 +1,7 @@
 /** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { type Message, message } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
@@ -28,30 +28,14 @@ export interface FailedDomain {
 export const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
 
 const messages = {
-  ambiguous: {
-    en: 'Several things have the name “{value}”. Choose one: {known}.',
-    'zh-cn': '有多个对象名为“{value}”，请指定其中之一：{known}。',
-  },
-  noZones: {
-    en: 'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan.',
-    'zh-cn': 'Pod 所在的可用区未知。请在清单中按可用区打散 Pod，并在规划文件的 `sites` 中列出可用区。',
-  },
-  empty: {
-    en: 'Say what fails: a failure domain, such as {example}.',
-    'zh-cn': '没有指定故障域，例如 {example}。',
-  },
-  noKind: {
-    en: '“{kind}” is not a kind of failure domain in this cluster. Available: {known}.',
-    'zh-cn': '“{kind}” 不是此集群的故障域类型。可用：{known}。',
-  },
-  noValue: {
-    en: 'Say which {kind}, as in {kind}={example}. Available: {known}.',
-    'zh-cn': '“{kind}” 需要指明具体对象，例如 {kind}={example}。现有：{known}。',
-  },
-  noDomain: {
-    en: 'This cluster has no {kind} “{value}”. Available: {known}.',
-    'zh-cn': '此集群中没有 {kind} “{value}”。现有：{known}。',
-  },
+  ambiguous: tr('Several things have the name “{value}”. Choose one: {known}.'),
+  noZones: tr(
+    'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan.',
+  ),
+  empty: tr('Say what fails: a failure domain, such as {example}.'),
+  noKind: tr('“{kind}” is not a kind of failure domain in this cluster. Available: {known}.'),
+  noValue: tr('Say which {kind}, as in {kind}={example}. Available: {known}.'),
+  noDomain: tr('This cluster has no {kind} “{value}”. Available: {known}.'),
 } as const;
 
 /** Reads a list of failure domains. A label alone names all that carry it, wherever it stands among the location labels. */

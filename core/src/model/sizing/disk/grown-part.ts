@@ -1,6 +1,6 @@
 /** A part of a disk's budget that grows with the data or with the queries. */
 
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { DiskPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import type { Demand } from '../demand';
@@ -8,8 +8,8 @@ import { type Grower, grown } from '../growing';
 import { bytesBy, type DiskPart, type Factor } from './part';
 
 const titles = {
-  data: { en: 'Growth of the data until the horizon', 'zh-cn': '规划期内的数据增长倍数' },
-  queries: { en: 'Growth of the queries until the horizon', 'zh-cn': '规划期内的请求增长倍数' },
+  data: tr('Growth of the data until the horizon'),
+  queries: tr('Growth of the queries until the horizon'),
 } as const satisfies Readonly<Record<Grower, Template>>;
 
 /** A formula after `month` months of growth, or a share of that. Nothing where it has no value. */

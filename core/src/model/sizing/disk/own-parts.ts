@@ -1,7 +1,7 @@
 /** What an instance puts on its disk, other than copies of Regions. */
 
 import { cached } from '../../../base/collections/maps';
-import type { Template } from '../../../base/messages/message';
+import { tr, verbatim } from '../../../base/messages/message';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { exactly } from '../../../base/units/quantity';
@@ -81,13 +81,13 @@ function monitorParts(sheet: Sheet, { node }: Instance): DiskPart[] {
   return formulaPart('metrics', sheet.with([['metrics_retention', retention]]), 'prometheus_samples');
 }
 
-const tiupDefault: Template = { en: 'TiUP’s default', 'zh-cn': 'TiUP 默认值' };
+const tiupDefault = tr('TiUP’s default');
 
 /** The part that a setting gives in bytes. */
 function settingPart(name: DiskPartName, sheet: Sheet, key: string, bytes: number): DiskPart {
   const setting: Factor = {
     name: key.replaceAll('.', '_'),
-    title: { en: key, 'zh-cn': key },
+    title: verbatim(key),
     value: bytes,
     unit: 'B',
     source: sources.topology,

@@ -3,7 +3,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
-import type { Template } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import { asMap, entries } from '../../../base/text/tree/walk';
 import type { Override } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
@@ -32,11 +32,11 @@ export function hasOwnSettings({ config }: Instance): boolean {
 }
 
 function set(name: string, expression: string, key: string): Override {
-  return { name, expression, source: { en: `topology: ${key}`, 'zh-cn': `拓扑：${key}` } };
+  return { name, expression, source: tr('topology: {key}', { key }) };
 }
 
 function byVersion(name: string, expression: string, version: string): Override {
-  const source: Template = { en: `default of ${version}`, 'zh-cn': `${version} 的默认值` };
+  const source = tr('default of {version}', { version });
   return { name, expression, source };
 }
 

@@ -1,5 +1,6 @@
 /** What the operating system and its page cache need of a machine or a Pod. */
 
+import { tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import { derived } from '../../../engines/formula/formula';
 import type { Sheet } from '../../../engines/formula/sheet';
@@ -17,7 +18,7 @@ export interface SystemNeeds {
 const outside = {
   name: 'operating_system',
   expression: '0 B',
-  source: { en: 'outside the limit of the Pod or process', 'zh-cn': '不计入 Pod 或进程的限额' },
+  source: tr('outside the limit of the Pod or process'),
 };
 
 /** The memory of an idle process that the page cache is measured against: that of stores and of Prometheus. */

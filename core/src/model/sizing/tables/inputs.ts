@@ -1,7 +1,7 @@
 /** What the formulas take from the plan's tables. */
 
 import { sum } from '../../../base/collections/sum';
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Table } from '../../../input/formats/plan/plan';
@@ -13,15 +13,11 @@ import { hotTables } from './hot-table';
 import type { SizedTable } from './regions';
 
 const messages = {
-  hotRowId: {
-    en: 'Inserts into {table} all go to its last Region, since its hidden row IDs rise. SHARD_ROW_ID_BITS spreads them.',
-    'zh-cn': '{table} 的隐式 _tidb_rowid 递增，插入全部落在最后一个 Region。可用 SHARD_ROW_ID_BITS 打散。',
-  },
-  unsized: {
-    en: 'Tables without rows and row, such as {table}, share the data that the other tables leave.',
-    'zh-cn': '未给出 rows 和 row 的表（如 {table}）分摊其他表之外的数据量。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  hotRowId: tr(
+    'Inserts into {table} all go to its last Region, since its hidden row IDs rise. SHARD_ROW_ID_BITS spreads them.',
+  ),
+  unsized: tr('Tables without rows and row, such as {table}, share the data that the other tables leave.'),
+};
 
 export function tableInputs(tables: readonly SizedTable[], regionBytes: number): Inputs {
   const parts = tables.flatMap(({ rows, indexes }) => [rows, indexes]);

@@ -1,37 +1,30 @@
 /** The lines of `design` about money: what is paid besides the machines, and when to buy them. */
 
-import { type Format, formatIn, type Language, type Template } from '../../../base/messages/message';
-import { joinList } from '../../../base/messages/punctuation';
+import { type Format, formatIn, type Language, type Template, tr } from '../../../base/messages/message';
+import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printNumber, printShare } from '../../../base/units/print';
 import type { BillLine, Design, Purchase } from '../../../model/results/design-result';
 import { componentNames } from '../../../model/sizing/components';
 
 const services = {
-  traffic: { en: 'Traffic', 'zh-cn': '流量' },
-  s3: { en: 'S3', 'zh-cn': 'S3' },
-  backups: { en: 'Backups', 'zh-cn': '备份' },
+  traffic: tr('Traffic'),
+  s3: tr('S3'),
+  backups: tr('Backups'),
 } satisfies Partial<Record<BillLine['what'], Template>>;
 
 const messages = {
-  range: { en: 'likely {low} to {high}', 'zh-cn': '可能在 {low} 至 {high} 之间' },
-  nodes: { en: '{count} {name}', 'zh-cn': '{count} 个 {name}' },
-  now: { en: 'Buy {nodes} now.', 'zh-cn': '现在采购 {nodes}。' },
-  nothingNow: { en: 'Buy nothing now.', 'zh-cn': '现在无需采购。' },
-  step: { en: '{nodes} by month {month}', 'zh-cn': '第 {month} 个月前 {nodes}' },
-  later: { en: '{now} Add {steps}.', 'zh-cn': '{now}之后扩容：{steps}。' },
-  cache: {
-    en: 'The Compute Nodes can cache {share} of TiFlash’s data. Queries read the rest from S3, which is slower.',
-    'zh-cn': 'Compute Node 可缓存 TiFlash 数据的 {share}，其余数据需从 S3 读取，速度较慢。',
-  },
-  hotCache: {
-    en: 'The Compute Nodes can cache {share} of TiFlash’s data, and {hot} of the hot data.',
-    'zh-cn': 'Compute Node 可缓存 TiFlash 数据的 {share}、热数据的 {hot}。',
-  },
-  allCached: {
-    en: 'The Compute Nodes can cache all of TiFlash’s data.',
-    'zh-cn': 'Compute Node 可缓存 TiFlash 的全部数据。',
-  },
-} satisfies Record<string, Template>;
+  range: tr('likely {low} to {high}'),
+  nodes: tr('{count} {name}'),
+  now: tr('Buy {nodes} now.'),
+  nothingNow: tr('Buy nothing now.'),
+  step: tr('{nodes} by month {month}'),
+  later: tr('{now} Add {steps}.'),
+  cache: tr(
+    'The Compute Nodes can cache {share} of TiFlash’s data. Queries read the rest from S3, which is slower.',
+  ),
+  hotCache: tr('The Compute Nodes can cache {share} of TiFlash’s data, and {hot} of the hot data.'),
+  allCached: tr('The Compute Nodes can cache all of TiFlash’s data.'),
+};
 
 /** A line of the bill that is no machine, in words. `range` is empty where the cost is certain. */
 export interface ServiceCost {
@@ -73,7 +66,7 @@ function purchaseNotes({ purchases: [first, ...later] }: Design, language: Langu
   return [
     format(messages.later, {
       now: format(now, { nodes }),
-      steps: steps.join(language === 'en' ? '; ' : '；'),
+      steps: steps.join(punctuation(language).semicolon),
     }),
   ];
 }

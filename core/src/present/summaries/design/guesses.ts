@@ -1,14 +1,14 @@
 /** The guesses of a design: the largest on the first screen, and the rest in a section. */
 
-import type { Format, Template } from '../../../base/messages/message';
+import { type Format, tr } from '../../../base/messages/message';
 import type { DesignResult } from '../../../model/results/design-result';
 import type { Section } from '../../summary';
 
 const messages = {
-  guess: { en: 'Guess: {sentence}', 'zh-cn': '关键假设：{sentence}' },
-  title: { en: 'Smaller guesses', 'zh-cn': '影响较小的假设' },
-  contents: { en: 'smaller guesses', 'zh-cn': '影响较小的假设' },
-} satisfies Record<string, Template>;
+  guess: tr('Guess: {sentence}'),
+  title: tr('Smaller guesses'),
+  contents: tr('smaller guesses'),
+};
 
 const shownFirst = 3;
 

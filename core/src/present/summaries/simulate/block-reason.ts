@@ -1,39 +1,27 @@
 /** Whether the repair of a simulation is blocked, and why. */
 
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { SimulateResult } from '../../../model/results/results';
 
-const noStore: Template = {
-  en: 'no store is left for the missing copies',
-  'zh-cn': '没有可放置缺失副本的 store',
-};
-const noMatch: Template = {
-  en: 'no other store matches the placement rules',
-  'zh-cn': '没有其他满足放置规则的 store',
-};
-const noPd: Template = { en: 'PD has no majority', 'zh-cn': 'PD 失去多数派' };
-const noQuorum: Template = {
-  en: 'PD cannot repair a Region without a quorum',
-  'zh-cn': 'PD 无法修复失去多数派的 Region',
-};
+const noStore = tr('no store is left for the missing copies');
+const noMatch = tr('no other store matches the placement rules');
+const noPd = tr('PD has no majority');
+const noQuorum = tr('PD cannot repair a Region without a quorum');
 
 /** By `repair.blockedBy[].reason`. */
 const reasons: Readonly<Record<string, Template>> = {
-  'isolation-level': {
-    en: 'isolation-level allows no other place for the copies',
-    'zh-cn': 'isolation-level 不允许将副本放到其他位置',
-  },
+  'isolation-level': tr('isolation-level allows no other place for the copies'),
   'too-few-stores': noStore,
-  'low-space': { en: 'the disks that are left are too full', 'zh-cn': '剩余磁盘空间不足' },
+  'low-space': tr('the disks that are left are too full'),
   'label-constraint': noMatch,
   'rule-fit': noMatch,
-  halted: { en: 'scheduling is halted', 'zh-cn': '调度已暂停' },
-  'replica-limit-zero': { en: 'replica-schedule-limit is 0', 'zh-cn': 'replica-schedule-limit 为 0' },
-  'add-limit': { en: 'the store limit allows no new peer', 'zh-cn': 'store limit 不允许添加 peer' },
+  halted: tr('scheduling is halted'),
+  'replica-limit-zero': tr('replica-schedule-limit is 0'),
+  'add-limit': tr('the store limit allows no new peer'),
   'no-pd': noPd,
 };
 
-const other: Template = { en: 'PD finds no store for the copies', 'zh-cn': 'PD 找不到可放置副本的 store' };
+const other = tr('PD finds no store for the copies');
 
 /** Why PD cannot make a missing copy, in a few words. */
 function blockReason(reason: string): Template {

@@ -1,27 +1,27 @@
 /** What a simulated failure leaves of TiFlash. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { formatIn, type Language, type Template } from '../../../base/messages/message';
+import { formatIn, type Language, type Template, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { idsIn } from '../../../model/results/absences';
 import type { SimulatedStore, SimulateResult } from '../../../model/results/results';
 import type { Value } from '../../summary';
 
 const messages = {
-  fails: { en: 'queries fail', 'zh-cn': '查询失败' },
-  unknown: { en: 'unknown', 'zh-cn': '未知' },
-  unplaced: { en: 'the location of its nodes is unknown', 'zh-cn': '节点位置未知' },
-  whole: { en: 'not affected', 'zh-cn': '不受影响' },
-  half: { en: 'half left', 'zh-cn': '剩余一半' },
-  some: { en: '{left} of {count} left', 'zh-cn': '{count} 个剩 {left} 个' },
-  ofKind: { en: '{left} of {count} {nodes} left', 'zh-cn': '{count} 个 {nodes} 剩 {left} 个' },
-} satisfies Record<string, Template>;
+  fails: tr('queries fail'),
+  unknown: tr('unknown'),
+  unplaced: tr('the location of its nodes is unknown'),
+  whole: tr('not affected'),
+  half: tr('half left'),
+  some: tr('{left} of {count} left'),
+  ofKind: tr('{left} of {count} {nodes} left'),
+};
 
 /** How several nodes of a kind are called. */
 export const tiflashNodes: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv'>, Template>> = {
-  tiflash: { en: 'TiFlash', 'zh-cn': 'TiFlash' },
-  'tiflash-write': { en: 'Write Nodes', 'zh-cn': 'Write Node' },
-  'tiflash-compute': { en: 'Compute Nodes', 'zh-cn': 'Compute Node' },
+  tiflash: tr('TiFlash'),
+  'tiflash-write': tr('Write Nodes'),
+  'tiflash-compute': tr('Compute Nodes'),
 };
 
 /** At the time when most of its nodes are down. Nothing for a cluster without TiFlash. */
@@ -47,7 +47,7 @@ export function tiflashValue(
     left: all.filter((node) => left.includes(node)).length,
     count: all.length,
   }));
-  const note = kinds.map((kind) => format(messages.ofKind, kind)).join(punctuation[language].semicolon);
+  const note = kinds.map((kind) => format(messages.ofKind, kind)).join(punctuation(language).semicolon);
   if (outcome.conditions.some(({ what, status }) => what === 'tiflash' && status === 'warning'))
     return { text: format(messages.fails), status: 'failed', note };
   if (nodes.some(({ address }) => perhapsFailed.includes(address)))

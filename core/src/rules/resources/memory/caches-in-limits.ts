@@ -1,3 +1,4 @@
+import { tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { RuleContext } from '../../context';
@@ -28,7 +29,7 @@ export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
         wanted: printBytes(Math.round(ofBytes * usual), 'binary'),
         usual: Math.round(usual * 100),
       },
-      related: [related(limit.at, { en: 'The memory limit.', 'zh-cn': '内存限制。' })],
+      related: [related(limit.at, tr('The memory limit.'))],
       fixes: shareOut(cluster, context, shortages),
     };
     yield { share, violation };

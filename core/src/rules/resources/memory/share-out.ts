@@ -4,6 +4,7 @@ import { usualHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { atLeast } from '../../../base/facts/versions';
 import type { Edit, Fix } from '../../../base/findings/finding';
+import { tr } from '../../../base/messages/message';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { judgedBy } from '../../../input/config/maps';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
@@ -19,8 +20,8 @@ import type { MemoryShortage } from './shortages';
 import { type NewSize, processLimit, writeSizes } from './write-sizes';
 
 const titles = {
-  shared: { en: 'Share the memory out among the processes', 'zh-cn': '在各进程之间分配内存' },
-  alone: { en: 'Fit the settings to the memory', 'zh-cn': '按内存大小调整配置' },
+  shared: tr('Share the memory out among the processes'),
+  alone: tr('Fit the settings to the memory'),
 };
 
 /** What the processes of a machine get together. The first is the default of one alone; small machines need another. */

@@ -1,11 +1,11 @@
-import { type Message, message } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { MemoryShortage } from './shortages';
 
 const messages = {
-  machines: { en: '{count} machines', 'zh-cn': '{count} 台机器' },
-  pods: { en: '{count} Pods', 'zh-cn': '{count} 个 Pod' },
-  worst: { en: '{scope} (the worst of {count})', 'zh-cn': '{scope}（{count} 处中最严重的一处）' },
-  tenants: { en: '{where}, counting other clusters', 'zh-cn': '{where}（含其他集群）' },
+  machines: tr('{count} machines'),
+  pods: tr('{count} Pods'),
+  worst: tr('{scope} (the worst of {count})'),
+  tenants: tr('{where}, counting other clusters'),
 };
 
 /** The machines or Pods for which the figures of the first shortage hold: `10.0.1.3`, `9 machines`. */

@@ -1,30 +1,18 @@
 /** The events of a scenario that change data, read against the plan's tables. */
 
 import { nearestWords } from '../../../base/collections/nearest-words';
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import type { DoEvent } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
 import type { DataChange } from './script';
 
 const messages = {
-  noTables: {
-    en: 'The plan has no tables. Describe {table} under `workload.tables`.',
-    'zh-cn': '规划文件中没有表。请在 `workload.tables` 中描述 {table}。',
-  },
-  unknown: {
-    en: 'The plan has no table {table}. Use one of {names}, or add it to `workload.tables`.',
-    'zh-cn': '规划文件中没有表 {table}。请使用 {names} 之一，或将其加入 `workload.tables`。',
-  },
-  noWrites: {
-    en: 'The plan has no writes. Give it `workload.growth`, `workload.qps` or `observed.ingest`.',
-    'zh-cn': '规划文件中没有写入。请填写 `workload.growth`、`workload.qps` 或 `observed.ingest`。',
-  },
-  dropped: {
-    en: '{table} has been dropped by this time. Move the event before the drop.',
-    'zh-cn': '此时 {table} 已被删除。请将该事件移到删表之前。',
-  },
-} satisfies Record<string, Template>;
+  noTables: tr('The plan has no tables. Describe {table} under `workload.tables`.'),
+  unknown: tr('The plan has no table {table}. Use one of {names}, or add it to `workload.tables`.'),
+  noWrites: tr('The plan has no writes. Give it `workload.growth`, `workload.qps` or `observed.ingest`.'),
+  dropped: tr('{table} has been dropped by this time. Move the event before the drop.'),
+};
 
 /** The change, the key that the event lacks, or what is wrong with its table. */
 export type ReadChange =

@@ -1,6 +1,6 @@
 /** One failure as a step, and as the script that `simulate --fail` plays. */
 
-import { message, type Template } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { type FailureMode, usualSlowness } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
@@ -35,15 +35,11 @@ const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
 };
 
 const messages = {
-  bothSides: {
-    en: '{node} is on both sides of the partition. Name sides that do not overlap.',
-    'zh-cn': '{node} 同时位于网络分区的两侧。请指定互不重叠的两侧。',
-  },
-  noDisk: {
-    en: '{subject} has no TiKV or TiFlash, and only their disks are simulated. Use hang or crash instead.',
-    'zh-cn': '{subject} 中没有 TiKV 或 TiFlash，而磁盘故障只对二者建模。请改用 hang 或 crash。',
-  },
-} satisfies Record<string, Template>;
+  bothSides: tr('{node} is on both sides of the partition. Name sides that do not overlap.'),
+  noDisk: tr(
+    '{subject} has no TiKV or TiFlash, and only their disks are simulated. Use hang or crash instead.',
+  ),
+};
 
 /** One failure to be played. Times in ms from the failure. */
 export interface OneFailure {

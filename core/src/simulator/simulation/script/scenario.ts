@@ -1,7 +1,7 @@
 /** A scenario read against its cluster: the script, and what cannot be played. `check` and `simulate` both come here. */
 
 import type { Finding } from '../../../base/findings/finding';
-import { type Message, message, type Template } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import type { Sourced } from '../../../input/cluster/source';
 import { scriptCodes } from '../../../input/formats/scenario/codes';
@@ -28,29 +28,14 @@ import {
 } from './script';
 
 const messages = {
-  notDown: {
-    en: '{subject} is not down at this time, so `heal` has no effect. Check the name and the time.',
-    'zh-cn': '{subject} 此时并未故障，无法恢复。请检查名称与时间。',
-  },
-  down: {
-    en: '{subject} is still down at this time. Bring it back with `heal` first.',
-    'zh-cn': '{subject} 此时仍处于故障中。请先将其恢复。',
-  },
-  late: {
-    en: 'This comes after `until`, so it is not simulated. Raise `until`.',
-    'zh-cn': '该时间晚于 `until`，不会被模拟。请调大 `until`。',
-  },
-  tooFar: {
-    en: 'Without writes, at most {days} days are simulated. Lower `until`, or add `writes: plan`.',
-    'zh-cn': '没有写入时最多模拟 {days} 天。请调小 `until`，或添加 `writes: plan`。',
-  },
-  needs: { en: '`do: {action}` needs `{key}`.', 'zh-cn': '`do: {action}` 需要 `{key}`。' },
-  noStore: {
-    en: '{subject} is no store. `do: recover` takes the TiKV and TiFlash stores that are lost.',
-    'zh-cn': '{subject} 不是 store。`do: recover` 需要已损坏的 TiKV 或 TiFlash store。',
-  },
-  nothingNew: { en: '{file} has no node that the cluster lacks.', 'zh-cn': '{file} 中没有可新增的节点。' },
-} satisfies Record<string, Template>;
+  notDown: tr('{subject} is not down at this time, so `heal` has no effect. Check the name and the time.'),
+  down: tr('{subject} is still down at this time. Bring it back with `heal` first.'),
+  late: tr('This comes after `until`, so it is not simulated. Raise `until`.'),
+  tooFar: tr('Without writes, at most {days} days are simulated. Lower `until`, or add `writes: plan`.'),
+  needs: tr('`do: {action}` needs `{key}`.'),
+  noStore: tr('{subject} is no store. `do: recover` takes the TiKV and TiFlash stores that are lost.'),
+  nothingNew: tr('{file} has no node that the cluster lacks.'),
+};
 
 /** A file that a scenario scales out by or applies. */
 export interface Target {

@@ -159,11 +159,7 @@ describe('the verdict of a change of settings', () => {
   ] as const;
   for (const [today, wanted, key] of rows)
     it(key === undefined ? 'has no doubt about a known key' : `is unknown for ${key}`, () => {
-      const { status, conditions } = changeOutcome(
-        runbookOf(today, wanted),
-        [],
-        message({ en: '', 'zh-cn': '' }),
-      );
+      const { status, conditions } = changeOutcome(runbookOf(today, wanted), [], message({ en: '' }));
       const doubt = conditions.find(({ what }) => what === 'settings');
       assert.equal(status, key === undefined ? 'ok' : 'unknown');
       assert.equal(doubt?.reason?.includes(key ?? ''), key && true);

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { render } from '#core/base/messages/message';
+import { render, translate } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
 import { absolute } from '#core/base/text/tree/place';
 import { dimensions } from '#core/base/units/dimension';
@@ -322,7 +322,7 @@ describe('the rows of the plan', () => {
     const paths = planKeys.map(({ path }) => path);
     assert.deepEqual(paths, [...new Set(paths)]);
     for (const { path, description, type, example } of planKeys) {
-      assert.ok(description.en !== '' && description['zh-cn'] !== '', path);
+      assert.ok(description.en !== '' && translate(description, 'zh-cn') !== '', path);
       if (type.kind === 'quantity')
         assert.ok(example !== undefined && dimensions[type.dimension] !== undefined, path);
       if (type.kind === 'text' && type.pattern !== undefined) assert.match(example ?? '', type.pattern, path);

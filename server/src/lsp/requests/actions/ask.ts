@@ -1,11 +1,12 @@
+import { tr, translate } from '#core/base';
 import type { AskAction, ReportActionAnswer } from '../../../protocol/report-action';
 import { planFileOf } from '../new-plan';
 import { nextPlanStep } from '../plan-questions';
 import { editAnswer, outdated, type Target } from './target';
 
 const words = {
-  done: { en: 'Your answers are in {files}.', 'zh-cn': '已将回答写入 {files}。' },
-  open: { en: 'Open the Plan', 'zh-cn': '打开规划文件' },
+  done: tr('Your answers are in {files}.'),
+  open: tr('Open the Plan'),
 };
 
 /** The next question for keys of the plan, or the edit that writes the answers. */
@@ -15,7 +16,7 @@ export function askAction(
   answers: Readonly<Record<string, string>>,
 ): ReportActionAnswer {
   const { session, document, reading, cluster, language } = target;
-  if (cluster === undefined) return { message: outdated[language] };
+  if (cluster === undefined) return { message: translate(outdated, language) };
   const about = { ...reading, clusters: [cluster, ...reading.clusters] };
   const file = planFileOf(session, document, about);
   const next = nextPlanStep(file, about, { answers, keys, language });

@@ -1,4 +1,4 @@
-import { render } from '#core/base';
+import { render, translate } from '#core/base';
 import { checkFixes, toFindingResult, withFindingsOf } from '#core/check';
 import type { FixAction, ReportActionAnswer } from '../../../protocol/report-action';
 import { fixDigest } from '../../../report/acts/fix-digest';
@@ -15,5 +15,5 @@ export function fixAction(target: Target, { path, code, digest }: FixAction): Re
     const checked = fix && checkFixes([{ finding, fix }], analysis);
     if (checked?.ok) return editAnswer(target, checked.result);
   }
-  return { message: outdated[target.language] };
+  return { message: translate(outdated, target.language) };
 }

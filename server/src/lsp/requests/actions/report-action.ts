@@ -1,4 +1,4 @@
-import type { Template } from '#core/base';
+import { tr, translate } from '#core/base';
 import { clusterId } from '#core/input';
 import type { ReportActionAnswer, ReportActionParams } from '../../../protocol/report-action';
 import { languageOf, type Session } from '../../session';
@@ -8,10 +8,7 @@ import { orderAction } from './order';
 import { outdated, type Target } from './target';
 import { whatIfAction } from './what-if';
 
-const unknownAction: Template = {
-  en: 'This button belongs to another version of Regionwise. Open the report again.',
-  'zh-cn': '该按钮来自其他版本的 Regionwise，请重新打开报告。',
-};
+const unknownAction = tr('This button belongs to another version of Regionwise. Open the report again.');
 
 /** `regionwise/reportAction`: the next question or the edit for a button of the report. */
 export function reportAction(
@@ -20,7 +17,7 @@ export function reportAction(
 ): ReportActionAnswer {
   const language = languageOf(session, uri);
   const document = session.documents.get(uri);
-  if (document === undefined) return { message: outdated[language] };
+  if (document === undefined) return { message: translate(outdated, language) };
   const reading = session.documents.read(document);
   // The report of a scenario shows a cluster of another file.
   const clusters = [...reading.clusters, ...reading.analysis.clusters];
@@ -36,6 +33,6 @@ export function reportAction(
     case 'what-if':
       return whatIfAction(target, action);
     default:
-      return { message: unknownAction[language] };
+      return { message: translate(unknownAction, language) };
   }
 }

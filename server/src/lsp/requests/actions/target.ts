@@ -1,5 +1,5 @@
 /** What an action of the report works on, and how its edits reach the client. */
-import { type FileChange, formatIn, joinList, type Language, render, type Template } from '#core/base';
+import { type FileChange, formatIn, joinList, type Language, render, type Template, tr } from '#core/base';
 import type { Cluster } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { OpenDocument, Reading } from '../../documents/document';
@@ -19,25 +19,20 @@ export interface Target {
   readonly language: Language;
 }
 
-export const outdated: Template = {
-  en: 'The files have changed since this page was drawn, so nothing was edited. Try again on the new page.',
-  'zh-cn': '页面生成后文件已有改动，因此未做修改。请在更新后的页面上重试。',
-};
+export const outdated = tr(
+  'The files have changed since this page was drawn, so nothing was edited. Try again on the new page.',
+);
 
 const messages = {
-  created: { en: 'Created {files}.', 'zh-cn': '已创建 {files}。' },
-  changed: { en: 'Changed {files}.', 'zh-cn': '已修改 {files}。' },
-  refused: {
-    en: '{files} could not be changed. Check that the file and its folder are writable, and try again.',
-    'zh-cn': '无法修改 {files}。请确认文件及其所在目录可写，然后重试。',
-  },
-  notUndone: {
-    en: '{files} has been edited since. Use Undo in its editor.',
-    'zh-cn': '{files} 之后又有改动，请在其编辑器中撤销。',
-  },
-  undo: { en: 'Undo', 'zh-cn': '撤销' },
-  open: { en: 'Open', 'zh-cn': '打开' },
-} satisfies Readonly<Record<string, Template>>;
+  created: tr('Created {files}.'),
+  changed: tr('Changed {files}.'),
+  refused: tr(
+    '{files} could not be changed. Check that the file and its folder are writable, and try again.',
+  ),
+  notUndone: tr('{files} has been edited since. Use Undo in its editor.'),
+  undo: tr('Undo'),
+  open: tr('Open'),
+};
 
 /** The answer for edits of the current texts. An edit of a plan that does not exist yet creates it. The last argument replaces the usual words. */
 export function editAnswer(

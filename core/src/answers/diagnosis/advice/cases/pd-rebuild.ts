@@ -1,5 +1,5 @@
 import { atLeast } from '../../../../base/facts/versions';
-import { message, type Template } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { dropNodes, emptyPods } from '../../../actions/dead-nodes';
 import {
   forceNewCluster,
@@ -13,37 +13,22 @@ import { type Advice, type Case, forAny, type Situation } from '../advice';
 import { isStore, type Trouble } from '../trouble';
 
 const messages = {
-  rebuild: {
-    en: 'Only if {members} can never start again, make {survivor} the only PD member and restart the other nodes. Table data is kept. Changes to PD’s settings and rules that had not reached {survivor} are lost.',
-    'zh-cn':
-      '仅当 {members} 确定无法再启动时，将 {survivor} 重建为 PD 的唯一成员，再重新启动其他节点。表数据不受影响，但尚未同步到 {survivor} 的 PD 配置和规则变更会丢失。',
-  },
-  canReturn: {
-    en: 'Do not do this while a majority of PD can still start. Never start an old member again. The clock of {survivor} must not be behind.',
-    'zh-cn': '只要多数成员还能启动，就不要执行。之后不要再启动任何旧成员。{survivor} 的时钟不能落后。',
-  },
-  empty: {
-    en: 'Only if PD cannot get its majority back, start an empty PD with the old cluster ID and restart the other nodes. Table data is kept. PD’s settings and placement rules are lost, so set them again. ALLOC_ID must be far above every ID in use. {how}',
-    'zh-cn':
-      '仅当 PD 确定无法恢复多数派时，用原集群 ID 启动空的 PD，再重新启动其他节点。表数据不受影响，但 PD 的配置和放置规则会丢失，需要重新设置。ALLOC_ID 须远大于所有已分配的 ID。{how}',
-  },
-  onMachines: {
-    en: 'First deploy PD at the old addresses, or move its data directories away. CLUSTER_ID is in TiKV’s log, after “connect to PD cluster”.',
-    'zh-cn': '请先在原地址上部署 PD，或移走其数据目录。CLUSTER_ID 见 TiKV 日志中的“connect to PD cluster”。',
-  },
-  inPods: {
-    en: 'The volumes of all PD Pods are deleted.',
-    'zh-cn': '所有 PD Pod 的存储卷都会被删除。',
-  },
-  hasData: {
-    en: 'Do not do this while a majority of PD can still start.',
-    'zh-cn': '只要多数成员还能启动，就不要执行。',
-  },
-  program: {
-    en: '{step} PD_RECOVER is the path of pd-recover from the TiDB Toolkit.',
-    'zh-cn': '{step}PD_RECOVER 是 TiDB 工具包中 pd-recover 的路径。',
-  },
-} satisfies Record<string, Template>;
+  rebuild: tr(
+    'Only if {members} can never start again, make {survivor} the only PD member and restart the other nodes. Table data is kept. Changes to PD’s settings and rules that had not reached {survivor} are lost.',
+  ),
+  canReturn: tr(
+    'Do not do this while a majority of PD can still start. Never start an old member again. The clock of {survivor} must not be behind.',
+  ),
+  empty: tr(
+    'Only if PD cannot get its majority back, start an empty PD with the old cluster ID and restart the other nodes. Table data is kept. PD’s settings and placement rules are lost, so set them again. ALLOC_ID must be far above every ID in use. {how}',
+  ),
+  onMachines: tr(
+    'First deploy PD at the old addresses, or move its data directories away. CLUSTER_ID is in TiKV’s log, after “connect to PD cluster”.',
+  ),
+  inPods: tr('The volumes of all PD Pods are deleted.'),
+  hasData: tr('Do not do this while a majority of PD can still start.'),
+  program: tr('{step} PD_RECOVER is the path of pd-recover from the TiDB Toolkit.'),
+};
 
 /** The member from which PD can be rebuilt. */
 export function survivorOf({ pdAddress, version }: Trouble): string | undefined {

@@ -1,4 +1,4 @@
-import { message, type Template } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { pdRead } from '../../../actions/pd-ctl';
 import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
@@ -6,24 +6,13 @@ import { forgottenStores, silentStores } from '../silent-stores';
 import { recoversOnline } from './unsafe-recovery';
 
 const messages = {
-  start: {
-    en: 'Bring back {stores} to restore the quorum.',
-    'zh-cn': '恢复 {stores}，使 Region 重获多数派。',
-  },
-  keep: {
-    en: 'Do not remove or replace a store before that.',
-    'zh-cn': '在此之前不要下线或替换任何 store。',
-  },
-  removed: {
-    en: 'Check whether an unsafe recovery is still running, and wait for it. The missing voters are on stores that PD has removed.',
-    'zh-cn':
-      '检查是否有 unsafe recovery 正在进行，若有请等待其结束。缺失的 voter 位于已被 PD 移除的 store 上。',
-  },
-  look: {
-    en: 'Check which peers of the Regions without a quorum are down. All stores are up.',
-    'zh-cn': '检查失去多数派的 Region 中哪些 peer 已 down。所有 store 均在线。',
-  },
-} satisfies Record<string, Template>;
+  start: tr('Bring back {stores} to restore the quorum.'),
+  keep: tr('Do not remove or replace a store before that.'),
+  removed: tr(
+    'Check whether an unsafe recovery is still running, and wait for it. The missing voters are on stores that PD has removed.',
+  ),
+  look: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
+};
 
 export const quorums: Case = ({ trouble, names }) => {
   if (trouble.noQuorum === 0) return [];

@@ -1,6 +1,6 @@
 /** The runbook for what is lost for good: PD first, then the rules, the Regions, and successors for the dead. */
 
-import { message, type Template } from '../../../../base/messages/message';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes, dropNodes, emptyPods } from '../../../actions/dead-nodes';
 import { saveBundles } from '../../../actions/pd-rules';
 import { setPdSetting } from '../../../actions/pd-settings';
@@ -13,67 +13,37 @@ import { droppedMembers, pdRebuild, survivorOf } from './pd-rebuild';
 import { checkTables, recoversOnline, unsafeRecovery } from './unsafe-recovery';
 
 const messages = {
-  startAll: {
-    en: 'No TiKV store is left. If the disks are intact, start the machines and the cluster, and no data is lost. Otherwise you need a backup.',
-    'zh-cn': '已没有可用的 TiKV。若磁盘完好，请启动机器和集群，数据不会丢失；否则只能从备份恢复。',
-  },
-  restore: {
-    en: 'Only if the disks are lost, describe a new cluster in new-cluster.yaml and restore a backup into it. All writes after the backup are lost. {how}',
-    'zh-cn':
-      '仅当磁盘已损坏时，在 new-cluster.yaml 中描述新集群，并将备份恢复到其中。备份之后的写入将全部丢失。{how}',
-  },
-  byBr: {
-    en: 'With a log backup, use `br restore point` to lose only the last minutes.',
-    'zh-cn': '若有日志备份，请改用 `br restore point`，只会丢失最后几分钟的数据。',
-  },
-  byObject: {
-    en: 'Write the Restore object into restore.yaml. With a log backup, `restoreMode: pitr` loses only the last minutes.',
-    'zh-cn':
-      '请将 Restore 对象写入 restore.yaml。若有日志备份，使用 `restoreMode: pitr` 只会丢失最后几分钟的数据。',
-  },
-  keepDisks: {
-    en: 'Do not wipe or reuse the old disks before the restored data is checked.',
-    'zh-cn': '在核对恢复的数据之前，不要清空或复用旧磁盘。',
-  },
-  noProcedure: {
-    en: 'If the lost nodes can never start again, ask PingCAP or restore a backup into a new cluster. Regionwise knows no recovery for this version on Kubernetes.',
-    'zh-cn':
-      '若这些节点确定无法再启动，请咨询 PingCAP，或将备份恢复到新集群。Regionwise 没有适用于 Kubernetes 上此版本的恢复步骤。',
-  },
-  drState: {
-    en: 'First copy the file DR_STATE from the data directory of a surviving PD. It tells whether the sites were in sync.',
-    'zh-cn': '请先从存活 PD 的数据目录中复制 DR_STATE 文件。它记录了两个站点是否处于同步状态。',
-  },
-  site: {
-    en: 'Only if {stores} can never start again, move all voters to the surviving stores and let them commit on their own.',
-    'zh-cn': '仅当 {stores} 确定无法再启动时，让剩余的 store 承载全部 voter，并独立提交写入。',
-  },
-  siteLeft: {
-    en: 'Move all voters to the surviving stores, so that PD can rebuild the missing copies.',
-    'zh-cn': '让剩余的 store 承载全部 voter，以便 PD 补齐缺失的副本。',
-  },
-  policies: {
-    en: 'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
-    'zh-cn':
-      '请先保存原有的放置规则。引用了故障站点的放置策略，需在 TiDB 恢复后用 ALTER PLACEMENT POLICY 修改。',
-  },
-  successors: {
-    en: 'After that recovery, replace {nodes}. Write the new machines into replacements.yaml first.',
-    'zh-cn': '完成上述恢复后，替换 {nodes}。请先将新机器写入 replacements.yaml。',
-  },
-  newPods: {
-    en: 'After that recovery, let Kubernetes recreate {nodes} with empty volumes.',
-    'zh-cn': '完成上述恢复后，让 Kubernetes 用空的存储卷重建 {nodes}。',
-  },
-  morePd: {
-    en: 'After that recovery, raise the replicas of PD to the old number.',
-    'zh-cn': '完成上述恢复后，将 PD 的 replicas 调回原值。',
-  },
-  isBack: {
-    en: 'Leave out nodes that can still start, or their data is deleted.',
-    'zh-cn': '请排除仍能启动的节点，否则其数据会被删除。',
-  },
-} satisfies Record<string, Template>;
+  startAll: tr(
+    'No TiKV store is left. If the disks are intact, start the machines and the cluster, and no data is lost. Otherwise you need a backup.',
+  ),
+  restore: tr(
+    'Only if the disks are lost, describe a new cluster in new-cluster.yaml and restore a backup into it. All writes after the backup are lost. {how}',
+  ),
+  byBr: tr('With a log backup, use `br restore point` to lose only the last minutes.'),
+  byObject: tr(
+    'Write the Restore object into restore.yaml. With a log backup, `restoreMode: pitr` loses only the last minutes.',
+  ),
+  keepDisks: tr('Do not wipe or reuse the old disks before the restored data is checked.'),
+  noProcedure: tr(
+    'If the lost nodes can never start again, ask PingCAP or restore a backup into a new cluster. Regionwise knows no recovery for this version on Kubernetes.',
+  ),
+  drState: tr(
+    'First copy the file DR_STATE from the data directory of a surviving PD. It tells whether the sites were in sync.',
+  ),
+  site: tr(
+    'Only if {stores} can never start again, move all voters to the surviving stores and let them commit on their own.',
+  ),
+  siteLeft: tr('Move all voters to the surviving stores, so that PD can rebuild the missing copies.'),
+  policies: tr(
+    'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
+  ),
+  successors: tr(
+    'After that recovery, replace {nodes}. Write the new machines into replacements.yaml first.',
+  ),
+  newPods: tr('After that recovery, let Kubernetes recreate {nodes} with empty volumes.'),
+  morePd: tr('After that recovery, raise the replicas of PD to the old number.'),
+  isBack: tr('Leave out nodes that can still start, or their data is deleted.'),
+};
 
 /** No TiKV answers, so there is nothing to recover from. */
 export function isAllLost(trouble: Trouble): boolean {

@@ -1,4 +1,4 @@
-import { message, type Template } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { cancelRemoval } from '../../../actions/pd-ctl';
 import type { Advice, Case, Situation } from '../advice';
@@ -6,31 +6,13 @@ import { leavingStores } from '../silent-stores';
 import type { TroubledStore } from '../trouble';
 
 const messages = {
-  add: {
-    en: 'Add a store. No other store can take the copies that are left on {stores}.',
-    'zh-cn': '增加 store。目前没有其他 store 可以接收 {stores} 上的剩余副本。',
-  },
-  addTiflash: {
-    en: 'Or add a TiFlash node to take the copies that are left on {stores}.',
-    'zh-cn': '或者增加 TiFlash 节点，以接收 {stores} 上的剩余副本。',
-  },
-  force: {
-    en: 'Do not stop it or scale it in with --force. Its copies are still needed.',
-    'zh-cn': '不要停止它，也不要用 --force 缩容。其上的副本仍然有用。',
-  },
-  forceInVain: {
-    en: 'Do not scale it in with --force. PD would still wait for it.',
-    'zh-cn': '不要用 --force 缩容，PD 仍会一直等待它清空。',
-  },
-  cancel: {
-    en: 'Or keep {stores}, and cancel its removal.',
-    'zh-cn': '或者保留 {stores}，取消下线。',
-  },
-  tooLate: {
-    en: 'This does not work once the store is Tombstone.',
-    'zh-cn': 'store 变为 Tombstone 后无法取消。',
-  },
-} satisfies Record<string, Template>;
+  add: tr('Add a store. No other store can take the copies that are left on {stores}.'),
+  addTiflash: tr('Or add a TiFlash node to take the copies that are left on {stores}.'),
+  force: tr('Do not stop it or scale it in with --force. Its copies are still needed.'),
+  forceInVain: tr('Do not scale it in with --force. PD would still wait for it.'),
+  cancel: tr('Or keep {stores}, and cancel its removal.'),
+  tooLate: tr('This does not work once the store is Tombstone.'),
+};
 
 /** A store that leaves stays `Offline` until its last Region has moved. */
 export const removingStuck: Case = (situation) => {

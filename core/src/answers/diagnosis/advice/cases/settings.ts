@@ -1,40 +1,21 @@
 import { atLeast } from '../../../../base/facts/versions';
-import { type Message, message, type Template } from '../../../../base/messages/message';
+import { type Message, message, tr } from '../../../../base/messages/message';
 import type { Action } from '../../../actions/action';
 import { setStoreLimit } from '../../../actions/pd-scheduling';
 import { setPdSetting } from '../../../actions/pd-settings';
 import type { Advice, Case } from '../advice';
 
 const messages = {
-  halted: {
-    en: 'Turn off halt-scheduling, so that PD can repair.',
-    'zh-cn': '关闭 halt-scheduling，让 PD 恢复调度与修复。',
-  },
-  limit: {
-    en: 'Set {setting} back to its default. At 0, PD does none of this work.',
-    'zh-cn': '将 {setting} 恢复为默认值。为 0 时 PD 不会进行相应调度。',
-  },
-  rulesOff: {
-    en: 'Enable placement rules, so that PD places copies on TiFlash.',
-    'zh-cn': '开启 Placement Rules，PD 才会向 TiFlash 放置副本。',
-  },
-  acrossTables: {
-    en: 'Let PD merge Regions across tables, so that the empty Regions of dropped tables go away.',
-    'zh-cn': '允许 PD 跨表合并 Region，以清理已删除的表留下的空 Region。',
-  },
-  ratio: {
-    en: 'Set low-space-ratio back to its default, so that {stores} can take more copies.',
-    'zh-cn': '将 low-space-ratio 恢复为默认值，使 {stores} 能接收更多副本。',
-  },
-  keptEmpty: {
-    en: 'Skip this if the rest of the disk is needed for something else.',
-    'zh-cn': '若磁盘的其余空间另有用途，请勿更改。',
-  },
-  onPurpose: {
-    en: 'Skip this while a backup, a restore or maintenance needs this setting.',
-    'zh-cn': '若备份、恢复或维护操作正需要此设置，请勿更改。',
-  },
-} satisfies Record<string, Template>;
+  halted: tr('Turn off halt-scheduling, so that PD can repair.'),
+  limit: tr('Set {setting} back to its default. At 0, PD does none of this work.'),
+  rulesOff: tr('Enable placement rules, so that PD places copies on TiFlash.'),
+  acrossTables: tr(
+    'Let PD merge Regions across tables, so that the empty Regions of dropped tables go away.',
+  ),
+  ratio: tr('Set low-space-ratio back to its default, so that {stores} can take more copies.'),
+  keptEmpty: tr('Skip this if the rest of the disk is needed for something else.'),
+  onPurpose: tr('Skip this while a backup, a restore or maintenance needs this setting.'),
+};
 
 /** Defaults since v4.0 (`config.go` of tikv/pd); a store's limit counts peers a minute. */
 const defaults: ReadonlyMap<string, number> = new Map([

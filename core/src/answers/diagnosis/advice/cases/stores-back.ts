@@ -1,22 +1,13 @@
-import { message, type Template } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 import { failedStores } from '../silent-stores';
 
 const messages = {
-  missing: {
-    en: 'Bring back {stores}.',
-    'zh-cn': '恢复 {stores}。',
-  },
-  replaced: {
-    en: 'Bring back {stores}. Otherwise the rebuilt copies take up space on the other stores.',
-    'zh-cn': '恢复 {stores}，否则其数据会占用其他 store 的空间。',
-  },
-  others: {
-    en: 'Do not stop or remove another store before that.',
-    'zh-cn': '在此之前不要停止或下线其他 store。',
-  },
-} satisfies Record<string, Template>;
+  missing: tr('Bring back {stores}.'),
+  replaced: tr('Bring back {stores}. Otherwise the rebuilt copies take up space on the other stores.'),
+  others: tr('Do not stop or remove another store before that.'),
+};
 
 /** Where quorums are lost, `quorums` has said so already. What was scaled in by force has lost its data, and nobody waits for a store without copies. */
 export const storesBack: Case = ({ trouble, names }) => {

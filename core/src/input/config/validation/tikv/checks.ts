@@ -2,6 +2,7 @@
  * What TiKV checks between reading its file and serving, in its order. Source: tikv/tikv, `TikvConfig::validate` and the `validate` of
  * each section, in every release from v5.0.0 to v8.5.7. Bounds that hold whatever else is set stand in the catalogue instead.
  */
+import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, never, refuses } from '../check';
 import { numberOf, wordOf } from '../in-force';
 import { constant, derived, setting } from '../terms';
@@ -23,10 +24,7 @@ const aliasChecks = [
 ].map(([alias = '', key = '']) =>
   never(
     [isStated(alias), isStated(key)],
-    refuses(
-      `${alias} is another name of ${key}, and both are set`,
-      `${alias} 是 ${key} 的别名，两者不能同时设置`,
-    ),
+    refuses(tr('{alias} is another name of {key}, and both are set', { alias, key })),
   ),
 );
 
@@ -44,13 +42,12 @@ const limitsReads: Condition = {
 const storageChecks: readonly Check[] = [
   ...since(
     'v5.3.1',
-    never(
-      [isSecondApi, isOff(ttl)],
-      refuses(`storage.api-version 2 needs ${ttl}: true`, `storage.api-version 为 2 时需要 ${ttl}: true`),
-      { key: ttl, value: true },
-    ),
+    never([isSecondApi, isOff(ttl)], refuses(tr('storage.api-version 2 needs {ttl}: true', { ttl })), {
+      key: ttl,
+      value: true,
+    }),
   ),
-  never([limitsReads], refuses(`${ioMode} must be write-only`, `${ioMode} 必须为 write-only`), {
+  never([limitsReads], refuses(tr('{ioMode} must be write-only', { ioMode })), {
     key: ioMode,
     value: 'write-only',
   }),
@@ -83,11 +80,9 @@ const openFilesCheck: Check = {
     const files = 1000 + factor * numberOf(values, kvFiles) + numberOf(values, raftFiles);
     if (values.config.deployer !== 'tiup' || !(files > filesOfTiUP)) return undefined;
     return {
-      template: {
-        en: 'With max-open-files TiKV asks for {files} open files, and TiUP’s systemd unit allows {allowed}. TiKV exits unless it may raise that limit.',
-        'zh-cn':
-          '按 max-open-files，TiKV 需要 {files} 个文件描述符，而 TiUP 的 systemd 服务只允许 {allowed} 个。无权调高该限制时 TiKV 会退出。',
-      },
+      template: tr(
+        'With max-open-files TiKV asks for {files} open files, and TiUP’s systemd unit allows {allowed}. TiKV exits unless it may raise that limit.',
+      ),
       args: { files, allowed: filesOfTiUP },
       severity: 'warning',
     };

@@ -1,6 +1,6 @@
 /** What many of TiKV's checks depend on. */
 import { atLeast } from '../../../../base/facts/versions';
-import { message } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { configKey } from '../../../schemas/config/catalogue';
 import { boundsText, isWithin } from '../../bounds';
 import { isPartitionedEngine } from '../../storage-engine';
@@ -48,10 +48,7 @@ export function since(releases: string | readonly string[], ...checks: readonly 
 
 /** Two settings that are refused together. */
 export function clash(one: Condition, other: Condition, first: string, second: string): Check {
-  return never(
-    [one, other],
-    refuses(`${first} does not work with ${second}`, `${first} 不能与 ${second} 同时使用`),
-  );
+  return never([one, other], refuses(tr('{first} does not work with {second}', { first, second })));
 }
 
 /** A comparison of one value with a bound, which `config/out-of-range` reports. */
@@ -61,10 +58,7 @@ export function bound(...comparison: Parameters<typeof must>): Check {
 
 /** A check that only the start makes. */
 export function atStart(check: Check): Check {
-  return explained(check, {
-    en: '`--config-check` does not notice it.',
-    'zh-cn': '`--config-check` 检查不出此问题。',
-  });
+  return explained(check, tr('`--config-check` does not notice it.'));
 }
 
 export const tenPerCore = derived('10 × {a}', 'number', [cores], (count) => Math.floor(10 * count));
@@ -78,10 +72,7 @@ export function inBounds(path: string): Check {
       const [key, amount] = [configKey('tikv', path), numberOf(values, path)];
       if (key === undefined || Number.isNaN(amount) || isWithin(amount, key, values.config)) return undefined;
       return {
-        template: {
-          en: '{key} must be {bounds}: {program} refuses to start.',
-          'zh-cn': '{key} 必须为 {bounds}：否则 {program} 拒绝启动。',
-        },
+        template: tr('{key} must be {bounds}: {program} refuses to start.'),
         args: { key: path, bounds: message(boundsText(key)) },
         keys: [path],
         changes: [key.min, key.max].flatMap((value) =>

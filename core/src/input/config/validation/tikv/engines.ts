@@ -1,4 +1,5 @@
 /** The storage engines and their folders. Sources: tikv/tikv, src/config/mod.rs; tikv/raft-engine, src/config.rs, sanitize. */
+import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, never, refuses, when } from '../check';
 import { numberOf, statedKeys, wordOf } from '../in-force';
 import { constant, cores, derived, setting } from '../terms';
@@ -25,7 +26,7 @@ function apart(first: string, second: string, ...more: readonly Condition[]): Ch
   };
   return never(
     [isSame, ...more],
-    refuses(`${first} and ${second} must be different folders`, `${first} 和 ${second} 必须是不同的目录`),
+    refuses(tr('{first} and {second} must be different folders', { first, second })),
   );
 }
 
@@ -61,15 +62,11 @@ function familyChecks(family: string): Check[] {
     holds: (values) => !values.set.has(format) || numberOf(values, format) < 5,
   };
   return [
-    never(
-      [isStated(ribbon), isOld],
-      refuses(`${ribbon} needs ${format} 5`, `${ribbon} 要求 ${format} 为 5`),
-      { key: format, value: 5 },
-    ),
-    ...since(
-      'v6.1.1',
-      never([isOn(rewrite)], refuses(`${rewrite} is no longer supported`, `${rewrite} 已不再支持`)),
-    ),
+    never([isStated(ribbon), isOld], refuses(tr('{ribbon} needs {format} 5', { ribbon, format })), {
+      key: format,
+      value: 5,
+    }),
+    ...since('v6.1.1', never([isOn(rewrite)], refuses(tr('{rewrite} is no longer supported', { rewrite })))),
   ];
 }
 
@@ -90,7 +87,7 @@ const subKey = 'rocksdb.max-sub-compactions';
 const jobsOf = (count: number) => Math.max(2, Math.min(9, Math.floor(count) - 1));
 const jobs = setting(jobsKey, { fallback: derived('max(2, min(9, {a} − 1))', 'number', [cores], jobsOf) });
 const subCompactions = setting(subKey, {
-  fallback: derived({ en: 'for {a}', 'zh-cn': '{a}时的取值' }, 'number', [cores], (count) => {
+  fallback: derived(tr('for {a}'), 'number', [cores], (count) => {
     const all = jobsOf(count);
     return Math.max(1, Math.min(3, all - Math.ceil(all / 4) - 1));
   }),
@@ -114,15 +111,14 @@ export const engineChecks: readonly Check[] = [
   ...['defaultcf', 'lockcf', 'writecf', 'raftcf'].flatMap((name) => familyChecks(`rocksdb.${name}`)),
   never(
     [isStated('rocksdb.raftcf.write-buffer-limit')],
-    refuses('rocksdb.raftcf takes no write-buffer-limit', 'rocksdb.raftcf 不支持 write-buffer-limit'),
+    refuses(tr('rocksdb.raftcf takes no write-buffer-limit')),
   ),
   ...since(
     'v7.6.0',
     never(
       [writesBlobs],
       refuses(
-        `${runMode} must be read-only, and is normal by default once its table has a key`,
-        `${runMode} 必须为 read-only，而该配置段中只要有配置项，其默认值就是 normal`,
+        tr('{runMode} must be read-only, and is normal by default once its table has a key', { runMode }),
       ),
       { key: runMode, value: 'read-only' },
     ),
@@ -152,15 +148,9 @@ export const engineChecks: readonly Check[] = [
     'v7.0.0',
     never(
       [isFirstFormat, isOn(recycle)],
-      refuses(
-        `raft-engine.format-version 1 needs ${recycle} to be false`,
-        `raft-engine.format-version 为 1 时，${recycle} 必须为 false`,
-      ),
+      refuses(tr('raft-engine.format-version 1 needs {recycle} to be false', { recycle })),
       { key: recycle, value: false },
     ),
-    never(
-      [isOn(prefill), isOff(recycle)],
-      refuses(`${prefill} needs ${recycle}`, `${prefill} 要求开启 ${recycle}`),
-    ),
+    never([isOn(prefill), isOff(recycle)], refuses(tr('{prefill} needs {recycle}', { prefill, recycle }))),
   ),
 ];

@@ -1,4 +1,5 @@
 /** The in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate. */
+import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, never, refuses, when } from '../check';
 import { numberOf } from '../in-force';
 import { derived, setting } from '../terms';
@@ -46,9 +47,6 @@ export const inMemoryChecks: readonly Check[] = since(
     must('in-memory-engine.stop-load-threshold', '<=', evict),
     inBounds('in-memory-engine.gc-run-interval'),
     inBounds('in-memory-engine.load-evict-interval'),
-    never(
-      [crossChecks, isOff(filter)],
-      refuses(`${crossCheck} needs ${filter}`, `${crossCheck} 要求开启 ${filter}`),
-    ),
+    never([crossChecks, isOff(filter)], refuses(tr('{crossCheck} needs {filter}', { crossCheck, filter }))),
   ),
 );

@@ -1,7 +1,7 @@
 /** The block cache, the write buffers and `memory-usage-limit`. Source: tikv/tikv, src/config/mod.rs, TikvConfig::validate. */
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
-import { type Message, message, type Template } from '../../../../base/messages/message';
+import { type Message, message, tr } from '../../../../base/messages/message';
 import { type Check, must, type Refusal, when } from '../check';
 import { type InForce, numberOf } from '../in-force';
 import { printAmount, type Term } from '../terms';
@@ -21,41 +21,22 @@ const refusedSince = 'v7.3.0';
 const shares = { cache: 0.45, partitionedCache: 0.3, buffers: 0.2, limit: 0.75 };
 
 const messages = {
-  aboveMemory: {
-    en: 'memory-usage-limit ({limit}) is above the {memory} that TiKV sees: TiKV refuses to start. Lower the limit, or remove it.',
-    'zh-cn':
-      'memory-usage-limit（{limit}）大于 TiKV 可见的内存 {memory}：TiKV 拒绝启动。请调低或删除该限制。',
-  },
-  refused: {
-    en: 'memory-usage-limit ({limit}) is below {parts}: TiKV refuses to start. {advice}',
-    'zh-cn': 'memory-usage-limit（{limit}）小于{parts}：TiKV 拒绝启动。{advice}',
-  },
-  exceeded: {
-    en: 'memory-usage-limit ({limit}) is below {parts}, so TiKV will exceed it. From v7.3 on, TiKV refuses to start. {advice}',
-    'zh-cn':
-      'memory-usage-limit（{limit}）小于{parts}，TiKV 的内存会超出该限制；自 v7.3 起 TiKV 将拒绝启动。{advice}',
-  },
-  usualLimit: { en: '{limit} by default', 'zh-cn': '默认值 {limit}' },
-  defaultCache: {
-    en: 'the default block cache of {cache} ({share} % of {memory})',
-    'zh-cn': '默认的 block cache {cache}（{memory} 的 {share}%）',
-  },
-  cache: { en: 'the block cache of {cache}', 'zh-cn': '已配置的 block cache {cache}' },
-  families: {
-    en: 'the block cache of {cache} (the sum of all block-cache-size)',
-    'zh-cn': '各列族 block-cache-size 合计的 block cache {cache}',
-  },
-  withBuffers: {
-    en: '{cache} plus {buffers} of write buffers',
-    'zh-cn': '{cache} 与 write buffer {buffers} 之和',
-  },
-  setCache: {
-    en: 'Set storage.block-cache.capacity to {wanted}, or raise the limit.',
-    'zh-cn': '请将 storage.block-cache.capacity 设为 {wanted}，或调高该限制。',
-  },
-  lower: { en: 'Lower those sizes, or raise the limit.', 'zh-cn': '请调低这些配置，或调高该限制。' },
-  lowerOnly: { en: 'Lower those sizes.', 'zh-cn': '请调低这些配置。' },
-} satisfies Record<string, Template>;
+  aboveMemory: tr(
+    'memory-usage-limit ({limit}) is above the {memory} that TiKV sees: TiKV refuses to start. Lower the limit, or remove it.',
+  ),
+  refused: tr('memory-usage-limit ({limit}) is below {parts}: TiKV refuses to start. {advice}'),
+  exceeded: tr(
+    'memory-usage-limit ({limit}) is below {parts}, so TiKV will exceed it. From v7.3 on, TiKV refuses to start. {advice}',
+  ),
+  usualLimit: tr('{limit} by default'),
+  defaultCache: tr('the default block cache of {cache} ({share} % of {memory})'),
+  cache: tr('the block cache of {cache}'),
+  families: tr('the block cache of {cache} (the sum of all block-cache-size)'),
+  withBuffers: tr('{cache} plus {buffers} of write buffers'),
+  setCache: tr('Set storage.block-cache.capacity to {wanted}, or raise the limit.'),
+  lower: tr('Lower those sizes, or raise the limit.'),
+  lowerOnly: tr('Lower those sizes.'),
+};
 
 const print = (bytes: number) => printAmount(bytes, 'size');
 

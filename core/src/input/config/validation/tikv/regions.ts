@@ -1,5 +1,7 @@
 /** The size of Regions. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and `compatible_adjust`. */
+
 import { defaultRegionBytes } from '../../../../base/facts/region-size';
+import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, must, when } from '../check';
 import { numberOf } from '../in-force';
 import { constant, derived, setting, type Term } from '../terms';
@@ -36,11 +38,8 @@ const maxSize = moved(
   choose(follows, halfMore(splitSize, 'size'), constant(144 * mib, 'size')),
 );
 
-const keysOfSize = derived(
-  { en: '10,000 for each MiB of {a}', 'zh-cn': '{a} 的每 MiB 对应 10,000 个 key' },
-  'number',
-  [splitSize],
-  (bytes) => Math.floor((bytes / mib) * 10_000),
+const keysOfSize = derived(tr('10,000 for each MiB of {a}'), 'number', [splitSize], (bytes) =>
+  Math.floor((bytes / mib) * 10_000),
 );
 
 const splitKeys = setting('coprocessor.region-split-keys', {

@@ -1,4 +1,5 @@
 /** TLS and encryption at rest. Source: tikv/tikv, components/security/src/lib.rs and components/encryption. */
+import { tr } from '../../../../base/messages/message';
 import { type Check, type Condition, never, refuses } from '../check';
 import { type InForce, statedKeys, wordOf } from '../in-force';
 
@@ -15,7 +16,7 @@ export const masterKeyChecks: readonly Check[] = ['master-key', 'previous-master
       : statedKeys(values, [table]).length > 0;
   return never(
     [{ keys: [type, table], holds }],
-    refuses(`${type} must be set to file, kms or plaintext`, `${type} 必须设为 file、kms 或 plaintext`),
+    refuses(tr('{type} must be set to file, kms or plaintext', { type })),
     { key: type, value: 'file' },
     { key: type, value: 'kms' },
   );
@@ -25,10 +26,7 @@ const isEmpty = (values: InForce, key: string) => !values.set.has(key) || wordOf
 
 export const tlsCheck = never(
   [{ keys: tlsKeys, holds: (values) => new Set(tlsKeys.map((key) => isEmpty(values, key))).size > 1 }],
-  refuses(
-    'security.ca-path, cert-path and key-path must be set together',
-    'security.ca-path、cert-path 和 key-path 必须同时设置',
-  ),
+  refuses(tr('security.ca-path, cert-path and key-path must be set together')),
 );
 
 const [method, type] = [`${encryption}data-encryption-method`, `${encryption}master-key.type`];
@@ -52,7 +50,7 @@ function needs(word: string, name: string): Check {
   const key = `${encryption}master-key.${name}`;
   return never(
     [isType(word), { keys: [key], holds: (values) => isEmpty(values, key) }],
-    refuses(`A master key of type ${word} needs ${key}`, `类型为 ${word} 的主密钥需要 ${key}`),
+    refuses(tr('A master key of type {word} needs {key}', { word, key })),
   );
 }
 
@@ -62,6 +60,6 @@ export const encryptionChecks: readonly Check[] = [
   needs('kms', 'key-id'),
   never(
     [encrypts, isType('plaintext')],
-    refuses(`${method} needs a master key of type file or kms`, `${method} 需要类型为 file 或 kms 的主密钥`),
+    refuses(tr('{method} needs a master key of type file or kms', { method })),
   ),
 ];

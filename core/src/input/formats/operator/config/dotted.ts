@@ -1,19 +1,15 @@
 /** Dotted keys in the TOML of a TidbCluster, which TiDB Operator v1 cannot read. */
 import type { Finding } from '../../../../base/findings/finding';
-import { message, type Template } from '../../../../base/messages/message';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { resolve } from '../../../../base/text/tree/walk';
 import { tomlOf } from './config';
 
 const messages: Record<'dotted' | 'more', Template> = {
-  dotted: {
-    en: 'TiDB Operator 1.x reads no dotted keys in TOML: with {key} it cannot read this config, nor any list that the cluster is in. Write \
-[{table}] and {name} below it.',
-    'zh-cn':
-      'TiDB Operator 1.x 的 TOML 解析器不支持带点的键：有 {key} 时整段配置无法读取，包含该集群的列表也无法读取。请改为 [{table}]，并在其下写 \
-{name}。',
-  },
-  more: { en: 'Dotted too.', 'zh-cn': '同样带点。' },
+  dotted: tr(
+    'TiDB Operator 1.x reads no dotted keys in TOML: with {key} it cannot read this config, nor any list that the cluster is in. Write [{table}] and {name} below it.',
+  ),
+  more: tr('Dotted too.'),
 };
 
 /** One finding for a text, at its first dotted key. Source: BurntSushi/toml v0.3.1, “bare keys cannot contain '.'”. */

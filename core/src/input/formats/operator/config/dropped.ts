@@ -2,7 +2,7 @@
 
 import { remembered } from '../../../../base/collections/remembered';
 import type { Finding } from '../../../../base/findings/finding';
-import { message, type Template } from '../../../../base/messages/message';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, entries, find, resolve } from '../../../../base/text/tree/walk';
 import type { ConfigComponent } from '../../../schemas/config/catalogue';
@@ -61,18 +61,12 @@ export function keptConfig(node: YamlNode | undefined, component: ConfigComponen
 }
 
 const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
-  dropped: {
-    en: 'TiDB Operator drops {key}: of a config that is a map it keeps old fields only, and no dotted keys. Write the config as text \
-(config: |) in TOML.',
-    'zh-cn':
-      'TiDB Operator 会丢弃 {key}：config 写成映射时只保留旧版字段，且不识别带点的键。请将 config 写成 TOML 文本（config: |）。',
-  },
-  otherName: {
-    en: 'TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.',
-    'zh-cn': 'TiDB Operator 会丢弃 {key}：config 写成映射时，该配置项的名称是 {field}。',
-  },
-  rename: { en: 'Rename {key} to {field}', 'zh-cn': '将 {key} 改为 {field}' },
-  more: { en: '{key} is dropped too.', 'zh-cn': '{key} 同样会被丢弃。' },
+  dropped: tr(
+    'TiDB Operator drops {key}: of a config that is a map it keeps old fields only, and no dotted keys. Write the config as text (config: |) in TOML.',
+  ),
+  otherName: tr('TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.'),
+  rename: tr('Rename {key} to {field}'),
+  more: tr('{key} is dropped too.'),
 };
 
 /** One finding for a map, at the first key that never reaches the server. */

@@ -1,6 +1,6 @@
 /** What an update of a group of TiDB Operator v2 breaks although the API server accepts it. */
 import type { Finding } from '../../../../base/findings/finding';
-import type { Template } from '../../../../base/messages/message';
+import { tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import { podSpec } from '../group';
@@ -10,23 +10,16 @@ import { risk } from '../risk';
 import { itemsOf, textOf } from '../validate/component';
 
 const messages = {
-  removed: {
-    en: 'This removes the volume “{name}”: the Pods no longer mount it, and its data cannot be reached. \
-Put it back.',
-    'zh-cn': '卷“{name}”被删除：Pod 不再挂载，其中的数据无法访问。请恢复。',
-  },
-  moved: {
-    en: 'The data of {kind} {name} moves to another folder or volume: the Pods restart one by one on an empty one, and each comes \
-back without its data. Keep the mount of type data.',
-    'zh-cn':
-      '{kind} {name} 的数据被移到另一个目录或卷：Pod 会逐个在空目录上重启，原有数据丢失。请保留 data 类型的挂载。',
-  },
-  policy: {
-    en: 'The policy applies only to new instances. Existing ones stay where they are until they are \
-deleted and created again.',
-    'zh-cn': '策略只影响新实例的位置。现有实例保持原位，直到被删除并重建。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  removed: tr(
+    'This removes the volume “{name}”: the Pods no longer mount it, and its data cannot be reached. Put it back.',
+  ),
+  moved: tr(
+    'The data of {kind} {name} moves to another folder or volume: the Pods restart one by one on an empty one, and each comes back without its data. Keep the mount of type data.',
+  ),
+  policy: tr(
+    'The policy applies only to new instances. Existing ones stay where they are until they are deleted and created again.',
+  ),
+};
 
 export function compareGroups(root: MapNode, old: MapNode): Finding[] {
   const [now, was] = [podSpec(root), podSpec(old)];

@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../../../base/findings/finding';
-import type { Template } from '../../../../base/messages/message';
+import { tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
@@ -18,39 +18,22 @@ import { type Component, componentOf, textOf, valuePlace } from '../validate/com
 import { replicasOf } from './compare';
 
 const messages = {
-  notLoaded: {
-    en: 'The configuration of {name} changes, but configUpdateStrategy is {strategy}: running Pods keep \
-the old one until you restart them. Set RollingUpdate, or restart them.',
-    'zh-cn':
-      '{name} 的配置有变化，但 configUpdateStrategy 为 {strategy}：运行中的 Pod 在重启之前仍使用旧配置。请改为 RollingUpdate，或\
-手动重启。',
-  },
-  atStart: {
-    en: '“{key}” is part of the addresses by which PD and the stores know each other: after the first \
-start a change cuts them off from each other. Keep it.',
-    'zh-cn': '“{key}”是 PD 与各 store 互相识别的地址的一部分：首次启动后修改会使它们互相失联。请保持不变。',
-  },
-  together: {
-    en: 'The volumes of {name} grow and its Pods change in number in one step. TiDB Operator does one at a time, and a Pod that is \
-made in between may get the old size. Do them one after the other.',
-    'zh-cn':
-      '{name} 的存储卷扩容与副本数变化在同一步进行。TiDB Operator 一次只做一件，其间新建的 Pod 可能仍是原来的容量。请分两步进行。',
-  },
-  tiflash: {
-    en: 'TiFlash shrinks to {count}: a table with more TiFlash replicas than that keeps the scale-in from ever ending. Lower them \
-first (ALTER TABLE … SET TIFLASH REPLICA).',
-    'zh-cn':
-      'TiFlash 缩容到 {count} 个：如果有表的 TiFlash 副本数超过该值，缩容将一直无法完成。请先用 ALTER TABLE … SET TIFLASH REPLICA \
-调低。',
-  },
-  storageClass: {
-    en: 'The storage class changes from {before} to {text}: volumes that are there keep theirs, unless TiDB Operator’s feature \
-VolumeModifying is on and knows the driver. Only new Pods get the new one.',
-    'zh-cn':
-      '存储类从 {before} 改为 {text}：除非开启了 TiDB Operator 的 VolumeModifying 且支持该驱动，现有卷保持原来的存储类，只有新 Pod 使用\
-新的存储类。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  notLoaded: tr(
+    'The configuration of {name} changes, but configUpdateStrategy is {strategy}: running Pods keep the old one until you restart them. Set RollingUpdate, or restart them.',
+  ),
+  atStart: tr(
+    '“{key}” is part of the addresses by which PD and the stores know each other: after the first start a change cuts them off from each other. Keep it.',
+  ),
+  together: tr(
+    'The volumes of {name} grow and its Pods change in number in one step. TiDB Operator does one at a time, and a Pod that is made in between may get the old size. Do them one after the other.',
+  ),
+  tiflash: tr(
+    'TiFlash shrinks to {count}: a table with more TiFlash replicas than that keeps the scale-in from ever ending. Lower them first (ALTER TABLE … SET TIFLASH REPLICA).',
+  ),
+  storageClass: tr(
+    'The storage class changes from {before} to {text}: volumes that are there keep theirs, unless TiDB Operator’s feature VolumeModifying is on and knows the driver. Only new Pods get the new one.',
+  ),
+};
 
 export function compareSettings(root: MapNode, old: MapNode): Finding[] {
   const spec = asMap(find(root, 'spec')?.value);

@@ -2,7 +2,7 @@
 
 import { atLeast, parseVersion, type Version } from '../../../../base/facts/versions';
 import type { Finding } from '../../../../base/findings/finding';
-import type { Template } from '../../../../base/messages/message';
+import { tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import type { Container } from '../../../cluster/pod-set';
@@ -16,34 +16,19 @@ import { risk } from '../risk';
 import { componentOf, textOf } from '../validate/component';
 
 const messages = {
-  downgrade: {
-    en: '{text} is older than {before}, which runs now. PD accepts no store that is older than the \
-cluster, and the data cannot go back. Stay at {before}, or restore a backup into a new cluster.',
-    'zh-cn':
-      '{text} 比运行中的 {before} 旧：PD 拒绝低于集群版本的 store 加入，数据也无法回退。请保持 {before}，或将备份恢复到新集群。',
-  },
-  unsupported: {
-    en: '{text} is older than {before}, which runs now. TiDB does not support going back, not even by a \
-patch release, and nobody tests it. Stay at {before}.',
-    'zh-cn':
-      '{text} 比运行中的 {before} 旧。TiDB 不支持降级，即使只差一个补丁版本，也没有经过测试。请保持 {before}。',
-  },
-  regionSize: {
-    en: 'From {before} to {text}: TiKV splits Regions at 256 MiB since v8.4, not at 96, and PD goes on \
-merging only those below 20 MiB. Set coprocessor.region-split-size to 96MiB to keep it, or \
-max-merge-region-size to 54 with pd-ctl.',
-    'zh-cn':
-      '从 {before} 升级到 {text}：v8.4 起 TiKV 按 256 MiB（原为 96 MiB）分裂 Region，而 PD 仍只合并 20 MiB 以下的 Region。请将 \
-coprocessor.region-split-size 设为 96MiB 以保持不变，或用 pd-ctl 将 max-merge-region-size 设为 54。',
-  },
-  local: {
-    en: '{name} asks for more {what}, from {before} to {text}, and its volumes look local ({class}): each Pod can only return to its own \
-Node, and stays Pending where that has not so much left. Look at the Nodes first.',
-    'zh-cn':
-      '{name} 申请的 {what} 从 {before} 增加到 {text}，而其卷看起来是本地盘（{class}）：Pod 只能回到原来的 Node，该 Node 剩余资源不足时会一直 \
-Pending。请先检查各 Node。',
-  },
-} as const satisfies Readonly<Record<string, Template>>;
+  downgrade: tr(
+    '{text} is older than {before}, which runs now. PD accepts no store that is older than the cluster, and the data cannot go back. Stay at {before}, or restore a backup into a new cluster.',
+  ),
+  unsupported: tr(
+    '{text} is older than {before}, which runs now. TiDB does not support going back, not even by a patch release, and nobody tests it. Stay at {before}.',
+  ),
+  regionSize: tr(
+    'From {before} to {text}: TiKV splits Regions at 256 MiB since v8.4, not at 96, and PD goes on merging only those below 20 MiB. Set coprocessor.region-split-size to 96MiB to keep it, or max-merge-region-size to 54 with pd-ctl.',
+  ),
+  local: tr(
+    '{name} asks for more {what}, from {before} to {text}, and its volumes look local ({class}): each Pod can only return to its own Node, and stays Pending where that has not so much left. Look at the Nodes first.',
+  ),
+};
 
 /** A component of a TidbCluster, or a group, as far as this file looks at it. */
 interface Part {

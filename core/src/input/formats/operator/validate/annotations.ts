@@ -1,5 +1,7 @@
 /** Annotations that TiDB Operator reads: which ordinals of a StatefulSet are to be left out. */
+
 import type { Finding } from '../../../../base/findings/finding';
+import { tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import { problem } from '../problem';
@@ -10,16 +12,12 @@ const slots = /^(?:pd|tidb|tikv|tiflash|tiproxy|ticdc)\.tidb\.pingcap\.com\/dele
 const qualified =
   /^(?:[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?)*\/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
-const deleteSlots = {
-  en: 'The slots to delete are “{text}”, which is not a JSON list of ordinals, so TiDB Operator stops \
-working on the cluster. Write them as "[1, 2]".',
-  'zh-cn': 'delete-slots 的值“{text}”不是序号的 JSON 列表，TiDB Operator 会停止处理该集群。请写成 "[1, 2]"。',
-} as const;
-const badKey = {
-  en: '“{text}” is not a name that Kubernetes accepts for an annotation. Use letters, digits, “-”, “_” and \
-“.”.',
-  'zh-cn': '“{text}”不是 Kubernetes 接受的注解名。请只用字母、数字、“-”、“_”和“.”。',
-} as const;
+const deleteSlots = tr(
+  'The slots to delete are “{text}”, which is not a JSON list of ordinals, so TiDB Operator stops working on the cluster. Write them as "[1, 2]".',
+);
+const badKey = tr(
+  '“{text}” is not a name that Kubernetes accepts for an annotation. Use letters, digits, “-”, “_” and “.”.',
+);
 
 export function checkAnnotations(root: MapNode): Finding[] {
   const annotations = asMap(find(asMap(find(root, 'metadata')?.value), 'annotations')?.value);

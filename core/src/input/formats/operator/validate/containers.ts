@@ -1,44 +1,30 @@
 /** Environment variables and containers of the Pods of every component. */
 import type { Finding } from '../../../../base/findings/finding';
-import type { Template } from '../../../../base/messages/message';
+import { type Template, tr } from '../../../../base/messages/message';
 import type { Pair } from '../../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import { problem } from '../problem';
 import { type Component, type Item, itemsOf, textOf, valuePlace } from './component';
 
-const noName = {
-  en: 'This environment variable has no name, so TiDB Operator stops working on the cluster. Name it.',
-  'zh-cn': '此环境变量没有名称，TiDB Operator 会停止处理该集群。请填写名称。',
-} as const;
-const badName = {
-  en: '“{text}” is not a name for an environment variable: letters, digits, “_”, “-” and “.”, no digit \
-first.',
-  'zh-cn': '“{text}”不是合法的环境变量名：只能用字母、数字、“_”、“-”和“.”，且不能以数字开头。',
-} as const;
-const unsupported = {
-  en: 'TiDB Operator does not take “{text}” here: only configMapKeyRef and secretKeyRef.',
-  'zh-cn': 'TiDB Operator 在此不支持“{text}”：只能用 configMapKeyRef 和 secretKeyRef。',
-} as const;
-const oneSource = {
-  en: '“valueFrom” needs exactly one of configMapKeyRef and secretKeyRef, and no “value” in addition.',
-  'zh-cn': '“valueFrom”必须且只能有 configMapKeyRef 或 secretKeyRef 之一，且不能同时设置“value”。',
-} as const;
-const badObject: Template = {
-  en: '“{text}” is not a name of a ConfigMap or a Secret: lowercase letters, digits, “-” and “.”. TiDB \
-Operator stops working on the cluster. Write the name of one.',
-  'zh-cn':
-    '“{text}”不是 ConfigMap 或 Secret 的名称：只能使用小写字母、数字、“-”和“.”。TiDB Operator 会停止处理该集群。请写出其名称。',
-};
-const badDataKey: Template = {
-  en: '“{text}” is not a key of a ConfigMap or a Secret: letters, digits, “-”, “_” and “.”. TiDB Operator \
-stops working on the cluster. Write the key of the value.',
-  'zh-cn':
-    '“{text}”不是 ConfigMap 或 Secret 中的键：只能使用字母、数字、“-”、“_”和“.”。TiDB Operator 会停止处理该集群。请写出该值的键。',
-};
-const noImage = {
-  en: 'This container has no image, so TiDB Operator stops working on the cluster. Add “image”.',
-  'zh-cn': '此容器没有镜像，TiDB Operator 会停止处理该集群。请添加“image”。',
-} as const;
+const noName = tr(
+  'This environment variable has no name, so TiDB Operator stops working on the cluster. Name it.',
+);
+const badName = tr(
+  '“{text}” is not a name for an environment variable: letters, digits, “_”, “-” and “.”, no digit first.',
+);
+const unsupported = tr('TiDB Operator does not take “{text}” here: only configMapKeyRef and secretKeyRef.');
+const oneSource = tr(
+  '“valueFrom” needs exactly one of configMapKeyRef and secretKeyRef, and no “value” in addition.',
+);
+const badObject = tr(
+  '“{text}” is not a name of a ConfigMap or a Secret: lowercase letters, digits, “-” and “.”. TiDB Operator stops working on the cluster. Write the name of one.',
+);
+const badDataKey = tr(
+  '“{text}” is not a key of a ConfigMap or a Secret: letters, digits, “-”, “_” and “.”. TiDB Operator stops working on the cluster. Write the key of the value.',
+);
+const noImage = tr(
+  'This container has no image, so TiDB Operator stops working on the cluster. Add “image”.',
+);
 
 export function checkContainers(component: Component): Finding[] {
   const { map, path } = component;

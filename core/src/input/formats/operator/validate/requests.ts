@@ -1,18 +1,15 @@
 /** Kubernetes refuses a container that requests more than its limit. */
 import type { Finding } from '../../../../base/findings/finding';
-import { message } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { edit, problem } from '../problem';
 import type { Component } from './component';
 
 const messages = {
-  above: {
-    en: '{path} is {request}, above the limit of {limit}. Kubernetes refuses these Pods.',
-    'zh-cn': '{path} 为 {request}，超过了上限 {limit}，Kubernetes 会拒绝创建这些 Pod。',
-  },
-  raise: { en: 'Raise the limit to {request}', 'zh-cn': '将 limits 提高到 {request}' },
-  lower: { en: 'Lower the request to {limit}', 'zh-cn': '将 requests 降低到 {limit}' },
+  above: tr('{path} is {request}, above the limit of {limit}. Kubernetes refuses these Pods.'),
+  raise: tr('Raise the limit to {request}'),
+  lower: tr('Lower the request to {limit}'),
 };
 
 /** `storage` is left out: it is the volume's size, not a resource of the container. */

@@ -1,7 +1,7 @@
 /** Addresses, times and numbers that TiDB Operator checks one by one. */
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
-import { message, type Template } from '../../../../base/messages/message';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
 import { readInteger } from '../../../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
@@ -10,38 +10,14 @@ import { fixes as fixTitles } from '../messages';
 import { edit, problem } from '../problem';
 import type { Component } from './component';
 
-const stops = {
-  en: 'so TiDB Operator stops working on the cluster',
-  'zh-cn': 'TiDB Operator 会停止处理该集群',
-} as const;
-const absolute: Template = {
-  en: '“{text}” must be a path inside the volume, {stops}. Write it without a leading “/”.',
-  'zh-cn': '“{text}”必须是卷内的相对路径，{stops}。请去掉开头的“/”。',
-};
-const upwards: Template = {
-  en: '“{text}” leaves the volume by “..”, {stops}. Write a path inside it.',
-  'zh-cn': '“{text}”用“..”离开了卷，{stops}。请写卷内的路径。',
-};
-const duration: Template = {
-  en: '“{text}” is not a positive Go duration, {stops}. Write 30m or 1h30m.',
-  'zh-cn': '“{text}”不是大于零的 Go 时长，{stops}。请写成 30m 或 1h30m。',
-};
-const positive: Template = {
-  en: '“{key}” must be above zero, and this is {text}, {stops}.',
-  'zh-cn': '“{key}”必须大于零，此处是 {text}，{stops}。',
-};
-const cidr: Template = {
-  en: '“{text}” is not a range of addresses, {stops}. Write 10.0.0.0/8.',
-  'zh-cn': '“{text}”不是地址段，{stops}。请写成 10.0.0.0/8。',
-};
-const address: Template = {
-  en: '“{text}” is not a URL of a PD, {stops}. Write http://HOST:2379 or https://HOST:2379.',
-  'zh-cn': '“{text}”不是 PD 的 URL，{stops}。请写成 http://HOST:2379 或 https://HOST:2379。',
-};
-const flag: Template = {
-  en: 'TiDB Operator knows no flag “{text}” of the start script, {stops}. Known are {known}.',
-  'zh-cn': 'TiDB Operator 没有名为“{text}”的启动脚本开关，{stops}。可用的有 {known}。',
-};
+const stops = tr('so TiDB Operator stops working on the cluster');
+const absolute = tr('“{text}” must be a path inside the volume, {stops}. Write it without a leading “/”.');
+const upwards = tr('“{text}” leaves the volume by “..”, {stops}. Write a path inside it.');
+const duration = tr('“{text}” is not a positive Go duration, {stops}. Write 30m or 1h30m.');
+const positive = tr('“{key}” must be above zero, and this is {text}, {stops}.');
+const cidr = tr('“{text}” is not a range of addresses, {stops}. Write 10.0.0.0/8.');
+const address = tr('“{text}” is not a URL of a PD, {stops}. Write http://HOST:2379 or https://HOST:2379.');
+const flag = tr('TiDB Operator knows no flag “{text}” of the start script, {stops}. Known are {known}.');
 
 const flags = ['WaitForDnsNameIpMatch', 'PreferPDAddressesOverDiscovery', 'BashShebang', 'NoWaitDNS'];
 

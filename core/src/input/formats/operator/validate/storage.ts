@@ -1,43 +1,29 @@
 /** Volumes: what must be requested, and names that must exist. */
 
 import type { Finding } from '../../../../base/findings/finding';
-import type { Template } from '../../../../base/messages/message';
+import { tr } from '../../../../base/messages/message';
 import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { problem } from '../problem';
 import { type Component, itemsOf, textOf, valuePlace } from './component';
 
-const noStorage: Template = {
-  en: '{where} requests no storage, so TiDB Operator stops working on the cluster. Add “requests: {storage: 100Gi}”; \
-“limits” does not count.',
-  'zh-cn':
-    '{where} 没有申请存储，TiDB Operator 会停止处理该集群。请添加“requests: {storage: 100Gi}”；“limits”不算。',
-};
-const noClaim: Template = {
-  en: 'TiFlash has no volume to keep data on, so TiDB Operator stops working on the cluster. Add one to “storageClaims”.',
-  'zh-cn': 'TiFlash 没有存放数据的卷，TiDB Operator 会停止处理该集群。请在“storageClaims”中添加。',
-};
-const emptyClaim: Template = {
-  en: 'This claim requests no storage, so TiDB Operator stops working on the cluster. Add “resources.requests.storage”.',
-  'zh-cn':
-    '此 storageClaim 没有申请存储，TiDB Operator 会停止处理该集群。请添加“resources.requests.storage”。',
-};
-const noName: Template = {
-  en: 'This volume has no name, so TiDB Operator stops working on the cluster. Name it.',
-  'zh-cn': '此卷没有名称，TiDB Operator 会停止处理该集群。请填写名称。',
-};
-const noSize: Template = {
-  en: '“{text}” is not a size that TiDB Operator accepts, so it stops working on the cluster. Write 100Gi: \
-without B.',
-  'zh-cn': '“{text}”不是 TiDB Operator 接受的容量，它会停止处理该集群。请写成 100Gi：不带 B。',
-};
-const noVolume: Template = {
-  en: '“{key}” names the volume “{text}”, which is in neither “storageVolumes” nor “additionalVolumes” with a mount. Add it \
-there, or correct the name.',
-  'zh-cn':
-    '“{key}”引用的卷“{text}”既不在“storageVolumes”中，也不在带挂载的“additionalVolumes”中。请添加该卷或改正名称。',
-};
+const noStorage = tr(
+  '{where} requests no storage, so TiDB Operator stops working on the cluster. Add “requests: {storage: 100Gi}”; “limits” does not count.',
+);
+const noClaim = tr(
+  'TiFlash has no volume to keep data on, so TiDB Operator stops working on the cluster. Add one to “storageClaims”.',
+);
+const emptyClaim = tr(
+  'This claim requests no storage, so TiDB Operator stops working on the cluster. Add “resources.requests.storage”.',
+);
+const noName = tr('This volume has no name, so TiDB Operator stops working on the cluster. Name it.');
+const noSize = tr(
+  '“{text}” is not a size that TiDB Operator accepts, so it stops working on the cluster. Write 100Gi: without B.',
+);
+const noVolume = tr(
+  '“{key}” names the volume “{text}”, which is in neither “storageVolumes” nor “additionalVolumes” with a mount. Add it there, or correct the name.',
+);
 
 export function checkStorage(component: Component): Finding[] {
   switch (component.name) {

@@ -1,6 +1,6 @@
 /** The few keys of TiFlash's configuration that TiDB Operator reads itself. */
 import type { Finding } from '../../../../base/findings/finding';
-import type { Template } from '../../../../base/messages/message';
+import { tr } from '../../../../base/messages/message';
 import type { YamlNode } from '../../../../base/text/tree/node';
 import { resolveScalar } from '../../../../base/text/tree/scalar';
 import { asMap, find, resolve } from '../../../../base/text/tree/walk';
@@ -12,23 +12,18 @@ import type { Component } from './component';
 const logs = ['flash.flash_cluster.log', 'flash.proxy.log-file', 'logger.log', 'logger.errorlog'];
 const base = 'spec.tiflash.config.config';
 
-const noFloat: Template = {
-  en: '“{key}” must be a number, and this is “{text}”, so TiDB Operator stops working on the cluster. Write it without quotes.',
-  'zh-cn': '“{key}”应为数值，此处是“{text}”，TiDB Operator 会停止处理该集群。请去掉引号。',
-};
-const range: Template = {
-  en: '“{key}” must be between 0 and 1, and this is {text}, so TiDB Operator stops working on the cluster.',
-  'zh-cn': '“{key}”必须在 0 到 1 之间，此处是 {text}，TiDB Operator 会停止处理该集群。',
-};
-const noText: Template = {
-  en: '“{key}” must be text, and this is “{text}”, so TiDB Operator stops working on the cluster. Put it in quotes.',
-  'zh-cn': '“{key}”应为字符串，此处是“{text}”，TiDB Operator 会停止处理该集群。请加上引号。',
-};
-const noFolder: Template = {
-  en: '“{key}” needs a folder above the file, since TiDB Operator mounts it: {text} has none. Write /data0/logs/….',
-  'zh-cn':
-    '“{key}”的文件必须位于某个目录下，因为 TiDB Operator 要挂载该目录：{text} 没有。请写成 /data0/logs/…。',
-};
+const noFloat = tr(
+  '“{key}” must be a number, and this is “{text}”, so TiDB Operator stops working on the cluster. Write it without quotes.',
+);
+const range = tr(
+  '“{key}” must be between 0 and 1, and this is {text}, so TiDB Operator stops working on the cluster.',
+);
+const noText = tr(
+  '“{key}” must be text, and this is “{text}”, so TiDB Operator stops working on the cluster. Put it in quotes.',
+);
+const noFolder = tr(
+  '“{key}” needs a folder above the file, since TiDB Operator mounts it: {text} has none. Write /data0/logs/….',
+);
 
 export function checkTiFlashConfig({ map }: Component): Finding[] {
   const config = configTree(find(asMap(find(map, 'config')?.value), 'config')?.value);

@@ -1,14 +1,15 @@
 /** What the reader of placement rules reports, described for the pages. */
+
 import type { Described } from '../../../../base/findings/described';
+import { tr } from '../../../../base/messages/message';
 
 const manager = 'tikv/pd: pkg/schedule/placement/rule_manager.go, AdjustRule';
 const list = 'tikv/pd: pkg/schedule/placement/rule_list.go, checkApplyRules';
 const documentation = 'https://docs.pingcap.com/tidb/stable/configure-placement-rules';
 
-const refused = {
-  en: 'PD refuses the rule, and with it everything that was sent in the same request. The rules of before stay in force.',
-  'zh-cn': 'PD 会拒绝该规则，同一请求中的其余内容也一并不生效，原有规则继续有效。',
-} as const;
+const refused = tr(
+  'PD refuses the rule, and with it everything that was sent in the same request. The rules of before stay in force.',
+);
 
 const path = 'rules.json';
 
@@ -51,19 +52,17 @@ export const ruleDescribed: readonly Described[] = [
   {
     code: 'placement-rules/unknown-key',
     severity: 'warning',
-    title: { en: 'A key that placement rules do not have', 'zh-cn': 'Placement Rules 没有的键' },
-    why: {
-      en: 'PD reads the keys that it knows and silently ignores the others, so the rule does not do what \
-was meant.',
-      'zh-cn': 'PD 只读取认识的键，其余默默忽略：规则会在缺少该设置的情况下生效。',
-    },
+    title: tr('A key that placement rules do not have'),
+    why: tr(
+      'PD reads the keys that it knows and silently ignores the others, so the rule does not do what was meant.',
+    ),
     sources: [documentation, 'Go: encoding/json, the decoder of PD'],
     example: { bad: voters({ location_lables: '["host"]', location_labels: '' }), good: voters(), path },
   },
   {
     code: 'placement-rules/wrong-type',
     severity: 'error',
-    title: { en: 'A value of another type', 'zh-cn': '类型不符的值' },
+    title: tr('A value of another type'),
     why: refused,
     sources: [documentation, 'Go: encoding/json, the decoder of PD'],
     example: { bad: voters({ count: '"3"' }), good: voters(), path },
@@ -71,7 +70,7 @@ was meant.',
   {
     code: 'placement-rules/bad-range',
     severity: 'error',
-    title: { en: 'Keys that are not a valid range', 'zh-cn': '无效的键范围' },
+    title: tr('Keys that are not a valid range'),
     why: refused,
     sources: [manager, 'tikv/pd: pkg/codec/codec.go, DecodeBytes'],
     example: {
@@ -83,7 +82,7 @@ was meant.',
   {
     code: 'placement-rules/missing-id',
     severity: 'error',
-    title: { en: 'A rule without a name or a group', 'zh-cn': '规则缺少 id 或 group_id' },
+    title: tr('A rule without a name or a group'),
     why: refused,
     sources: [manager],
     example: { bad: voters({ id: '""' }), good: voters(), path },
@@ -91,7 +90,7 @@ was meant.',
   {
     code: 'placement-rules/group-mismatch',
     severity: 'error',
-    title: { en: 'A rule of another group than its bundle', 'zh-cn': '规则与所在 bundle 的 group_id 不一致' },
+    title: tr('A rule of another group than its bundle'),
     why: refused,
     sources: [manager],
     example: {
@@ -103,7 +102,7 @@ was meant.',
   {
     code: 'placement-rules/bad-role',
     severity: 'error',
-    title: { en: 'A role that PD does not know', 'zh-cn': 'PD 不认识的角色' },
+    title: tr('A role that PD does not know'),
     why: refused,
     sources: [manager],
     example: { bad: voters({ role: '"Voter"' }), good: voters(), path },
@@ -111,7 +110,7 @@ was meant.',
   {
     code: 'placement-rules/bad-count',
     severity: 'error',
-    title: { en: 'A number of peers that cannot be', 'zh-cn': '无效的副本数' },
+    title: tr('A number of peers that cannot be'),
     why: refused,
     sources: [manager],
     example: {
@@ -123,44 +122,37 @@ was meant.',
   {
     code: 'placement-rules/deletes-rule',
     severity: 'information',
-    title: { en: 'A rule that is deleted when it is saved', 'zh-cn': '保存时会被删除的规则' },
-    why: {
-      en: '`pd-ctl` has no command that deletes one rule; a count of 0 in a saved list does it. To keep \
-the rule, write how many peers it places.',
-      'zh-cn': '`pd-ctl` 没有删除单条规则的命令，保存 count 为 0 的规则即为删除。如需保留，请写明副本数。',
-    },
+    title: tr('A rule that is deleted when it is saved'),
+    why: tr(
+      '`pd-ctl` has no command that deletes one rule; a count of 0 in a saved list does it. To keep the rule, write how many peers it places.',
+    ),
     sources: [documentation, 'tikv/pd: tools/pd-ctl/pdctl/command/config_command.go, putPlacementRulesFunc'],
     example: { bad: voters({ count: '0' }), good: voters(), path },
   },
   {
     code: 'placement-rules/bad-constraint',
     severity: 'error',
-    title: { en: 'A constraint that cannot be met or is none', 'zh-cn': '无效或无法满足的约束' },
-    why: {
-      en: 'PD refuses an operator that it does not know. A constraint without a key, or `in` without \
-values, matches no store, so the peers are never placed.',
-      'zh-cn':
-        'PD 会拒绝不认识的操作符。没有 key 的约束，或没有 values 的 `in`，匹配不到任何 store，副本将永远无法放置。',
-    },
+    title: tr('A constraint that cannot be met or is none'),
+    why: tr(
+      'PD refuses an operator that it does not know. A constraint without a key, or `in` without values, matches no store, so the peers are never placed.',
+    ),
     sources: [manager, 'tikv/pd: pkg/schedule/placement/label_constraint.go'],
     example: { bad: constraint('{"key": "disk", "op": "In", "values": ["ssd"]}'), good: ssd, path },
   },
   {
     code: 'placement-rules/useless-values',
     severity: 'warning',
-    title: { en: 'Values that the operator ignores', 'zh-cn': '操作符不使用的 values' },
-    why: {
-      en: '`exists` and `notExists` only ask whether a store has the label. To compare values, use `in` \
-and `notIn`.',
-      'zh-cn': '`exists` 和 `notExists` 只看 store 是否有该标签。需要限定取值时请用 `in` 和 `notIn`。',
-    },
+    title: tr('Values that the operator ignores'),
+    why: tr(
+      '`exists` and `notExists` only ask whether a store has the label. To compare values, use `in` and `notIn`.',
+    ),
     sources: ['tikv/pd: pkg/schedule/placement/label_constraint.go'],
     example: { bad: constraint('{"key": "disk", "op": "exists", "values": ["ssd"]}'), good: ssd, path },
   },
   {
     code: 'placement-rules/witness-on-tiflash',
     severity: 'error',
-    title: { en: 'A witness on TiFlash', 'zh-cn': 'TiFlash 上的 witness' },
+    title: tr('A witness on TiFlash'),
     why: refused,
     sources: [manager],
     example: {
@@ -182,17 +174,10 @@ and `notIn`.',
   {
     code: 'placement-rules/isolation-level',
     severity: 'warning',
-    title: {
-      en: 'An isolation level outside of the location labels',
-      'zh-cn': '不在位置标签中的 isolation_level',
-    },
-    why: {
-      en: 'PD does not refuse it. It looks for the level in the rule’s own location_labels, and where it is not there \
-it isolates by the first of them; without location_labels it isolates nothing.',
-      'zh-cn':
-        'PD 不会拒绝。它在该规则的 location_labels 中查找此级别，找不到时按第一个标签隔离；没有 location_labels 时完全不\
-隔离。',
-    },
+    title: tr('An isolation level outside of the location labels'),
+    why: tr(
+      'PD does not refuse it. It looks for the level in the rule’s own location_labels, and where it is not there it isolates by the first of them; without location_labels it isolates nothing.',
+    ),
     sources: ['tikv/pd: pkg/schedule/filter/filters.go, NewIsolationFilter'],
     example: {
       bad: voters({ isolation_level: '"rack"' }),
@@ -203,12 +188,10 @@ it isolates by the first of them; without location_labels it isolates nothing.',
   {
     code: 'placement-rules/duplicate',
     severity: 'warning',
-    title: { en: 'A rule or group that occurs twice', 'zh-cn': '重复的规则或规则组' },
-    why: {
-      en: 'Group and ID identify a rule. If two have the same, PD silently keeps the last one: the peers \
-of the first are never placed.',
-      'zh-cn': '规则由 group_id 和 id 标识。同名规则 PD 默默保留最后一条，前一条要求的副本不会放置。',
-    },
+    title: tr('A rule or group that occurs twice'),
+    why: tr(
+      'Group and ID identify a rule. If two have the same, PD silently keeps the last one: the peers of the first are never placed.',
+    ),
     sources: ['tikv/pd: pkg/schedule/placement/config.go, setRule'],
     example: {
       bad: rules(rule('a', '"role": "voter", "count": 1'), rule('a', '"role": "voter", "count": 2')),
@@ -219,24 +202,18 @@ of the first are never placed.',
   {
     code: 'placement-rules/empty-group',
     severity: 'hint',
-    title: { en: 'A group without rules', 'zh-cn': '没有规则的规则组' },
-    why: {
-      en: 'A group takes effect only through its rules, and overrides others only where it has some.',
-      'zh-cn': '规则组只通过其中的规则生效，也只在有规则时覆盖其他组。',
-    },
+    title: tr('A group without rules'),
+    why: tr('A group takes effect only through its rules, and overrides others only where it has some.'),
     sources: ['tikv/pd: pkg/schedule/placement/rule.go, prepareRulesForApply'],
     example: { bad: rules(bundle('pd', all), bundle('app')), good: rules(bundle('pd', all)), path },
   },
   {
     code: 'placement-rules/never-applies',
     severity: 'warning',
-    title: { en: 'A rule that another one overrides everywhere', 'zh-cn': '处处被覆盖的规则' },
-    why: {
-      en: 'A rule with `override` drops all rules of its group that come before it, by index and then by id. What they \
-ask for is never placed.',
-      'zh-cn':
-        '带 `override` 的规则会丢弃同组中排在它之前（先按 index，再按 id）的所有规则，被丢弃的规则不会生效。',
-    },
+    title: tr('A rule that another one overrides everywhere'),
+    why: tr(
+      'A rule with `override` drops all rules of its group that come before it, by index and then by id. What they ask for is never placed.',
+    ),
     sources: ['tikv/pd: pkg/schedule/placement/rule.go, compareRule, prepareRulesForApply'],
     example: {
       bad: rules(
@@ -253,7 +230,7 @@ ask for is never placed.',
   {
     code: 'placement-rules/many-leaders',
     severity: 'error',
-    title: { en: 'Several leaders for one range', 'zh-cn': '同一范围要求多个 leader' },
+    title: tr('Several leaders for one range'),
     why: refused,
     sources: [list],
     example: {
@@ -265,7 +242,7 @@ ask for is never placed.',
   {
     code: 'placement-rules/no-voter',
     severity: 'error',
-    title: { en: 'A range that no peer may lead', 'zh-cn': '没有副本可任 leader 的范围' },
+    title: tr('A range that no peer may lead'),
     why: refused,
     sources: [list],
     example: {
@@ -277,11 +254,10 @@ ask for is never placed.',
   {
     code: 'placement-rules/range-without-rule',
     severity: 'error',
-    title: { en: 'A range without any rule', 'zh-cn': '没有任何规则的范围' },
-    why: {
-      en: 'A list of bundles replaces all rules of PD. Every key needs a rule then; PD refuses the list otherwise.',
-      'zh-cn': 'bundle 列表会替换 PD 的全部规则，因此每个键都需要有规则覆盖，否则 PD 会拒绝。',
-    },
+    title: tr('A range without any rule'),
+    why: tr(
+      'A list of bundles replaces all rules of PD. Every key needs a rule then; PD refuses the list otherwise.',
+    ),
     sources: [list],
     example: {
       bad: rules(bundle('pd', inBundle('default', `"end_key": "${key1}", "role": "voter", "count": 3`))),

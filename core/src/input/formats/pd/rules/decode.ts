@@ -1,7 +1,7 @@
 /** Objects of PD's JSON against their fields: keys that nobody reads, values that Go's decoder refuses. */
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
-import { message, type Template } from '../../../../base/messages/message';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { field } from './field';
@@ -25,30 +25,30 @@ const fieldsOf: Readonly<Record<Where, Fields>> = {
 };
 
 const names: Readonly<Record<Where, Template>> = {
-  rule: { en: 'a rule', 'zh-cn': '规则' },
-  constraint: { en: 'a constraint', 'zh-cn': '约束' },
-  bundle: { en: 'a bundle', 'zh-cn': 'bundle' },
-  group: { en: 'a group', 'zh-cn': '规则组' },
+  rule: tr('a rule'),
+  constraint: tr('a constraint'),
+  bundle: tr('a bundle'),
+  group: tr('a group'),
 };
 
 const wanted: Readonly<Record<FieldType, { readonly name: Template; readonly example: string }>> = {
-  text: { name: { en: 'a text', 'zh-cn': '文本' }, example: '"pd"' },
-  integer: { name: { en: 'a whole number', 'zh-cn': '整数' }, example: '3' },
-  boolean: { name: { en: 'true or false', 'zh-cn': 'true 或 false' }, example: 'true' },
-  texts: { name: { en: 'a list of texts', 'zh-cn': '文本列表' }, example: '["zone", "host"]' },
+  text: { name: tr('a text'), example: '"pd"' },
+  integer: { name: tr('a whole number'), example: '3' },
+  boolean: { name: tr('true or false'), example: 'true' },
+  texts: { name: tr('a list of texts'), example: '["zone", "host"]' },
   constraints: {
-    name: { en: 'a list of constraints', 'zh-cn': '约束列表' },
+    name: tr('a list of constraints'),
     example: '[{"key": "zone", "op": "in", "values": ["z1"]}]',
   },
-  rules: { name: { en: 'a list of rules', 'zh-cn': '规则列表' }, example: '[{"id": "default", …}]' },
+  rules: { name: tr('a list of rules'), example: '[{"id": "default", …}]' },
 };
 
 const found = {
-  map: { en: 'an object', 'zh-cn': '对象' },
-  sequence: { en: 'a list', 'zh-cn': '列表' },
-  text: { en: 'a text', 'zh-cn': '文本' },
-  other: { en: 'this', 'zh-cn': '这个值' },
-} as const satisfies Readonly<Record<string, Template>>;
+  map: tr('an object'),
+  sequence: tr('a list'),
+  text: tr('a text'),
+  other: tr('this'),
+};
 
 /** Keys that PD does not know and values of another type, in an object and the lists of texts in it. */
 export function checkFields(map: MapNode, where: Where): Finding[] {

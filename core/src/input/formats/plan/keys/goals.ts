@@ -1,4 +1,5 @@
 /** `version`, `profile` and `formulas`; `observed` and `objectives`. */
+import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
 import { byteRate, count, price, share, size, time } from './types';
@@ -7,10 +8,7 @@ export const version: readonly KeySpec[] = [
   {
     path: 'version',
     type: { kind: 'text', pattern: /^v?\d+\.\d+\.\d+([-+].*)?$|^nightly$/ },
-    description: {
-      en: 'Version of TiDB that the cluster runs or will run.',
-      'zh-cn': '集群运行（或将运行）的 TiDB 版本。',
-    },
+    description: tr('Version of TiDB that the cluster runs or will run.'),
     example: 'v8.5.0',
   },
 ];
@@ -20,55 +18,37 @@ const measuredCpu: readonly KeySpec[] = [
   {
     path: 'observed.qps',
     type: { kind: 'quantity', dimension: 'rate', min: '0', max: '1000000000', interval: true },
-    description: {
-      en: 'QPS while the CPU use was measured; `workload.qps` if left out.',
-      'zh-cn': '测量 CPU 使用率时的每秒查询数；未给出时取 `workload.qps`。',
-    },
+    description: tr('QPS while the CPU use was measured; `workload.qps` if left out.'),
     example: '8000',
   },
   {
     path: 'observed.tidbCpu',
     type: share,
-    description: {
-      en: 'CPU use of the TiDB servers: a share of all their cores.',
-      'zh-cn': 'TiDB 节点的 CPU 使用率：占其全部核数的比例。',
-    },
+    description: tr('CPU use of the TiDB servers: a share of all their cores.'),
     example: '45 %',
   },
   {
     path: 'observed.tikvCpu',
     type: share,
-    description: {
-      en: 'CPU use of the TiKV stores: a share of all their cores.',
-      'zh-cn': 'TiKV 节点的 CPU 使用率：占其全部核数的比例。',
-    },
+    description: tr('CPU use of the TiKV stores: a share of all their cores.'),
     example: '60 %',
   },
   {
     path: 'observed.tiflashCpu',
     type: share,
-    description: {
-      en: 'CPU use of TiFlash: a share of all its cores. With S3, of the Compute Nodes.',
-      'zh-cn': 'TiFlash 的 CPU 使用率：占其全部核数的比例。存算分离时指 Compute Node。',
-    },
+    description: tr('CPU use of TiFlash: a share of all its cores. With S3, of the Compute Nodes.'),
     example: '55 %',
   },
   {
     path: 'observed.tiflashDiskBandwidth',
     type: share,
-    description: {
-      en: 'Use of TiFlash’s disk bandwidth, the mean over the nodes that run queries.',
-      'zh-cn': 'TiFlash 的磁盘带宽使用率：执行查询的节点的平均值。',
-    },
+    description: tr('Use of TiFlash’s disk bandwidth, the mean over the nodes that run queries.'),
     example: '30 %',
   },
   {
     path: 'observed.tiflashNetwork',
     type: share,
-    description: {
-      en: 'Use of TiFlash’s network bandwidth, the mean over the nodes that run queries.',
-      'zh-cn': 'TiFlash 的网络带宽使用率：执行查询的节点的平均值。',
-    },
+    description: tr('Use of TiFlash’s network bandwidth, the mean over the nodes that run queries.'),
     example: '20 %',
   },
 ];
@@ -78,33 +58,24 @@ export const observed: readonly KeySpec[] = [
   {
     path: 'observed',
     type: { kind: 'map' },
-    description: {
-      en: 'What was measured on the cluster. It overrides the model.',
-      'zh-cn': '在集群上的实测值，优先于模型。',
-    },
+    description: tr('What was measured on the cluster. It overrides the model.'),
   },
   {
     path: 'observed.regions',
     type: count('1e12'),
-    description: { en: 'Regions of the cluster.', 'zh-cn': '集群的 Region 数。' },
+    description: tr('Regions of the cluster.'),
     example: '41000',
   },
   {
     path: 'observed.storeUsed',
     type: size('10 PB'),
-    description: {
-      en: 'Used bytes of one TiKV store, the mean over the stores.',
-      'zh-cn': '单个 TiKV 节点的已用空间（各节点平均）。',
-    },
+    description: tr('Used bytes of one TiKV store, the mean over the stores.'),
     example: '610 GiB',
   },
   {
     path: 'observed.ingest',
     type: byteRate,
-    description: {
-      en: 'Bytes written by the application: one copy, before compression.',
-      'zh-cn': '应用写入的字节数：单副本，压缩前。',
-    },
+    description: tr('Bytes written by the application: one copy, before compression.'),
     example: '40 GB/day',
   },
   ...measuredCpu,
@@ -118,62 +89,53 @@ export const objectives: readonly KeySpec[] = [
   {
     path: 'objectives',
     type: { kind: 'map' },
-    description: { en: 'What the cluster must keep to.', 'zh-cn': '集群必须达到的目标。' },
+    description: tr('What the cluster must keep to.'),
   },
   {
     path: 'objectives.survive',
     type: { kind: 'text', pattern: levelPattern },
-    description: {
-      en: 'The level at which the cluster must survive any one failure: a location label such as `zone`, or \
-`host`.',
-      'zh-cn': '需容忍任一失效的级别：某个位置标签（如 `zone`）或 `host`。',
-    },
+    description: tr(
+      'The level at which the cluster must survive any one failure: a location label such as `zone`, or `host`.',
+    ),
     example: 'zone',
   },
   {
     path: 'objectives.rto',
     type: time('1 year'),
-    description: {
-      en: 'The longest downtime that applications may see after a failure.',
-      'zh-cn': '故障后恢复服务的时间。',
-    },
+    description: tr('The longest downtime that applications may see after a failure.'),
     example: '30 s',
   },
   {
     path: 'objectives.rpo',
     type: time('1 year'),
-    description: { en: 'Time whose writes may be lost.', 'zh-cn': '允许丢失写入的时间窗口。' },
+    description: tr('Time whose writes may be lost.'),
     example: '0',
   },
   {
     path: 'objectives.restore',
     type: { ...time('1 year'), interval: false },
-    description: {
-      en: 'The longest time that the restore of a full snapshot may take.',
-      'zh-cn': '恢复一份全量快照备份允许的最长耗时。',
-    },
+    description: tr('The longest time that the restore of a full snapshot may take.'),
     example: '4 h',
   },
   {
     path: 'objectives.p99',
     type: time('1 h'),
-    description: { en: 'Latency of 99 % of the queries.', 'zh-cn': '99 % 查询的延迟。' },
+    description: tr('Latency of 99 % of the queries.'),
     example: '50 ms',
   },
   {
     path: 'objectives.headroom',
     type: { ...share, max: '90 %', interval: false },
-    description: { en: 'Space to keep free on the disks.', 'zh-cn': '磁盘需保留的余量。' },
+    description: tr('Space to keep free on the disks.'),
     fallback: '20 %',
     example: '20 %',
   },
   {
     path: 'objectives.budget',
     type: { ...price, max: '1000000 USD/h', interval: false },
-    description: {
-      en: 'The most that a cluster from `regionwise design` may cost. It needs a `catalogue` with prices.',
-      'zh-cn': '`regionwise design` 所设计集群的费用上限。需要带价格的 `catalogue`。',
-    },
+    description: tr(
+      'The most that a cluster from `regionwise design` may cost. It needs a `catalogue` with prices.',
+    ),
     example: '20000 USD/month',
   },
 ];
@@ -183,27 +145,23 @@ export const methods: readonly KeySpec[] = [
   {
     path: 'profile',
     type: { kind: 'word', words: [...profiles].reverse() },
-    description: {
-      en: 'physical: compression, amplification and reserves as the engines have them. textbook: the \
-factors 1.5 × 1.2 of TiDB’s capacity-planning text. Both are always printed.',
-      'zh-cn':
-        'physical：按引擎实际的压缩、放大与预留计算。textbook：TiDB 容量规划文的系数 1.5 × 1.2。两者都会输出。',
-    },
+    description: tr(
+      'physical: compression, amplification and reserves as the engines have them. textbook: the factors 1.5 × 1.2 of TiDB’s capacity-planning text. Both are always printed.',
+    ),
     fallback: 'physical',
     example: 'physical',
   },
   {
     path: 'formulas',
     type: { kind: 'map' },
-    description: {
-      en: 'Formulas of the sizing, overridden by name with a number, an expression or an interval.',
-      'zh-cn': '按名称覆盖容量公式：数字、表达式或区间。',
-    },
+    description: tr(
+      'Formulas of the sizing, overridden by name with a number, an expression or an interval.',
+    ),
   },
   {
     path: 'formulas.*',
     type: { kind: 'formula' },
-    description: { en: 'An expression of the formula’s dimension.', 'zh-cn': '与公式量纲一致的表达式。' },
+    description: tr('An expression of the formula’s dimension.'),
     example: '1.4',
   },
 ];

@@ -1,0 +1,31 @@
+/** The translations of our English texts. CONTRIBUTING.md says how to add a language. */
+
+import chinese from '../../../locales/zh-cn.json';
+
+export type Language = 'en' | 'zh-cn';
+
+interface Catalogue {
+  /** The build makes this property lazy, so a catalogue costs nothing until it is used. Null is not translated yet. */
+  readonly messages: Readonly<Record<string, string | null>>;
+}
+
+const catalogues: Readonly<Record<Exclude<Language, 'en'>, Catalogue>> = { 'zh-cn': chinese };
+
+export const languages = ['en', ...Object.keys(catalogues)] as readonly Language[];
+
+/** Returns the language of a tag or a locale, such as `zh-Hans` or `zh_CN.UTF-8`. English stands in for all others. */
+export function languageOfTag(tag: string | undefined): Language {
+  const primary = (name = '') => /^[a-z]*/.exec(name.toLowerCase())?.[0];
+  return languages.find((language) => primary(language) === primary(tag)) ?? 'en';
+}
+
+/** Returns the key of a text in the catalogues. */
+export function catalogueKey(english: string, context: string | undefined): string {
+  return context === undefined ? english : `${english} [${context}]`;
+}
+
+/** Returns the translation under a key, or undefined if the catalogue has none. */
+export function translationOf(key: string, language: Exclude<Language, 'en'>): string | undefined {
+  const { messages } = catalogues[language];
+  return Object.hasOwn(messages, key) ? (messages[key] ?? undefined) : undefined;
+}

@@ -1,0 +1,84 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { entriesOf, faultsOf } from './faults';
+import { catalogueFiles, type SourceText, sourceFiles, sourceTexts } from './sources';
+
+const isHan = /\p{Script=Han}/u;
+
+/** These files read what people type in Chinese, or what an earlier release wrote. They print no Chinese. */
+const readersOfChinese = [
+  'core/src/base/units/dimension.ts',
+  'core/src/generate/import/addition.ts',
+  'core/src/generate/import/update.ts',
+  'core/src/generate/plan/hardware.ts',
+  'core/src/input/import/schema/size-sums.ts',
+  'core/src/model/results/width.ts',
+  'server/src/report/markup.ts',
+];
+
+/** Names that are the same in both languages, alone or in a list; a Region is the same in any number. */
+const names =
+  /^(?:(?:Region|store|leader|peer|bundle|down|pending|LTS|TiDB|TiKV|PD|TiFlash|TiUP|TiSpark|worker|TidbCluster|Kubernetes|Operator|Regionwise|Write|Compute|Node|block|cache|memtable|Raft|S3|Prometheus|Grafana|Alertmanager|CPU|v\d|\S*[.-]\S*)\s*)*$/;
+
+/** Words that English messages do not use, with what to write instead. Code in backticks and holes may have them. */
+const replacedWords: readonly (readonly [RegExp, string])[] = [
+  [/\bserve[sd]? through\b/i, 'survives'],
+  [/\bheal(?:s|ed|ing)?\b/i, 'repairs itself'],
+  [/\bplay(?:s|ed|ing)?\b(?!$)/i, 'simulate'],
+  [/\bgives? (?:up on|(?:the|a) stores? up)\b/i, 'marks the stores Down'],
+  [/(?:\{\w*\}|resource) decides, /, 'limited by'],
+  [/\bno file (?:says|tells)\b/i, 'is unknown'],
+  [/\bway back\b/i, 'rollback'],
+  [/\bqueries a second\b/i, 'QPS'],
+  [/\bcomes? about\b/i, 'is calculated'],
+];
+
+describe('translations', () => {
+  let texts: readonly SourceText[] = [];
+  before(() => {
+    texts = sourceTexts();
+  });
+
+  it('are made for string literals only', () => {
+    assert.deepEqual(
+      texts.filter(({ en }) => en === undefined),
+      [],
+    );
+  });
+
+  for (const path of catalogueFiles()) {
+    it(`are in step with the code in ${path}; \`npm run translations\` helps`, () => {
+      assert.deepEqual(
+        faultsOf(new Set(texts.map(({ key }) => key)), entriesOf(readFileSync(path, 'utf8'))),
+        [],
+      );
+    });
+  }
+
+  it('leave no Chinese in the code', () => {
+    assert.deepEqual(
+      sourceFiles()
+        .filter((path) => isHan.test(readFileSync(path, 'utf8')))
+        .sort(),
+      readersOfChinese,
+    );
+  });
+
+  it('use the words of TiDB’s documentation in English', () => {
+    const odd = texts.flatMap(({ path, en = '' }) => {
+      const prose = en.replace(/`[^`]*`/g, '').replace(/\{\w+\}/g, '{}');
+      return replacedWords.flatMap(([old, word]) =>
+        old.test(prose) ? `${path}: write “${word}” in: ${en}` : [],
+      );
+    });
+    assert.deepEqual(odd, []);
+  });
+
+  it('are Chinese, but for the names of the field', () => {
+    const odd = entriesOf(readFileSync('core/locales/zh-cn.json', 'utf8')).filter(([, chinese]) => {
+      const rest = (chinese ?? '').replace(/\{\w+\}/g, '').replace(/[^\p{L}\d.-]+/gu, ' ');
+      return !isHan.test(rest) && !names.test(rest.trim());
+    });
+    assert.deepEqual(odd, []);
+  });
+});
