@@ -17,6 +17,9 @@ const messages = {
   shared: tr(
     'This edit would also change {key} in {path}, which comes from a YAML anchor. Give it a value of its own first.',
   ),
+  huge: tr(
+    'The aliases of {path} expand too far to check this edit, so it was not made. Edit the file by hand.',
+  ),
   other: tr('This edit would also change {key} in {path}, so it was not made. Edit the file by hand.'),
 };
 
@@ -52,6 +55,8 @@ function checkFile(file: ParsedFile, given: readonly Edit[]): Result<FileChange>
   const name = path.slice(path.lastIndexOf('/') + 1);
   const broken = { ok: false, problem: message(messages.syntax, { path: name }) } as const;
   if (haveOverlap(splicesOf(given))) return broken;
+  if (file.problems.some(({ code }) => code === 'yaml/alias-expansion'))
+    return { ok: false, problem: message(messages.huge, { path: name }) };
   const wasJson = isJson(text);
   const splices = splicesOf(wasJson ? inJson(path, text, given) : given);
   const after = parseFile(path, spliced(text, splices));
