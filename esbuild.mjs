@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { isFresh, noteBuilt } from './tools/build/freshness.mjs';
-import { lazyCatalogues } from './tools/build/lazy-catalogues.mjs';
+import { lazyTexts, pageInputs } from './tools/build/lazy-texts.mjs';
 import { bundledInputs, noticesFile, noticesOf } from './tools/build/notices.mjs';
 import { buildReportScript } from './tools/build/report-script.mjs';
 
@@ -24,7 +24,7 @@ const shared = {
   legalComments: 'none',
   logLevel: 'warning',
   metafile: true,
-  plugins: [lazyCatalogues],
+  plugins: [lazyTexts],
   // A smaller source starts faster. With REGIONWISE_DEBUG=1, stack traces follow the source maps.
   minify: true,
   sourcemap: production ? false : 'linked',
@@ -96,7 +96,7 @@ async function buildAll(bundles) {
     writeFileSync(join(folder, noticesFile), noticesOf([...bundledInputs(outputs), ...inlined]));
   if (flags.meta) writeFileSync(join(folder, 'meta.json'), JSON.stringify(outputs, undefined, 2));
   for (const { outfile, inputs } of built)
-    noteBuilt(outfile, variant, [...Object.keys(inputs), ...inlined], startMs);
+    noteBuilt(outfile, variant, [...Object.keys(inputs), ...inlined, ...pageInputs()], startMs);
 }
 
 /** The extension writes this script into the page of the report. */

@@ -3,7 +3,7 @@
  * where it starts. What passes `--config-check` and then kills the start counts as refused.
  */
 import { check } from '#core/index';
-import { exampleTopology } from '#core/rules/example';
+import { exampleTopology } from '../../core/test/examples/topology';
 import type { Aim, CaseFile, Suite } from './suite';
 
 const missedMax = 0.05;

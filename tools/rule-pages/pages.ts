@@ -1,7 +1,8 @@
-/** The rule reference in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
+/** The index of the pages in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
 import { type Language, translate } from '#core/base/messages/message';
-import { severityName } from '#core/check/rule-page';
+import { severityName } from '#core/check/print-page';
 import { documented } from '#core/rules/documented';
+import { pageOf } from '#server/rule-pages/page-of';
 
 const introduction = {
   en: '# Rules\n\n`regionwise explain CODE` prints the whole page of a rule, with examples, fixes and sources.',
@@ -14,14 +15,20 @@ export function rulePages(): ReadonlyMap<string, string> {
   return new Map((['en', 'zh-cn'] as const).map((language) => [`docs/rules/${language}.md`, page(language)]));
 }
 
+/** Returns the path of a code's page below `docs/rules`. */
+export function pageFile(code: string, language: Language): string {
+  return language === 'en' ? `${code}.md` : `${code}.${language}.md`;
+}
+
 function page(language: Language): string {
   const sections = [...documented]
     .sort((a, b) => (a.code < b.code ? -1 : 1))
+    .map((rule) => pageOf(rule, language))
     .flatMap(({ code, severity, title, why }) => [
       `## ${code}`,
-      `**${translate(title, language)}** · ${severityName(severity, language)}`,
-      ...translate(why, language).split('\n\n', 1),
+      `[**${translate(title, language)}**](${pageFile(code, language)}) · ${severityName(severity, language)}`,
+      ...why.split('\n\n', 1),
     ]);
-  const notice = '<!-- Written by `npm run docs:rules`. Edit the rule, not this page. -->';
+  const notice = '<!-- Written by `npm run docs:rules`. Edit the rule or its page, not this index. -->';
   return `${[notice, introduction[language], ...sections].join('\n\n')}\n`;
 }

@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
+import { documented } from '#core/rules/documented';
+import { pageOf } from '#server/rule-pages/page-of';
 import { entriesOf, faultsOf } from './faults';
 import { catalogueFiles, type SourceText, sourceFiles, sourceTexts } from './sources';
 
@@ -65,7 +67,11 @@ describe('translations', () => {
   });
 
   it('use the words of TiDB’s documentation in English', () => {
-    const odd = texts.flatMap(({ path, en = '' }) => {
+    const reasons = documented.map((rule) => ({
+      path: `docs/rules/${rule.code}.md`,
+      en: pageOf(rule, 'en').why,
+    }));
+    const odd = [...texts, ...reasons].flatMap(({ path, en = '' }) => {
       const prose = en.replace(/`[^`]*`/g, '').replace(/\{\w+\}/g, '{}');
       return replacedWords.flatMap(([old, word]) =>
         old.test(prose) ? `${path}: write “${word}” in: ${en}` : [],

@@ -5,6 +5,7 @@ export { toFindingResult } from './check';
 export { errorsFirst, withErrors } from './errors-first';
 export { type FixedFiles, fixAll } from './fix';
 export { type ChosenFix, checkFixes, fixesOf } from './offered-fixes';
-export { pageOf, severityName } from './rule-page';
+export { printPage, severityName } from './print-page';
+export { type RulePage, readPage } from './read-page';
 export { safeFixes } from './safe-fixes';
 export { runnableScenario, scenarioIn } from './scenarios';

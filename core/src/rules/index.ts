@@ -1,6 +1,5 @@
-/** The rules behind the findings. Each file is one rule with its reason, its examples and its check. */
+/** The rules behind the findings. Each file is one rule. `docs/rules` has its reason and its examples. */
 
 export { catalogue } from './catalogue';
 export { describedBy, documented } from './documented';
-export { valueSlip } from './labels/value-slip';
 export { followsVerdict, missedBesides } from './plan/judged';

@@ -4,10 +4,11 @@ import type { Finding } from '#core/base/findings/finding';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
 import { check } from '#core/check/check';
-import { exampleFiles, examplePath } from '#core/check/example-files';
+import { exampleFiles } from '#core/check/example-files';
+import type { Example } from '#core/check/read-page';
 import { baselineOf, withoutKnown } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
-import type { RuleExample } from '#core/rules/rule';
+import { pagesOf } from '../examples/pages';
 
 const options = { language: 'en' } as const;
 
@@ -62,7 +63,7 @@ describe('one habit gives one finding', () => {
   });
 
   it('the fix of a habit corrects every place, and brings no new error, for each rule', () => {
-    const tried = catalogue.flatMap(({ code, example }) => {
+    const tried = pagesOf(catalogue).flatMap(({ code, example }) => {
       const text = multiplied(example.bad);
       const before = text === undefined ? [] : findings(example, text);
       const habits = before.filter(
@@ -84,8 +85,8 @@ describe('one habit gives one finding', () => {
   });
 });
 
-function findings(example: RuleExample, text: string): readonly Finding[] {
-  return analyse(exampleFiles(example, text), options).byFile.get(examplePath(example)) ?? [];
+function findings(example: Example, text: string): readonly Finding[] {
+  return analyse(exampleFiles(example, text), options).byFile.get(example.path) ?? [];
 }
 
 /** Returns a topology with three copies of each instance, on other machines. Other files give undefined. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { exampleFiles } from '#core/check/example-files';
 import { documented } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
+import { pagesOf } from '../examples/pages';
 import { eachFix } from './harm';
 
 /** All files of a sample as a run reads them, its dumps with them. */
@@ -26,7 +27,7 @@ const samples = readdirSync('samples', { withFileTypes: true })
 for (const file of sampleFiles('samples/changes').filter(({ path }) => /^[^.]+\.yaml$/.test(path)))
   samples.push({ name: `samples/changes/${file.path}`, files: [file] });
 
-const examples = documented.map(({ code, example }) => ({
+const examples = pagesOf(documented).map(({ code, example }) => ({
   name: `the example of ${code}`,
   files: exampleFiles(example, example.bad),
 }));

@@ -8,8 +8,9 @@ import { exampleFiles } from '#core/check/example-files';
 import type { CheckResult } from '#core/model/results/results';
 import { type Baseline, withoutKnown } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
+import { pagesOf } from '../examples/pages';
 
-const files = catalogue
+const files = pagesOf(catalogue)
   .flatMap(({ code, example }) =>
     exampleFiles(example, example.bad).map((file) => ({ ...file, path: `${code}/${file.path}` })),
   )

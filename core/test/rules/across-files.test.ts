@@ -3,9 +3,10 @@ import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
 import { acrossFiles } from '#core/rules/across-files';
 import { describedBy } from '#core/rules/documented';
+import { pagesOf } from '../examples/pages';
 
 describe('what is told of files that stand together', () => {
-  for (const { code, example } of acrossFiles) {
+  for (const { code, example } of pagesOf(acrossFiles)) {
     const told = (text: string) => {
       const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
       return [...byFile.values()].flat().filter((finding) => finding.code === code).length;

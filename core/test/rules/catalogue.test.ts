@@ -3,17 +3,18 @@ import type { Edit, Finding } from '#core/base/findings/finding';
 import { render, translate } from '#core/base/messages/message';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
-import { exampleFiles, examplePath } from '#core/check/example-files';
+import { exampleFiles } from '#core/check/example-files';
+import type { Example } from '#core/check/read-page';
 import { catalogue } from '#core/rules/catalogue';
-import type { RuleExample } from '#core/rules/rule';
 import { edited } from '../check/harm';
+import { pagesOf } from '../examples/pages';
 
-function findings(example: RuleExample, text: string): readonly Finding[] {
+function findings(example: Example, text: string): readonly Finding[] {
   const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
-  return byFile.get(examplePath(example)) ?? [];
+  return byFile.get(example.path) ?? [];
 }
 
-const codes = (example: RuleExample, text: string) => [
+const codes = (example: Example, text: string) => [
   ...new Set(findings(example, text).map(({ code }) => code)),
 ];
 
@@ -34,7 +35,7 @@ describe('the catalogue of rules', () => {
     for (const code of all) assert.match(code, /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/);
   });
 
-  for (const rule of catalogue) {
+  for (const rule of pagesOf(catalogue)) {
     describe(rule.code, () => {
       let found: readonly Finding[];
       before(() => {
@@ -50,9 +51,7 @@ describe('the catalogue of rules', () => {
       });
 
       it('says everything in both languages, with every hole filled', () => {
-        for (const template of [rule.title, rule.why]) {
-          for (const text of [template.en, translate(template, 'zh-cn')]) assert.notEqual(text.trim(), '');
-        }
+        for (const text of [rule.title.en, translate(rule.title, 'zh-cn')]) assert.notEqual(text.trim(), '');
         for (const { message, related, fixes } of found) {
           const said = [message, ...related.map((each) => each.message), ...fixes.map(({ title }) => title)];
           for (const each of said) {
@@ -75,12 +74,12 @@ describe('the catalogue of rules', () => {
         if (found.every(({ fixes }) => fixes.length === 0)) return;
         const crlf = rule.example.bad.replaceAll('\n', '\r\n');
         // JSON has no comments.
-        const withComments = examplePath(rule.example).endsWith('.json') ? [] : [commented(rule.example.bad)];
+        const withComments = rule.example.path.endsWith('.json') ? [] : [commented(rule.example.bad)];
         for (const text of [rule.example.bad, ...withComments, crlf]) {
           for (const { fixes } of findings(rule.example, text)) {
             for (const { edits } of fixes) {
               assert.ok(edits.length > 0);
-              const path = examplePath(rule.example);
+              const path = rule.example.path;
               const after = edited(exampleFiles(rule.example, text), edits);
               const fixed = after.find((file) => file.path === path)?.text ?? '';
               assert.deepEqual(

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check, size } from '#core/index';
-import { exampleTopology } from '#core/rules/example';
+import { exampleTopology } from '../examples/topology';
 
 const partitioned = 'storage.engine: partitioned-raft-kv';
 const cache = (capacity: string) => `storage.block-cache.capacity: ${capacity}`;

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/index';
-import { exampleTopology } from '#core/rules/example';
+import { exampleTopology } from '../examples/topology';
 
 /** Settings divided by `; `, the code of the one error or `starts`, and the version where it is not v8.5.0. */
 type Row = readonly [settings: string, expected: string, version?: string];

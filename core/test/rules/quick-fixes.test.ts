@@ -1,11 +1,12 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
-import { exampleWith } from '#core/rules/config/judge';
-import { tidbCluster } from '#core/rules/k8s/example';
 import { edited } from '../check/harm';
+import { tidbCluster } from '../examples/tidb-cluster';
+import { exampleTopology } from '../examples/topology';
 
-const settings = (text: string) => exampleWith('v8.5.7', text);
+const settings = (text: string) =>
+  `# regionwise: version=v8.5.7\nserver_configs:\n${text.replace(/^/gm, '  ')}\n${exampleTopology()}`;
 const ticdc = (config: string) =>
   `${tidbCluster({})}  ticdc:\n    baseImage: pingcap/ticdc\n    replicas: 2\n    config: ${config}\n`;
 const tidb = (requests: string, limits: string) =>

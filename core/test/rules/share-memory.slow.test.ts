@@ -5,10 +5,10 @@ import { applyEdits } from '#core/base/text/edit/edit';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { size } from '#core/index';
-import { exampleTopology, hosts, serverAt } from '#core/rules/example';
-import { tidbCluster } from '#core/rules/k8s/example';
-import { groups } from '#core/rules/k8s/groups-example';
 import { runs } from '../../../tools/mocha/runs';
+import { groups } from '../examples/groups';
+import { tidbCluster } from '../examples/tidb-cluster';
+import { exampleTopology, hosts, serverAt } from '../examples/topology';
 
 const cache = (capacity: string) => `storage.block-cache.capacity: ${capacity}`;
 const machines = (gib: number) => `hardware: { default: { memory: ${gib} GiB } }\n`;

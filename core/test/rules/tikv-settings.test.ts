@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/index';
-import { exampleTopology, serverAt, withConfig } from '#core/rules/example';
 import { eachFix } from '../check/harm';
+import { exampleTopology, serverAt, withConfig } from '../examples/topology';
 
 type Files = { path: string; text: string }[];
 

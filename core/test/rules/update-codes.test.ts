@@ -1,17 +1,18 @@
 import { strict as assert } from 'node:assert';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
-import { exampleFiles, examplePath } from '#core/check/example-files';
+import { exampleFiles } from '#core/check/example-files';
 import { describedBy } from '#core/rules/documented';
 import { updateCodes } from '#core/rules/k8s/update-codes';
+import { pagesOf } from '../examples/pages';
 
 describe('what is told of an update', () => {
   const updates = new Set(updateCodes.map(({ code }) => code));
 
-  for (const { code, severity, example } of updateCodes) {
+  for (const { code, severity, example } of pagesOf(updateCodes)) {
     const told = (text: string) => {
       const { byFile } = analyse(exampleFiles(example, text), { language: 'en' });
-      return (byFile.get(examplePath(example)) ?? []).filter((finding) => updates.has(finding.code));
+      return (byFile.get(example.path) ?? []).filter((finding) => updates.has(finding.code));
     };
 
     it(`${code}: the bad example has it, the good one nothing, and one short token is underlined`, () => {

@@ -5,8 +5,8 @@ import { change } from '#core/commands/change';
 import { simulate } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
-import { exampleTopology } from '#core/rules/example';
 import type { InputFile } from '#core/workspace/files';
+import { exampleTopology } from '../examples/topology';
 
 const options = { language: 'en' } as const;
 const today = [{ path: 'old.yaml', text: exampleTopology() }];

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
 import { report } from '#core/commands/report';
-import { exampleTopology, hosts } from '#core/rules/example';
 import { chooseCluster } from '#core/workspace/choose-cluster';
+import { exampleTopology, hosts } from '../examples/topology';
 
 const scenario = (what: string, file: string, from = 'now.yaml') =>
   `topology: ${from}\nevents: [{ at: 0 s, do: ${what}, topology: ${file} }]\n`;

@@ -1,5 +1,4 @@
 import { type Analysis, analyse } from '#core/check';
-import { valueSlip } from '#core/rules';
 import { isLong } from './diagnostics/first-screen';
 import type { OpenDocument } from './documents/document';
 import type { Session } from './session';
@@ -13,6 +12,28 @@ const pauseMs = 30;
 /** So long nothing of ours may be opened after the start before the server warms up without it. */
 const idleMs = 300;
 
+const smallTopology = `server_configs:
+  pd:
+    replication.location-labels: [zone, host]
+pd_servers:
+  - host: 10.0.1.1
+  - host: 10.0.2.1
+  - host: 10.0.3.1
+tidb_servers:
+  - host: 10.0.1.1
+  - host: 10.0.2.1
+tikv_servers:
+  - host: 10.0.1.1
+    config:
+      server.labels: { zone: z1, host: h1 }
+  - host: 10.0.2.1
+    config:
+      server.labels: { zone: z2, host: h2 }
+  - host: 10.0.3.1
+    config:
+      server.labels: { zone: z3, host: h3 }
+`;
+
 /**
  * A server is started by the first YAML or JSON file, which is most often none of ours. Until one is opened, a small
  * topology is read once: the first one of the user then takes a tenth to a fifth less. Whoever opens theirs at once waits for nothing.
@@ -21,7 +42,7 @@ export function warmUpAhead({ host, documents, log }: Session): void {
   host.after(idleMs, () => {
     if (documents.all().some(({ kind }) => kind !== undefined && kind !== 'none')) return;
     try {
-      analyse([{ path: 'ahead.yaml', text: valueSlip.example.good }], { language: 'en' });
+      analyse([{ path: 'ahead.yaml', text: smallTopology }], { language: 'en' });
     } catch (failure) {
       log.report('warm-up', failure);
     }

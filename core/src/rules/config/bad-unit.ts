@@ -3,7 +3,7 @@ import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
 import { faultOf, isRust } from '../../input/config/value';
 import type { Rule, Violation } from '../rule';
-import { eachValue, exampleWith, programName } from './judge';
+import { eachValue, programName } from './judge';
 import { changeFixes, unitFixes } from './value-fixes';
 
 export const badUnit: Rule = {
@@ -11,14 +11,6 @@ export const badUnit: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A size or a duration that the component cannot read'),
-  why: tr(
-    'TiKV reads sizes as `64MiB` or `64MB` (both 1024-based, and units with their capitals) and durations as `1h30m`; a duration without a unit is refused. PD and TiDB read Go durations, which have no days. A server that cannot read a value does not start.\n\nA size without a unit is a number of bytes. A cache, a disk or a buffer of a few bytes is a warning.',
-  ),
-  sources: ['tikv/tikv: components/tikv_util/src/config.rs, ReadableSize and ReadableDuration'],
-  example: {
-    bad: exampleWith('v8.5.7', 'pd:\n  schedule.max-store-down-time: 1d'),
-    good: exampleWith('v8.5.7', 'pd:\n  schedule.max-store-down-time: 24h'),
-  },
   check: eachValue((setting, config) => {
     const { entry, key } = setting;
     if (entry.value?.kind !== 'scalar') return undefined;

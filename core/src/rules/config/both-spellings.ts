@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { eachMap, exampleWith } from './judge';
+import { eachMap } from './judge';
 import { keepFixes } from './value-fixes';
 
 export const bothSpellings: Rule = {
@@ -10,14 +10,6 @@ export const bothSpellings: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('One configuration key set twice, dotted and nested'),
-  why: tr(
-    'TiUP folds `a.b: 1` and `a: {b: 2}` into one key. Only one of the values reaches the server, and nothing tells which one was left out.',
-  ),
-  sources: ['pingcap/tiup: pkg/cluster/spec/server_config.go, FoldMap'],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 3\n  raftstore:\n    apply-pool-size: 4'),
-    good: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 3'),
-  },
   check: eachMap(function* (config) {
     const first = new Map<string, ConfigEntry>();
     for (const entry of configEntries(config.map)) {

@@ -3,7 +3,7 @@ import { hasRelease } from '../../input/config/setting';
 import { tomlHostOf } from '../../input/formats/operator/config/config';
 import { catalogueText } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
-import { eachSetting, exampleWith } from './judge';
+import { eachSetting } from './judge';
 import { isReplaced, renameFixes } from './renamed';
 import { removalFixes } from './value-fixes';
 
@@ -12,14 +12,6 @@ export const deprecated: Rule = {
   severity: 'information',
   onFragments: true,
   title: tr('A deprecated configuration key'),
-  why: tr(
-    'The key is still read, or its value no longer used, and later versions may drop it. An upgrade is easier when the file has the new names only.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tikv-configuration-file'],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  log-level: warn'),
-    good: exampleWith('v8.5.7', 'tikv:\n  log.level: warn'),
-  },
   check: eachSetting((setting, config) => {
     if (!hasRelease(config)) return undefined;
     // Of a map in a manifest TiDB Operator keeps the old names and drops the new ones.

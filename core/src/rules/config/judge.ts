@@ -5,7 +5,6 @@ import { type ConfigMap, configMapsOf } from '../../input/config/maps';
 import { hasRelease, isBeforeCatalogue, type Setting, settingsOf } from '../../input/config/setting';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import { refusesUnknown } from '../../input/schemas/config/reactions';
-import { exampleTopology } from '../example';
 import type { Rule, Violation } from '../rule';
 import { sweeper } from '../sweep';
 
@@ -61,12 +60,4 @@ const names: Readonly<Record<ConfigComponent, string>> = {
 
 export function programName(component: ConfigComponent): string {
   return names[component];
-}
-
-/** A healthy topology of a release with settings in `server_configs`. */
-export function exampleWith(version: string, settings: string): string {
-  const lines = settings.split('\n').map((line) => `  ${line}\n`);
-  return `# regionwise: version=${version}
-server_configs:
-${lines.join('')}${exampleTopology()}`;
 }

@@ -8,21 +8,13 @@ import { faultOf, isPlaceholder, isRust, resolved } from '../../input/config/val
 import { allowedWords } from '../../input/schemas/config/catalogue';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { byVersion, eachValue, exampleWith, programName } from './judge';
+import { byVersion, eachValue, programName } from './judge';
 
 export const notInEnum: Rule = {
   code: 'config/not-in-enum',
   severity: 'error',
   onFragments: true,
   title: tr('A value that is none of those allowed'),
-  why: tr(
-    'TiKV and TiFlash Proxy refuse to start with it. So does PD, for the settings whose word it checks. Elsewhere a server refuses it or takes another value: there this is a warning.',
-  ),
-  sources: ['tikv/tikv: src/config/mod.rs', 'tikv/pd: server/config/config.go'],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  storage.engine: raft-kvs'),
-    good: exampleWith('v8.5.7', 'tikv:\n  storage.engine: raft-kv'),
-  },
   check: eachValue(({ entry, key }, config) => {
     const words = allowedWords(key, config.version);
     const isWrong = (item: ScalarNode | undefined) =>

@@ -2,7 +2,7 @@ import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import { hasRelease } from '../../input/config/setting';
 import type { Rule } from '../rule';
-import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
+import { byVersion, eachSetting, programName, unknownSeverity } from './judge';
 import { removalFixes } from './value-fixes';
 
 /** Of Write and Compute Nodes `tiflash/s3-version` says as a whole from when on they are there. */
@@ -26,14 +26,6 @@ export const notYet: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A configuration key that this version does not have yet'),
-  why: tr(
-    'The key came with a later release, or with a later patch of this line: to this version it is unknown. TiKV (and TiDB before v6.2) refuses it in TiUP’s config check, except below `raftstore` and `raft-engine`; the others ignore it, but for TiFlash, which does not start with an unknown setting in its default profile. If the version is unknown, this is information.',
-  ),
-  sources: ['tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config'],
-  example: {
-    bad: exampleWith('v6.1.0', 'tikv:\n  memory-usage-limit: 8GiB\n  in-memory-engine.enable: true'),
-    good: exampleWith('v8.5.7', 'tikv:\n  memory-usage-limit: 8GiB\n  in-memory-engine.enable: true'),
-  },
   check: eachSetting(({ entry, key }, config) => {
     if (!hasRelease(config)) return undefined;
     if (key.presence(config.version) !== 'not-yet' || ofDisaggregation.test(entry.key)) return undefined;

@@ -3,7 +3,7 @@ import { boundsText, isWithin } from '../../input/config/bounds';
 import { amountOf, isRust } from '../../input/config/value';
 import { isRangeValidated, isUnsigned, refusesRange } from '../../input/schemas/config/reactions';
 import type { Rule } from '../rule';
-import { eachValue, exampleWith, programName } from './judge';
+import { eachValue, programName } from './judge';
 import { refusalsOf } from './refusals';
 import { boundFixes } from './value-fixes';
 
@@ -12,18 +12,6 @@ export const outOfRange: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A configuration value out of its bounds'),
-  why: tr(
-    'A server checks the bounds of many values at its start and refuses to run, or silently takes another value. Where it takes another value, this is a warning.\n\nTiKV bounds its thread pools by the cores that it sees. They come from the Pod’s limits, `resource_control` or the plan; without them there is no finding. It checks the bounds of a read pool, of buckets and of the in-memory engine only while they are in use.',
-  ),
-  sources: [
-    'tikv/tikv: components/raftstore/src/store/config.rs, validate',
-    'tikv/pd: pkg/schedule/config/config.go, Validate',
-    'pingcap/tidb: pkg/config/config.go, Valid',
-  ],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.raft-max-inflight-msgs: 20000'),
-    good: exampleWith('v8.5.7', 'tikv:\n  raftstore.raft-max-inflight-msgs: 1024'),
-  },
   check: (cluster, context) => [
     ...ofCatalogue(cluster, context),
     ...refusalsOf('config/out-of-range', cluster, context),

@@ -4,7 +4,7 @@ import type { ConfigMap } from '../../input/config/maps';
 import { hasRelease, type Setting } from '../../input/config/setting';
 import { catalogueText } from '../../input/schemas/config/chinese';
 import type { Rule } from '../rule';
-import { byVersion, eachSetting, exampleWith, programName, unknownSeverity } from './judge';
+import { byVersion, eachSetting, programName, unknownSeverity } from './judge';
 import { renameFixes } from './renamed';
 import { removalFixes } from './value-fixes';
 
@@ -13,17 +13,6 @@ export const removed: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A configuration key that this version no longer has'),
-  why: tr(
-    'A key that a release dropped is as unknown as a misspelt one: TiKV refuses it in TiUP’s config check (except below `raftstore` and `raft-engine`), TiFlash does not start with a vanished setting in its default profile, and the others ignore it. TiDB knows the names that it dropped and only warns of them. If the version is unknown, this is information.',
-  ),
-  sources: [
-    'tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config',
-    'pingcap/tiflash: dbms/src/Interpreters/Settings.h',
-  ],
-  example: {
-    bad: exampleWith('v8.5.7', 'tiflash:\n  profiles.default.enable_pipeline: true'),
-    good: exampleWith('v7.1.0', 'tiflash:\n  profiles.default.enable_pipeline: true'),
-  },
   check: eachSetting((setting, config) => {
     if (!hasRelease(config)) return undefined;
     const { entry, key } = setting;

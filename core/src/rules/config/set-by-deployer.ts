@@ -4,7 +4,7 @@ import { configEntries } from '../../input/config/walk';
 import { fieldBehindFlag } from '../../input/schemas/config/reactions';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { eachMap, exampleWith, programName } from './judge';
+import { eachMap, programName } from './judge';
 
 const messages = {
   ofField: tr(
@@ -18,14 +18,6 @@ export const setByDeployer: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('A configuration key that TiUP overrides'),
-  why: tr(
-    'TiUP starts PD, TiKV, TiDB and TiCDC with flags for addresses, directories and log files, and flags win over the file. Set the port, `data_dir` or `log_dir` of the instance: the checks of TiUP for conflicting ports and directories look there too.',
-  ),
-  sources: ['pingcap/tiup: embed/templates/scripts/run_tikv.sh.tpl'],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  storage.data-dir: /data/tikv\n  log.level: warn'),
-    good: exampleWith('v8.5.7', 'tikv:\n  log.level: warn'),
-  },
   check: eachMap(function* (config) {
     if (config.deployer !== 'tiup') return;
     for (const entry of configEntries(config.map)) {

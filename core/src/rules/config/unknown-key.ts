@@ -14,7 +14,7 @@ import {
 import { isComplete, refusesUnknown } from '../../input/schemas/config/reactions';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { eachMap, exampleWith, programName, unknownSeverity } from './judge';
+import { eachMap, programName, unknownSeverity } from './judge';
 import { renameEdits } from './renamed';
 import { capacityFixes, dirsOfCapacity } from './tiflash-capacity';
 import { removalFixes } from './value-fixes';
@@ -24,19 +24,6 @@ export const unknownKey: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A configuration key that no version of the component has'),
-  why: tr(
-    'When TiUP deploys or reloads, TiKV (and TiDB before v6.2) checks its file and refuses unknown keys, except below `raftstore` and `raft-engine`. TiDB Operator does not let servers check their files. There, and in the other programs, an unknown key is ignored, and the intended setting keeps its default. TiFlash does not start with unknown settings in its default profile.',
-  ),
-  sources: [
-    'tikv/tikv: components/server/src/setup.rs, ensure_no_unrecognized_config',
-    'pingcap/tidb: pkg/config/config.go, Load',
-    'tikv/pd: pkg/utils/configutil, CheckUndecoded',
-    'pingcap/tiup: pkg/cluster/spec/server_config.go, checkConfig',
-  ],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-sise: 4'),
-    good: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 4'),
-  },
   check: eachMap(function* (config) {
     let section = '';
     for (const entry of configEntries(config.map)) {

@@ -6,7 +6,7 @@ import type { Setting } from '../../input/config/setting';
 import { faultOf, isPlaceholder, isRust } from '../../input/config/value';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
 import type { Rule, Violation } from '../rule';
-import { eachValue, exampleWith, programName } from './judge';
+import { eachValue, programName } from './judge';
 import { typeFixes } from './value-fixes';
 
 export const wrongType: Rule = {
@@ -14,14 +14,6 @@ export const wrongType: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A configuration value of another type than its key'),
-  why: tr(
-    'TiKV, PD, TiDB and TiProxy decode their files strictly: text instead of a number, a number instead of text, or one value instead of a list keeps the server from starting.',
-  ),
-  sources: ['tikv/tikv: src/config/mod.rs, from_file', 'pingcap/tidb: pkg/config/config.go, Load'],
-  example: {
-    bad: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: "4"'),
-    good: exampleWith('v8.5.7', 'tikv:\n  raftstore.apply-pool-size: 4'),
-  },
   check: eachValue((setting, config) => {
     const { entry, key } = setting;
     if (faultOf(entry, key, config) !== 'type')

@@ -3,22 +3,12 @@ import { labelOf } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { drExample } from './example';
 import { drAutoSyncOf } from './mode';
 
 export const labelKey: Rule = {
   code: 'dr-auto-sync/label-key',
   severity: 'error',
   title: tr('DR auto-sync with a label that stores do not have'),
-  why: tr(
-    'PD sorts the stores into primary and DR by the label that `label-key` names. A store without it counts for neither site. If no store has it, PD never sees the primary as alive: the state stays `sync` forever, so a failed DR site stops all writes.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
-    'tikv/pd: pkg/replication/replication_mode.go, checkStoreStatus',
-  ],
-  liveCheck: 'curl http://<pd>:2379/pd/api/v1/replication_mode/status',
-  example: { bad: drExample({ key: 'az' }), good: drExample() },
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined || !isTiUP(cluster) || context.tikv.length === 0) return;

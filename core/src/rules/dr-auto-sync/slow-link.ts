@@ -4,30 +4,16 @@ import { printQuantity } from '../../base/units/print';
 import type { Network } from '../../input/formats/plan/plan';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { drExample } from './example';
 import { drAutoSyncOf } from './mode';
 
 /** What TiDB's documentation asks of the line between the two sites. */
 const roundTripMaxMs = 1.5;
 const bandwidthMinBytes = 10e9 / 8;
 
-const plan = (zone: string) => `network: { zone: ${zone}, bandwidth: 25 Gbit/s }\n`;
-
 export const slowLink: Rule = {
   code: 'dr-auto-sync/slow-link',
   severity: 'information',
   title: tr('A slow line between the sites of DR auto-sync'),
-  why: tr(
-    'In `sync` every write waits for a copy in the DR site, so each pays the round trip. DR auto-sync is made for two sites in one city: less than 50 km apart, a round trip below 1.5 ms, a line of more than 10 Gbit/s. Beyond that commits slow down, and catching up after a break may never end.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment'],
-  liveCheck: 'ping -c 20 <host of the other site>',
-  example: {
-    path: 'topology.plan.yaml',
-    bad: plan('5 ms'),
-    good: plan('1 ms'),
-    beside: { 'topology.yaml': drExample() },
-  },
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined || context.plan === undefined) return;

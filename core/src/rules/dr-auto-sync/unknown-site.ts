@@ -5,22 +5,12 @@ import { labelOf } from '../locations';
 import { listed, related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
-import { drExample } from './example';
 import { drAutoSyncOf, type Setting, storesOf } from './mode';
 
 export const unknownSite: Rule = {
   code: 'dr-auto-sync/unknown-site',
   severity: 'error',
   title: tr('A primary or DR site without stores'),
-  why: tr(
-    'PD compares the value of the label with `primary` and `dr` exactly, including case, although it ignores case elsewhere. If no store has the value, that site has no store: PD counts no majority and stays in `sync`, and when the DR site fails, writes wait for it forever.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
-    'tikv/pd: pkg/replication/replication_mode.go, checkStoreStatus',
-  ],
-  liveCheck: "pd-ctl config show replication-mode; pd-ctl store | jq '.stores[].store.labels'",
-  example: { bad: drExample({ dr: 'West' }), good: drExample() },
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey;

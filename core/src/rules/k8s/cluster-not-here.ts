@@ -1,19 +1,12 @@
 import { tr } from '../../base/messages/message';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
-import { groups } from './groups-example';
 import { podSetsOf } from './pod-sets';
 
 export const clusterNotHere: Rule = {
   code: 'k8s/cluster-not-here',
   severity: 'information',
   title: tr('A cluster that no file has'),
-  why: tr(
-    'A group names the `Cluster` that it belongs to, and a `TidbCluster` may name another one whose PD it joins. If no file has that cluster, everything that depends on it is skipped: TLS, feature gates, and for a part of a cluster all rules that need the whole. It may be in Kubernetes already, or in another file.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/deploy-heterogeneous-tidb-cluster'],
-  liveCheck: 'kubectl get cluster,tc -A',
-  example: { bad: groups({ cluster: '' }), good: groups({}) },
   onFragments: true,
   check: function* (cluster) {
     const { joins, namespace } = cluster.kubernetes ?? {};

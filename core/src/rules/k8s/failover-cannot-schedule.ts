@@ -5,7 +5,6 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { isZoneSpread } from '../../input/formats/operator/scheduling';
 import { related, settingFix } from '../messages';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 /** pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go */
@@ -15,21 +14,6 @@ export const failoverCannotSchedule: Rule = {
   code: 'k8s/failover-cannot-schedule',
   severity: 'information',
   title: tr('Replacements that cannot be scheduled'),
-  why: tr(
-    'When stores are down for long (35 minutes by default), TiDB Operator adds as many Pods, up to `maxFailoverCount` (3 by default), with the constraints of the others. With a strict spread over zones the failed zone still counts as long as its Nodes are known, and it is the only one with room, so the new Pods stay Pending. Nothing is lost, but nothing is repaired either, and TiKV is not scaled in again by itself.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/use-auto-failover',
-    'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
-  ],
-  liveCheck: 'kubectl get pod --field-selector status.phase=Pending',
-  example: {
-    bad: tidbCluster({}).replace(
-      'replicas: 6\n    maxFailoverCount: 0',
-      'replicas: 6\n    maxFailoverCount: 2',
-    ),
-    good: tidbCluster({}),
-  },
   check: function* (cluster) {
     if (cluster.kind !== 'tidbcluster') return;
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tidb', 'tiflash')) {

@@ -6,28 +6,12 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
-
-const cluster = (name: string, hostNetwork: boolean) =>
-  tidbCluster({ tikv: `hostNetwork: ${hostNetwork}` }).replace('name: orders', `name: ${name}`);
 
 export const hostNetwork: Rule = {
   code: 'k8s/host-network',
   severity: 'information',
   title: tr('Two clusters on the network of the Nodes'),
-  why: tr(
-    'With `hostNetwork` a Pod takes the ports of its Node. TiDB Operator gives every cluster the same ports, so no Node has room for Pods of one kind from two clusters: the second stays Pending. Where the clusters have Nodes of their own, all is well; where they share them, there must be as many Nodes as Pods of that kind in all.',
-  ),
-  sources: [
-    'https://kubernetes.io/docs/concepts/configuration/overview/',
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
-  ],
-  liveCheck: 'kubectl get pod --field-selector status.phase=Pending',
-  example: {
-    bad: `${cluster('orders', true)}---\n${cluster('payments', true)}`,
-    good: `${cluster('orders', true)}---\n${cluster('payments', false)}`,
-  },
   onFragments: true,
   check: function* (own, context) {
     const stated = new Set<ScalarNode>();

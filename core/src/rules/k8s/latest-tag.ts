@@ -1,22 +1,12 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { settingPlaces } from './pod-sets';
 
 export const latestTag: Rule = {
   code: 'k8s/latest-tag',
   severity: 'warning',
   title: tr('A version that moves'),
-  why: tr(
-    '`latest`, `nightly` and `master` are another build every day. A Pod that comes back on another Node may come back with another version than its neighbours. TiDB Operator counts them as newer than every version, so that it writes the configuration for one and skips its checks between versions.',
-  ),
-  sources: [
-    'pingcap/tidb-operator: pkg/util/cmpver',
-    'https://docs.pingcap.com/tidb/stable/release-timeline',
-  ],
-  liveCheck: 'kubectl get pod -o jsonpath="{..image}"',
-  example: { bad: tidbCluster({ version: 'latest' }), good: tidbCluster({}) },
   onFragments: true,
   check: function* (cluster) {
     const images = ['image', 'baseImage'].flatMap((key) => settingPlaces(cluster, key));

@@ -5,25 +5,12 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { itemsOf } from '../../input/formats/operator/validate/component';
 import { isLocalClass } from '../../input/schemas/operator/local-class';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 export const localVolume: Rule = {
   code: 'k8s/local-volume',
   severity: 'information',
   title: tr('A volume that belongs to one Node'),
-  why: tr(
-    'A local volume is fast, but it belongs to its Node. When the Node is gone, the data is gone, and the Pod stays Pending until you delete its claim. A Pod that asks for more CPU or memory than its Node has left cannot move either. Disks of cloud machines are empty after a stop. The name of the storage class suggests that the volume is local.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-storage-class',
-    'https://kubernetes.io/docs/concepts/storage/volumes/#local',
-  ],
-  liveCheck: 'kubectl get pv -o custom-columns=NAME:.metadata.name,LOCAL:.spec.local.path',
-  example: {
-    bad: tidbCluster({ tikv: 'storageClassName: local-storage' }),
-    good: tidbCluster({ tikv: 'storageClassName: gp3' }),
-  },
   onFragments: true,
   perPlace: ['name'],
   check: function* (cluster) {

@@ -4,27 +4,12 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
 import { usualCacheShare } from '../usual-cache';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 export const noMemoryLimit: Rule = {
   code: 'k8s/no-memory-limit',
   severity: 'information',
   title: tr('A process sizes itself by its whole Node'),
-  why: tr(
-    'TiKV uses 45 % of the memory that it sees for its block cache (30 % with `partitioned-raft-kv`). In a Pod without a limit that is the Node’s memory, whatever else runs there. With a second TiKV, or anything that grows, the Node runs out of memory, and the kernel kills whatever uses the most. A LimitRange of the namespace can set a limit too, which no manifest shows.\n\nTiDB and TiFlash allow their queries 80 % of that memory, and older releases all of it. They are reported where a Pod requests memory and has no Nodes of its own, since Kubernetes then fills its Node by that request.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
-    'https://docs.pingcap.com/tidb/stable/configure-memory-usage',
-    'tikv/tikv: components/tikv_util, sys/mod.rs, memory_limit_in_bytes',
-  ],
-  liveCheck:
-    'kubectl get pod -o custom-columns=NAME:.metadata.name,LIMIT:.spec.containers[*].resources.limits.memory',
-  example: {
-    bad: tidbCluster({ tikv: 'limits:\n  cpu: 8' }),
-    good: tidbCluster({ tikv: 'limits:\n  cpu: 8\n  memory: 32Gi' }),
-  },
   needs: ['tikv'],
   facts: ['podSpec'],
   check: function* (cluster) {

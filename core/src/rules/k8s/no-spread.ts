@@ -6,25 +6,12 @@ import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { choiceFix, listed, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 export const noSpread: Rule = {
   code: 'k8s/no-spread',
   severity: 'warning',
   title: tr('Pods that nothing keeps apart'),
-  why: tr(
-    'TiDB Operator sets neither spread constraints nor anti-affinity, and the scheduler’s own preference to spread is weak: Pods of one kind may share a Node or a zone. `location-labels` do not change that. They tell PD where the stores are, and if all are in one place, all copies are too. With three PD on one Node, the loss of that Node stops the cluster.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
-    'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
-  ],
-  liveCheck: 'kubectl get pod -o wide -l app.kubernetes.io/component=tikv',
-  example: {
-    bad: tidbCluster({ spread: '' }),
-    good: tidbCluster({}),
-  },
   needs: ['pd'],
   facts: ['podSpec'],
   check: function* (cluster) {

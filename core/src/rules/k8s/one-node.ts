@@ -4,27 +4,13 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { majorityGroup, quorumOf } from '../majority';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { smallCluster } from './example';
 
 const nodeKey = 'kubernetes.io/hostname';
-
-const onNodes = (...nodes: readonly string[]) =>
-  `hosts:\n${nodes.map((node, at) => `  orders-tikv-${at}: { labels: { ${nodeKey}: ${node} } }\n`).join('')}`;
 
 export const oneNode: Rule = {
   code: 'k8s/one-node',
   severity: 'warning',
   title: tr('One Node runs a majority of PD or of the copies'),
-  why: tr(
-    'The cluster stops when that Node fails or is drained. The Node of each Pod comes from the output of `kubectl get pods -o wide`, or from the label `kubernetes.io/hostname` under `hosts` in the plan.\n\nA Pod with a local volume stays on its Node. To move it, add a Pod elsewhere and then remove this one.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster'],
-  liveCheck: 'kubectl get pod -o wide',
-  example: {
-    bad: smallCluster({ stores: 4 }),
-    good: smallCluster({ stores: 6 }),
-    beside: { 'topology.plan.yaml': onNodes('node-1', 'node-1', 'node-1', 'node-2') },
-  },
   check: function* (cluster, context) {
     if (cluster.kubernetes === undefined) return;
     yield* membersTogether(context.ofRole('pd'));

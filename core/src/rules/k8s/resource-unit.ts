@@ -4,7 +4,6 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { choiceFix, valueFix } from '../messages';
 import { memoryLeast } from '../resources/memory/settings';
 import type { Rule, Violation } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 import { hasTokenRequests, tokenRequests } from './token-requests';
 
@@ -15,15 +14,6 @@ export const resourceUnit: Rule = {
   code: 'k8s/resource-unit',
   severity: 'warning',
   title: tr('Memory or CPU in the wrong unit'),
-  why: tr(
-    'Kubernetes takes memory in bytes and CPU in cores: `memory: 16` are 16 bytes, and `cpu: 8000` are 8,000 cores, not 8. With a limit below 64 MiB no server of TiDB starts. With such a request it starts, but a full Node evicts it first. A Pod that asks for more cores than any Node has stays Pending.\n\nBeside a request of less than one core, a tiny request of memory is taken as intended. The fix then requests the limit, or without a limit what `size` expects the Pod to use.',
-  ),
-  sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
-  liveCheck: 'kubectl describe pod',
-  example: {
-    bad: tidbCluster({ tikv: 'limits:\n  memory: 32Mi' }),
-    good: tidbCluster({ tikv: 'limits:\n  memory: 32Gi' }),
-  },
   onFragments: true,
   check: function* (cluster, { plan }) {
     const tokens = podSetsOf(cluster).filter(hasTokenRequests);

@@ -3,7 +3,6 @@ import { asScalar, find } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 /** What TiUP waits by default; TiDB Operator waits a day. */
@@ -13,19 +12,6 @@ export const shortEvictTimeout: Rule = {
   code: 'k8s/short-evict-timeout',
   severity: 'information',
   title: tr('Little time to move leaders before a restart'),
-  why: tr(
-    'Before TiDB Operator restarts a TiKV, it lets PD move the leaders away, and waits for `evictLeaderTimeout`, 1500 minutes by default. Then it restarts the Pod in any case. Each Region that the store still leads has no leader until another member is elected, ten seconds or more. PD moves a few leaders at a time, so this takes long for tens of thousands of Regions or for large ones.\n\nThis does not apply to a cluster with one TiKV: its leaders have nowhere to go.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/v1.2/release-1.2.0',
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
-    'https://github.com/tikv/pd/issues/4880',
-  ],
-  liveCheck: 'pd-ctl scheduler show',
-  example: {
-    bad: tidbCluster({ tikv: 'evictLeaderTimeout: 2m' }),
-    good: tidbCluster({ tikv: 'evictLeaderTimeout: 3h' }),
-  },
   onFragments: true,
   check: function* (cluster, context) {
     // A single TiKV has nobody to give its leaders to, and would only wait longer.

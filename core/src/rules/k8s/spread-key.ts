@@ -3,7 +3,6 @@ import { type Template, tr } from '../../base/messages/message';
 import type { TopologyKey } from '../../input/cluster/pod-set';
 import { choiceFix, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 /** Short names of PD's location labels, which TiDB Operator translates there and nowhere else. */
@@ -29,18 +28,6 @@ export const spreadKey: Rule = {
   code: 'k8s/spread-key',
   severity: 'warning',
   title: tr('A spread over a label that no Node has'),
-  why: tr(
-    'Kubernetes places a Pod with a strict spread only on Nodes that have the label of its `topologyKey`, and TiDB Operator makes every spread strict. `zone` and `host` are names of PD’s `location-labels`, and TiDB Operator translates them only there. Unless you gave the Nodes such a label, all Pods stay Pending. Anti-affinity over such a label has no effect.',
-  ),
-  sources: [
-    'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
-    'pingcap/tidb-operator release-1.6: pkg/apis/pingcap/v1alpha1/component_spec.go, TopologySpreadConstraints',
-  ],
-  liveCheck: 'kubectl get nodes --show-labels',
-  example: {
-    bad: tidbCluster({ spread: 'topologySpreadConstraints:\n  - topologyKey: zone' }),
-    good: tidbCluster({}),
-  },
   onFragments: true,
   check: function* (cluster) {
     const all = podSetsOf(cluster).map(({ scheduling }) => scheduling);

@@ -5,22 +5,12 @@ import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { related, valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
 
 export const storageLimit: Rule = {
   code: 'k8s/storage-limit',
   severity: 'warning',
   title: tr('A store that reports another size than its volume'),
-  why: tr(
-    'The volume is made from `requests.storage`. `limits.storage` limits nothing in Kubernetes: TiDB Operator passes it to TiKV as its capacity, and TiKV reports the smaller of that and its file system to PD. If it is less than the volume, the rest is never used. Up to half of the volume it is information, since the rest may be a reserve. Volumes that are folders on a Node’s disk ignore the size of their claim and need the limit; otherwise every TiKV on the disk reports all of it. Only the name of the storage class says which kind a volume is.',
-  ),
-  sources: ['pingcap/tidb-operator release-1.6: pkg/manager/member/tikv_member_manager.go, CAPACITY'],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: tidbCluster({ tikv: 'limits:\n  memory: 32Gi\n  storage: 500Gi' }),
-    good: tidbCluster({ tikv: 'limits:\n  memory: 32Gi\n  storage: 1Ti' }),
-  },
   onFragments: true,
   check: function* (cluster) {
     if (cluster.kind !== 'tidbcluster') return;

@@ -3,22 +3,12 @@ import { zonesInTurn } from '../../input/formats/operator/domains';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { listed } from '../messages';
 import type { Rule } from '../rule';
-import { groups } from './groups-example';
 import { podSetsOf } from './pod-sets';
 
 export const unevenZones: Rule = {
   code: 'k8s/uneven-zones',
   severity: 'information',
   title: tr('Stores that do not divide among the zones'),
-  why: tr(
-    'With a copy of every Region in each zone, a zone with fewer stores has as much data as the others on less room. It fills first, and the additional stores of the others do not help. Keep the number a multiple of the zones. Different weights are respected.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
-    'pingcap/tidb-operator main: pkg/utils/topology/scheduler.go',
-  ],
-  liveCheck: 'kubectl get pod -o wide -l pingcap.com/component=tikv',
-  example: { bad: groups({ stores: 7 }), good: groups({}) },
   check: function* (cluster, { tikv }) {
     const [set, ...others] = podSetsOf(cluster, 'tikv').filter(({ instances }) => instances.length > 0);
     const zones = set?.scheduling.zones;

@@ -4,28 +4,12 @@ import { dataVolume } from '../../input/formats/operator/resources';
 import { itemsOf, textOf } from '../../input/formats/operator/validate/component';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { groups } from './groups-example';
 import { podSetsOf } from './pod-sets';
-
-const second = `- name: data
-  mounts:
-    - type: data
-      mountPath: /data0
-  storage: 1Ti
-- name: more
-  mounts:
-    - type: data
-  storage: 1Ti`;
 
 export const unusedVolume: Rule = {
   code: 'k8s/unused-volume',
   severity: 'warning',
   title: tr('A data volume that nothing writes to'),
-  why: tr(
-    'Under TiDB Operator v2 TiKV, PD and TiFlash have one data folder each: that of the last mount of `type: data`. Further data volumes are claimed, paid for and mounted, and stay empty. To have more room, let the one volume grow.',
-  ),
-  sources: ['pingcap/tidb-operator main: pkg/apiutil/core/v1alpha1'],
-  example: { bad: groups({ volumes: second }), good: groups({}) },
   onFragments: true,
   check: function* (cluster) {
     if (cluster.kind !== 'operator-v2') return;

@@ -8,24 +8,12 @@ import { configKey } from '../../input/schemas/config/catalogue';
 import { isLocalClass } from '../../input/schemas/operator/local-class';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
-
-const withVolume = (size: string) => tidbCluster({}).replace('storage: 1Ti', `storage: ${size}`);
 
 export const volumeTooSmall: Rule = {
   code: 'k8s/volume-too-small',
   severity: 'warning',
   title: tr('A volume smaller than what TiKV keeps free'),
-  why: tr(
-    'TiKV keeps `storage.reserve-space` free, 5 GB by default. On a smaller volume it considers its disk full from the start and refuses to write. Often the unit is a typo: `Mi` instead of `Gi`. For a trial on such a volume, set `storage.reserve-space` to 0MB.',
-  ),
-  sources: [
-    'tikv/tikv: components/server/src/server.rs, already_full_threshold',
-    'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
-  ],
-  liveCheck: 'kubectl get pvc',
-  example: { bad: withVolume('500Mi'), good: withVolume('500Gi') },
   onFragments: true,
   check: function* (cluster, context) {
     for (const set of podSetsOf(cluster, 'tikv')) {

@@ -2,28 +2,12 @@ import { tr } from '../../base/messages/message';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { tidbCluster } from './example';
 import { podSetsOf } from './pod-sets';
-
-const over = (...keys: readonly string[]) =>
-  ['topologySpreadConstraints:', ...keys.map((key) => `  - topologyKey: ${key}`)].join('\n');
 
 export const zoneNotSpread: Rule = {
   code: 'k8s/zone-not-spread',
   severity: 'information',
   title: tr('Zones that PD counts on and the Pods ignore'),
-  why: tr(
-    '`location-labels` tell PD in which zone a store is; they do not put it there. If the Pods are kept apart only by Node, all may run in one zone, as far as the scheduler and the zones of the volumes allow. PD then has only one zone for all copies, and reports nothing.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/configure-a-tidb-cluster',
-    'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
-  ],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: tidbCluster({ spread: over('kubernetes.io/hostname') }),
-    good: tidbCluster({ spread: over('topology.kubernetes.io/zone', 'kubernetes.io/hostname') }),
-  },
   needs: ['pd', 'tikv'],
   facts: ['podSpec'],
   check: function* (cluster) {

@@ -2,22 +2,14 @@ import type { Fix } from '../../base/findings/finding';
 import { tr, trAs } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asSequence } from '../../base/text/tree/walk';
-import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
-
-const topology = (levels: string) => exampleTopology({ levels, tikv: grid(byZoneAndHost) });
 
 export const duplicateLevel: Rule = {
   code: 'labels/duplicate-level',
   severity: 'information',
   title: tr('A location label is listed twice'),
-  why: tr(
-    'PD compares stores level by level, so a level has no effect the second time. Perhaps another level was meant.',
-  ),
-  sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
-  example: { bad: topology('zone, host, host'), good: topology('zone, host') },
   check: function* (cluster, context) {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.location-labels')) {
       const seen = new Map<string, (typeof items)[number]>();

@@ -1,34 +1,14 @@
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { exampleTopology, storesAt } from '../example';
 import { byMachine, domainsOf, type Level, type Located } from '../locations';
 import { listed, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-
-const topology = (fourth: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: storesAt({
-      '10.0.1.1': 'zone: z1, host: h1',
-      '10.0.2.1': 'zone: z2, host: h1',
-      '10.0.3.1': 'zone: z3, host: h1',
-      '10.0.1.2': `zone: z1, host: ${fourth}`,
-      '10.0.2.2': 'zone: z2, host: h2',
-      '10.0.3.2': 'zone: z3, host: h2',
-    }),
-  });
 
 export const hostReused: Rule = {
   code: 'labels/host-reused',
   severity: 'warning',
   title: tr('Different machines have the same host label'),
-  why: tr(
-    'PD treats the machines as one: it avoids putting two copies of a Region on them, and counts one failure domain too few. Balance suffers, and a copy may have no place although there is one. The same value under another parent (`h1` in `z1` and in `z2`) is another place, and is correct.',
-  ),
-  sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('h1'), good: topology('h2') },
   perPlace: ['machines', 'value'],
   check: function* (_, context) {
     const { levels } = context.locations;

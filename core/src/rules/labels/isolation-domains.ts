@@ -1,33 +1,13 @@
 import { tr } from '../../base/messages/message';
-import { byZone, exampleTopology, grid, serverAt, withLabels } from '../example';
 import { domainName } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels } from './levels';
 
-const topology = (replicas: number) =>
-  exampleTopology({
-    pdConfig: [
-      `replication.max-replicas: ${replicas}`,
-      'replication.location-labels: [zone]',
-      'replication.isolation-level: zone',
-    ],
-    tikv: [...grid(byZone, 4), serverAt('10.0.4.2', withLabels('zone: z4'))],
-  });
-
 export const isolationDomains: Rule = {
   code: 'labels/isolation-domains',
   severity: 'error',
   title: tr('Fewer places at the isolation level than replicas'),
-  why: tr(
-    'With an `isolation-level` PD puts at most one copy of a Region into each place of that level. Where there are fewer places than `max-replicas`, some copies are never made.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'tikv/pd: pkg/schedule/filter/filters.go, isolationFilter',
-  ],
-  liveCheck: 'pd-ctl region check miss-peer',
-  example: { bad: topology(5), good: topology(3) },
   check: function* (cluster, context) {
     const level = isolationIndex(cluster, context);
     if (level === undefined || !placedByLabels(cluster, context)) return;

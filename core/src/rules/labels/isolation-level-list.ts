@@ -2,28 +2,15 @@ import { tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { SequenceNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
-import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-
-const topology = (level: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    pdConfig: [`replication.isolation-level: ${level}`],
-    tikv: grid(byZoneAndHost, 4),
-  });
 
 export const isolationLevelList: Rule = {
   code: 'labels/isolation-level-list',
   severity: 'error',
   onFragments: true,
   title: tr('isolation-level is not a single name'),
-  why: tr(
-    '`isolation-level` is one string, the name of one location label: PD does not start with a list or a map. All coarser levels are isolated too. (One page of the documentation calls it an array, but it never was.)',
-  ),
-  sources: ['tikv/pd: pkg/schedule/config/config.go, ReplicationConfig (IsolationLevel is a string)'],
-  example: { bad: topology('[zone]'), good: topology('zone') },
   check: function* (cluster) {
     const node = resolve(cluster.replication.isolationLevelNode);
     if (node === undefined || node.kind === 'scalar') return;

@@ -2,31 +2,14 @@ import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
-import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { replaceWord } from '../label-edits';
 import { listed, related, safeFix } from '../messages';
 import type { Rule } from '../rule';
-
-const topology = (level: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    pdConfig: [`replication.isolation-level: ${level}`],
-    tikv: grid(byZoneAndHost, 4),
-  });
 
 export const isolationLevelUnknown: Rule = {
   code: 'labels/isolation-level-unknown',
   severity: 'error',
   title: tr('isolation-level is none of the location-labels'),
-  why: tr(
-    'PD does not start with an `isolation-level` that `location-labels` does not list, letter by letter.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'tikv/pd: pkg/schedule/config/config.go, ReplicationConfig.Validate',
-  ],
-  liveCheck: 'pd-ctl config show replication',
-  example: { bad: topology('zones'), good: topology('zone') },
   check: function* (cluster) {
     const { isolationLevel, isolationLevelNode, locationLabels } = cluster.replication;
     const scalar = asScalar(isolationLevelNode);

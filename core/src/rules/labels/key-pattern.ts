@@ -3,13 +3,9 @@ import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { exampleTopology, grid } from '../example';
 import { keyPlace, replaceWord } from '../label-edits';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
-
-const topology = (level: string) =>
-  exampleTopology({ levels: `${level}, host`, tikv: grid((n) => `${level}: z${n}, host: h${n}`) });
 
 /** TiKV's pattern of a label key; PD checks location labels and store labels by the same one. */
 export function isLabelKey(key: string): boolean {
@@ -27,14 +23,6 @@ export const keyPattern: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A label key that TiKV or PD refuses'),
-  why: tr(
-    'TiKV does not start with a label key that does not match `^[$]?[A-Za-z0-9]([-A-Za-z0-9_./]*[A-Za-z0-9])?$`, and PD does not start with such a location label: letters, digits, and inside also `-`, `_`, `.` and `/`.',
-  ),
-  sources: [
-    'tikv/tikv: src/server/config.rs, validate_label_key',
-    'tikv/pd: pkg/schedule/config/util.go, ValidateLabels',
-  ],
-  example: { bad: topology('"main zone"'), good: topology('zone') },
   check: function* (cluster, context) {
     const refused = new Map<string, Place[]>();
     const fine = new Set<string>();

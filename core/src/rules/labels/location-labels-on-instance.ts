@@ -6,7 +6,6 @@ import { asMap } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findAll } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
-import { byZone, exampleTopology, grid, serverAt, withConfig } from '../example';
 import { setLocationLabels } from '../label-edits';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
@@ -17,17 +16,6 @@ export const locationLabelsOnInstance: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('location-labels in the config of a single PD'),
-  why: tr(
-    'The location labels belong to the cluster, not to one member: TiUP refuses them in the `config` of an instance.',
-  ),
-  sources: ['pingcap/tiup: pkg/cluster/spec/spec.go, LocationLabels'],
-  example: {
-    bad: exampleTopology({
-      pd: [serverAt('10.0.1.1', withConfig('replication.location-labels: [zone]')), '10.0.2.1', '10.0.3.1'],
-      tikv: grid(byZone),
-    }),
-    good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
-  },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     for (const pd of context.ofRole('pd')) {

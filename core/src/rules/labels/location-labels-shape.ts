@@ -5,28 +5,16 @@ import type { ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { asScalar, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isString } from '../../input/formats/tiup/decode';
-import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
-
-const topology = (levels: string) =>
-  exampleTopology({ pdConfig: [`replication.location-labels: ${levels}`], tikv: grid(byZoneAndHost) });
 
 export const locationLabelsShape: Rule = {
   code: 'labels/location-labels-shape',
   severity: 'error',
   onFragments: true,
   title: tr('location-labels is not a list of names'),
-  why: tr(
-    '`location-labels` is a list of strings. TiUP crashes on one string with commas (`zone,host`) and refuses items that are not strings, and PD does not start with either in its file. Only pd-ctl accepts the form with commas.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/spec.go, LocationLabels',
-    'tikv/pd: pkg/utils/typeutil, StringSlice (JSON alone takes a string)',
-  ],
-  example: { bad: topology('"zone,host"'), good: topology('[zone, host]') },
   check: function* (cluster, context) {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.location-labels')) {
       const node = resolve(pair.value);

@@ -1,38 +1,17 @@
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { exampleTopology, ports, serverAt, storesAt, withLabels } from '../example';
 import { setValue } from '../label-edits';
 import { byMachine, type Level, labelOf } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { coarserByMachines } from './nesting';
 
-const topology = (second: string) =>
-  exampleTopology({
-    levels: 'host',
-    tikv: [
-      serverAt('10.0.1.1', withLabels('host: h1')),
-      serverAt('10.0.1.1', ports(20161), withLabels(`host: ${second}`)),
-      ...storesAt({ '10.0.2.1': 'host: h2', '10.0.3.1': 'host: h3', '10.0.3.2': 'host: h4' }),
-    ],
-  });
-
 export const machineSplit: Rule = {
   code: 'labels/machine-split',
   severity: 'error',
   onFragments: true,
   title: tr('Stores of one machine have different location labels'),
-  why: tr(
-    'For PD the stores are in different places, so two copies of a Region may share this machine. When it fails, they fail together. Neither TiUP nor PD compares labels with addresses.\n\nWhere all stores of the cluster share one machine (a trial that imitates several machines) it is information; for TiFlash, whose copies hold no votes, it is a warning.',
-  ),
-  sources: [
-    'https://github.com/tikv/pd/issues/1571',
-    'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
-    'tikv/pd: pkg/core/store.go, CompareLocation',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('h5'), good: topology('h1') },
   perPlace: ['store', 'value', 'other', 'expected', 'machine'],
   check: function* (cluster, context) {
     const tiflash = context.ofRole('tiflash');

@@ -4,7 +4,6 @@ import { asMap, resolve } from '../../base/text/tree/walk';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
-import { byZoneAndHost, exampleTopology, grid, ports, serverAt, storesAt, withLabels } from '../example';
 import { addLabels } from '../label-edits';
 import { type Level, type Located, labelOf } from '../locations';
 import { listed, related, safeFix } from '../messages';
@@ -14,31 +13,11 @@ import { isLabelKey } from './key-pattern';
 import { likelyLabelFixes } from './likely-labels';
 import { misspeltKey } from './misspelt';
 
-const topology = (fourth: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: [
-      ...grid(byZoneAndHost),
-      serverAt('10.0.3.1', ports(20161), withLabels(fourth)),
-      ...storesAt({ '10.0.1.2': 'zone: z1, host: h4', '10.0.2.2': 'zone: z2, host: h5' }),
-    ],
-  });
-
 export const missingLevel: Rule = {
   code: 'labels/missing-level',
   severity: 'error',
   onFragments: true,
   title: tr('A store lacks one of the location labels'),
-  why: tr(
-    'PD treats a store without a value at a level as if it were in the same place as every other store, so no copy there is isolated at that level. With an `isolation-level` it is the reverse: the empty value counts as its own place, so a copy on this store and one in the real zone next to it count as isolated.\n\nFor TiFlash (a warning) it matters once a table’s TiFlash replicas are placed by `LOCATION LABELS`.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'tikv/pd: pkg/core/store.go, CompareLocation; pkg/schedule/filter/filters.go, isolationFilter',
-    'https://github.com/pingcap/tiup/issues/800',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('zone: z3'), good: topology('zone: z3, host: h3') },
   perPlace: ['store'],
   check: function* (cluster, context) {
     // Pods get their labels from their Nodes.

@@ -2,7 +2,6 @@ import { tr } from '../../base/messages/message';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { byZoneAndHost, exampleTopology, grid } from '../example';
 import { keyPlace, setLocationLabels } from '../label-edits';
 import { labelOf } from '../locations';
 import { choiceFix, listed, related, relatedAll } from '../messages';
@@ -15,20 +14,6 @@ export const missingLocationLabels: Rule = {
   code: 'labels/missing-location-labels',
   severity: 'error',
   title: tr('Stores have labels, but PD has no location-labels'),
-  why: tr(
-    'PD reads only the labels that `replication.location-labels` lists, and the list is empty by default. Every store then counts as its own place: two copies of a Region can be in one zone or on one machine, and its failure takes their quorum. TiUP refuses to deploy labels that `location-labels` does not list.\n\nPD reads its file only at its first start. On a running cluster, set the labels with pd-ctl too.\n\nOn Kubernetes, TiDB Operator labels the stores only by these keys. There it is a warning if there are more Pods than replicas, otherwise information.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'https://github.com/tikv/pd/issues/1544',
-    'tikv/pd: pkg/core/store.go, CompareLocation',
-    'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
-  ],
-  liveCheck: 'pd-ctl config show replication',
-  example: {
-    bad: exampleTopology({ tikv: grid(byZoneAndHost) }),
-    good: exampleTopology({ levels: 'zone, host', tikv: grid(byZoneAndHost) }),
-  },
   facts: ['locationLabels'],
   check: function* (cluster, context) {
     const found = onKubernetes(cluster) ? missingOnKubernetes(cluster, context) : undefined;

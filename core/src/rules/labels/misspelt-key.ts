@@ -1,33 +1,16 @@
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { byZoneAndHost, exampleTopology, grid, serverAt } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import type { Level } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { misspeltKey } from './misspelt';
 
-const topology = (key: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: grid(byZoneAndHost),
-    tiflash: [serverAt('10.0.1.2', 'learner_config:', `  server.labels: { ${key}: z1, host: h4 }`)],
-  });
-
 export const misspeltLabel: Rule = {
   code: 'labels/misspelt-key',
   severity: 'warning',
   onFragments: true,
   title: tr('A misspelt label of TiFlash or TiDB'),
-  why: tr(
-    'TiUP compares only the labels of TiKV with `location-labels`. With a misspelt key on TiFlash, PD does not know where it is; with one on TiDB, reads from the closest replica have no effect. Both start without an error.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('zoen'), good: topology('zone') },
   perPlace: ['instance'],
   check: function* (_, context) {
     const { levels } = context.locations;

@@ -7,16 +7,9 @@ import { resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/config/walk';
 import { textLabels } from '../../input/formats/tiup/text-labels';
-import { exampleTopology, hosts, serverAt, withConfig } from '../example';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { configMaps, isTiUP } from '../settings';
-
-const topology = (labelsOf: (zone: string) => string) =>
-  exampleTopology({
-    levels: 'zone',
-    tikv: hosts.map((host, at) => serverAt(host, withConfig(`server.labels: ${labelsOf(`z${at + 1}`)}`))),
-  });
 
 const settings: readonly (readonly [Role, string])[] = [
   ['tikv', 'server.labels'],
@@ -28,11 +21,6 @@ export const labelsNotAMap: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('Labels written as one text'),
-  why: tr(
-    'Labels are a map of keys and values. `zone=z1,host=h1` is the form of old inventories and of flags: TiUP lets it pass, and the server does not start with it.',
-  ),
-  sources: ['tikv/tikv: src/server/config.rs, labels', 'pingcap/tidb: pkg/config/config.go, Labels'],
-  example: { bad: topology((zone) => `"zone=${zone}"`), good: topology((zone) => `{ zone: ${zone} }`) },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     for (const [role, key] of settings) {

@@ -1,27 +1,14 @@
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { exampleTopology, grid } from '../example';
 import type { Level } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { belongsBefore, coarserByMachines, coarserByName, coarseToFine, isOrdered } from './nesting';
 
-const topology = (levels: string) =>
-  exampleTopology({ levels, tikv: grid((zone, n) => `zone: z${zone}, host: h${2 * (zone - 1) + n}`, 3, 2) });
-
 export const order: Rule = {
   code: 'labels/order',
   severity: 'warning',
   title: tr('location-labels are not ordered from coarse to fine'),
-  why: tr(
-    'The order is the hierarchy: PD isolates by the first label before all others. With `[host, zone]` copies on two hosts of one zone are as good to PD as copies in two zones, and the loss of a zone may take a quorum.\n\nThe stores decide the order: a label is finer if its value determines the value of the other, or if it differs on a single machine. If they leave it open, the names decide. On a running cluster a new order makes PD move Regions.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'tikv/pd: pkg/core/store.go, CompareLocation',
-  ],
-  liveCheck: 'pd-ctl config show replication',
-  example: { bad: topology('host, zone'), good: topology('zone, host') },
   needs: ['pd'],
   check: function* (cluster, context) {
     const { levels } = context.locations;

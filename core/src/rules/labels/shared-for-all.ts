@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { byZone, exampleTopology, grid } from '../example';
 import { keyPlace } from '../label-edits';
 import type { Located } from '../locations';
 import { listed, related } from '../messages';
@@ -11,15 +10,6 @@ export const sharedForAll: Rule = {
   code: 'labels/shared-for-all',
   severity: 'warning',
   title: tr('One set of labels for all stores'),
-  why: tr(
-    'Labels below `server_configs` apply to every TiKV. If no store has its own, all are in one place for PD: the labels isolate nothing, and an `isolation-level` allows a single copy.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: {
-    bad: exampleTopology({ levels: 'zone', tikvConfig: ['server.labels: { zone: z1 }'] }),
-    good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
-  },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const { levels, stores } = context.locations;

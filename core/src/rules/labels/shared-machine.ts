@@ -3,7 +3,6 @@ import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
 import { choiceFix, relatedAll } from '../messages';
@@ -15,20 +14,6 @@ export const sharedMachine: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('Several stores on one machine, and PD cannot know it'),
-  why: tr(
-    'PD does not compare addresses. Without a label for the machine, it treats each store as its own machine and may put two of three copies on one. When the machine fails, those Regions have no quorum: 20 % of the Regions, with six stores on three machines.\n\nTiUP refuses stores without any label that share a machine. Where coarser labels keep the copies of a Region apart as long as every place is up, it is a warning: after the loss of a place, PD may rebuild two copies on one machine.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
-    'https://docs.pingcap.com/tidb/stable/tidb-troubleshooting-map',
-    'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
-    'https://github.com/tikv/pd/issues/1571',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: {
-    bad: exampleTopology({ tikv: twoPerMachine(() => [], 4) }),
-    good: exampleTopology({ levels: 'host', tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)], 4) }),
-  },
   facts: ['locationLabels', 'storeLabels'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

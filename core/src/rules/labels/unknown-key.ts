@@ -4,7 +4,6 @@ import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { exampleTopology, grid } from '../example';
 import { keyPlace, renameKey } from '../label-edits';
 import { type Level, type Locations, labelOf } from '../locations';
 import { choiceFix, listed, related, relatedAll, safeFix } from '../messages';
@@ -12,25 +11,10 @@ import type { Rule, Violation } from '../rule';
 import { isLabelKey } from './key-pattern';
 import { misspeltKey, replacementLevel } from './misspelt';
 
-const topology = (key: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: grid((n) => `zone: z${n}, ${n === 3 ? key : 'host'}: h${n}`),
-  });
-
 export const unknownKey: Rule = {
   code: 'labels/unknown-key',
   severity: 'error',
   title: tr('A TiKV label that location-labels does not list'),
-  why: tr(
-    'TiUP refuses to deploy a TiKV with a label key that `location-labels` does not list, since such a label has no effect on the placement of copies. A label that serves placement rules only is legitimate: `tiup cluster deploy --no-labels` skips the check. In a `meta.yaml`, of a cluster that is deployed already, this is information.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
-    'https://github.com/pingcap/tiup/issues/1884',
-  ],
-  liveCheck: 'tiup cluster display <cluster> --labels',
-  example: { bad: topology('hots'), good: topology('host') },
   check: function* (cluster, context) {
     if (cluster.kind !== 'tiup' && cluster.kind !== 'tiup-meta') return;
     const { locations, tikv } = context;

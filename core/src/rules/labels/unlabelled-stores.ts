@@ -2,7 +2,6 @@ import { tr } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import { byZone, exampleTopology, grid } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, isTiUP, sectionKey } from '../settings';
@@ -11,18 +10,6 @@ export const unlabelledStores: Rule = {
   code: 'labels/unlabelled-stores',
   severity: 'error',
   title: tr('PD has location-labels, but no store has a label'),
-  why: tr(
-    'Without labels on the stores `location-labels` has no effect: PD cannot tell one place from another. With an `isolation-level` it does harm: all stores count as one place, and PD adds no copy anywhere. TiUP refuses stores without labels that share a machine. Both are errors; otherwise it is a warning.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'tikv/pd: pkg/core/store.go, CompareLocation; pkg/schedule/filter/filters.go, isolationFilter',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: {
-    bad: exampleTopology({ levels: 'zone' }),
-    good: exampleTopology({ levels: 'zone', tikv: grid(byZone) }),
-  },
   facts: ['storeLabels'],
   check: function* (cluster, context) {
     const [level] = context.locations.levels;

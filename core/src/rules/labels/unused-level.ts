@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
-import { exampleTopology, grid } from '../example';
 import { replaceWord } from '../label-edits';
 import type { Level, Locations } from '../locations';
 import { related, safeFix } from '../messages';
@@ -9,22 +8,10 @@ import { isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
 import { replacementLevel, unusedLevels } from './misspelt';
 
-const topology = (level: string) =>
-  exampleTopology({ levels: `${level}, host`, tikv: grid((n) => `az: az${n}, host: h${n}`) });
-
 export const unusedLevel: Rule = {
   code: 'labels/unused-level',
   severity: 'error',
   title: tr('A location label that no store has'),
-  why: tr(
-    'PD finds no value at this level on any store and skips it: it isolates nothing. With an `isolation-level` of that name all stores count as one place, and PD no longer restores copies. If the stores have another key that is not in the list, TiUP refuses the topology. Otherwise it does no harm, and is a warning.',
-  ),
-  sources: [
-    'tikv/pd: pkg/core/store.go, CompareLocation; pkg/schedule/filter/filters.go, isolationFilter',
-    'pingcap/tiup: pkg/cluster/spec/validate.go, CheckTiKVLabels',
-  ],
-  liveCheck: 'pd-ctl config show replication',
-  example: { bad: topology('dc'), good: topology('az') },
   check: function* (cluster, context) {
     const { locations, tikv } = context;
     if (!isTiUP(cluster) || tikv.every((store) => store.labels.length === 0)) return;

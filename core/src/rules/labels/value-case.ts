@@ -3,39 +3,15 @@ import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { exampleTopology, storesAt } from '../example';
 import { setValue } from '../label-edits';
 import { labelOf } from '../locations';
 import { related, relatedAll, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 
-const topology = (zone: string) =>
-  exampleTopology({
-    levels: 'zone',
-    tikv: storesAt({
-      '10.0.1.1': 'zone: east',
-      '10.0.1.2': `zone: ${zone}`,
-      '10.0.2.1': 'zone: west',
-      '10.0.2.2': 'zone: west',
-      '10.0.3.1': 'zone: north',
-      '10.0.3.2': 'zone: north',
-    }),
-  });
-
 export const valueCase: Rule = {
   code: 'labels/value-case',
   severity: 'warning',
   title: tr('Label values that differ in case only'),
-  why: tr(
-    'PD is of two minds about them. When it scores how far copies are apart, `Z1` and `z1` are one place; for the isolation level and for placement rules they are two. A copy may then pass as isolated that is not, and a rule for `z1` does not find the stores of `Z1`.',
-  ),
-  sources: [
-    'tikv/pd: pkg/core/store.go, CompareLocation (without case)',
-    'tikv/pd: pkg/schedule/filter/filters.go, isolationFilter; placement/label_constraint.go (with case)',
-    'https://github.com/tikv/pd/issues/11281',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('East'), good: topology('east') },
   check: function* (_, context) {
     for (const group of sameButForCase(context)) yield* checkGroup(group);
   },

@@ -1,24 +1,15 @@
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Label } from '../../input/cluster/cluster';
-import { exampleTopology, grid } from '../example';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-
-const topology = (first: string) =>
-  exampleTopology({ levels: 'rack', tikv: grid((n) => `rack: ${n === 1 ? first : `r${n}`}`) });
 
 export const valueNotString: Rule = {
   code: 'labels/value-not-string',
   severity: 'error',
   onFragments: true,
   title: tr('A label value that is not a string'),
-  why: tr(
-    'Without quotes `30`, `01` or `true` are numbers and booleans. TiUP refuses them as labels, and TiKV could not read them: its labels are strings.',
-  ),
-  sources: ['pingcap/tiup: pkg/cluster/spec/tikv.go, Labels', 'tikv/tikv: src/server/config.rs, labels'],
-  example: { bad: topology('01'), good: topology('"01"') },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const labels: Label[] = [];

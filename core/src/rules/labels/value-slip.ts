@@ -2,28 +2,16 @@ import { groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { exampleTopology, grid } from '../example';
 import { setValue } from '../label-edits';
 import { type Domain, domainsOf, type Located } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isPlainSlip, isSlip, shapeOf } from './slip';
 
-const topology = (last: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: grid((zone, n) => `zone: z${zone}, host: ${zone === 3 && n === 2 ? last : `h${n}`}`, 3, 2),
-  });
-
 export const valueSlip: Rule = {
   code: 'labels/value-slip',
   severity: 'warning',
   title: tr('A label value that looks like a typo'),
-  why: tr(
-    'No server refuses a typo in a label value. The typo creates a place that does not exist: a store alone in its zone, or a host that no placement rule matches.\n\nThe rule compares a value with those of its neighbours, and reports it if it is one letter off. Numbers and single letters are never typos: `h1` and `h2`, `rack-a` and `rack-b` are a series.',
-  ),
-  sources: ['tikv/pd: pkg/core/store.go, CompareLocation'],
-  example: { bad: topology('h2s'), good: topology('h2') },
   check: function* (_, context) {
     const { levels } = context.locations;
     for (const role of ['tikv', 'tiflash'] as const) {

@@ -5,7 +5,6 @@ import { isRegionKey, unnamedZoneSpread } from '../../input/formats/operator/dom
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
-import { byZone, exampleTopology, grid } from '../example';
 import { podSetsOf } from '../k8s/pod-sets';
 import { survivesOne, topLevel } from '../locations';
 import { quorumOf } from '../majority';
@@ -15,21 +14,10 @@ import { sectionKey } from '../settings';
 import { placedByLabels } from './levels';
 import { subnetFix } from './subnet-zones';
 
-const topology = (pd: readonly string[]) => exampleTopology({ levels: 'zone', pd, tikv: grid(byZone) });
-
 export const zoneUnknown: Rule = {
   code: 'labels/zone-unknown',
   severity: 'information',
   title: tr('It is not known where PD or TiDB is'),
-  why: tr(
-    'The labels of the stores say what survives the loss of a place, if PD keeps a majority and a TiDB is left. The file does not say whether that is so: these members share no machine with a labelled store. Answers on the loss of a place treat them as unknown, never as surviving. The plan’s `hosts` can say where they are. On Kubernetes, the plan’s `sites` names the zones.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment'],
-  liveCheck: 'pd-ctl member',
-  example: {
-    bad: topology(['10.0.1.8', '10.0.2.8', '10.0.3.8']),
-    good: topology(['10.0.1.1', '10.0.2.1', '10.0.3.1']),
-  },
   check: function* (cluster, context) {
     yield* unnamedZones(cluster, context.plan);
     if (!placedByLabels(cluster, context)) return;

@@ -1,5 +1,4 @@
 import { tr } from '../../base/messages/message';
-import { exampleTopology, hosts } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { countPlace, spansKubernetesClusters } from '../settings';
@@ -8,15 +7,6 @@ export const evenMembers: Rule = {
   code: 'pd/even-members',
   severity: 'warning',
   title: tr('An even number of PD members'),
-  why: tr(
-    'PD serves while a majority of its members is up. Four members need three, and survive one loss, as three members do; two need both, and survive none, as one does. The member too many only adds a machine that can fail, and an even split of the network stops PD on both sides.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements',
-    'https://etcd.io/docs/v3.5/faq/',
-  ],
-  liveCheck: 'pd-ctl member',
-  example: { bad: exampleTopology({ pd: [...hosts, '10.0.4.1'] }), good: exampleTopology({ pd: hosts }) },
   needs: ['pd'],
   check: function* (cluster, context) {
     const members = context.ofRole('pd');

@@ -4,40 +4,15 @@ import { asMap, asScalar } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
-import { exampleTopology, grid, serverAt, withConfig } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
-const topology = (...third: readonly string[]) =>
-  exampleTopology({
-    levels: 'dc',
-    tikv: [
-      ...grid((n) => `dc: dc${n}`, 2),
-      serverAt('10.0.3.1', withConfig(...third, 'server.labels: { dc: dc3 }')),
-    ],
-  });
-
 export const farMember: Rule = {
   code: 'pd/far-member',
   severity: 'information',
   title: tr('A PD in the distant place may become leader'),
-  why: tr(
-    'Raised election ticks keep Region leaders off the distant stores. PD’s own leader is chosen apart from that, and no setting in the file has a say in it: where it lands in the distant place, every transaction fetches its timestamps from there, twice. `pd-ctl member leader_priority` gives the near members the preference.\n\nA place counts as distant if all its stores, and no others, have a raised `raftstore.raft-min-election-timeout-ticks`.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/three-data-centers-in-two-cities-deployment',
-    'https://docs.pingcap.com/tidb/stable/pd-control',
-  ],
-  liveCheck: 'pd-ctl member leader show',
-  example: {
-    bad: topology(
-      'raftstore.raft-min-election-timeout-ticks: 50',
-      'raftstore.raft-max-election-timeout-ticks: 60',
-    ),
-    good: topology(),
-  },
   check: function* (cluster, context) {
     if (!placedByLabels(cluster, context)) return;
     const { locations } = context;

@@ -4,33 +4,16 @@ import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findBelow } from '../../input/formats/keys';
-import { byZone, exampleTopology, grid } from '../example';
 import { labelOf } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { configMaps, onKubernetes } from '../settings';
 import { insteadOfRejectLeader } from './instead-of-label-property';
 
-const topology = (property: string) =>
-  exampleTopology({ version: 'v8.5.0', levels: 'zone', pdConfig: [property], tikv: grid(byZone) });
-
 export const labelProperty: Rule = {
   code: 'pd/label-property',
   severity: 'warning',
   title: tr('label-property has been deprecated since v5.2'),
-  why: tr(
-    '`label-property` with `reject-leader` keeps leaders off stores with a label. Since v5.2 it is deprecated in favour of placement rules, with a `follower` rule for those stores; PD still obeys it where it is set, and may cease to in any version. Once placement rules say where leaders go, the two contradict each other.\n\nPD reads it from the file at its first start only.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/geo-distributed-deployment-topology',
-    'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
-    'https://github.com/tikv/pd/issues/5417',
-  ],
-  liveCheck: 'pd-ctl config show label-property',
-  example: {
-    bad: topology('label-property:\n  reject-leader:\n    - key: zone\n      value: z3'),
-    good: topology(''),
-  },
   check: function* (cluster, context) {
     const { value: version, at, origin } = cluster.version;
     if (!atLeast(version, 'v5.2.0')) return;

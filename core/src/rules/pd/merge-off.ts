@@ -1,13 +1,9 @@
 import { tr } from '../../base/messages/message';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
-import { exampleTopology } from '../example';
 import { choiceFix, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
-
-const topology = (limit: number) =>
-  exampleTopology({ pdConfig: [`schedule.merge-schedule-limit: ${limit}`] });
 
 /** Any of these at 0 stops merging. Defaults: tikv/pd pkg/schedule/config. */
 const switches = [
@@ -19,16 +15,6 @@ export const mergeOff: Rule = {
   code: 'pd/merge-off',
   severity: 'warning',
   title: tr('Empty Regions are never merged'),
-  why: tr(
-    'Every DROP, TRUNCATE and deletion of old rows leaves empty Regions behind. If merging is off, they pile up: each sends heartbeats and takes memory in TiKV and PD, and balancing counts them as Regions. If only merging across tables is off, it is information.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/massive-regions-best-practices',
-    'https://docs.pingcap.com/tidb/stable/pd-configuration-file',
-    'https://github.com/pingcap/tidb-map/blob/master/maps/diagnose-case-study/case896.md',
-  ],
-  liveCheck: 'pd-ctl config show; pd-ctl region check empty-region',
-  example: { bad: topology(0), good: topology(8) },
   check: function* (cluster, context) {
     for (const { key, usual } of switches) {
       for (const { value } of findSetting(cluster, context, 'pd', key)) {

@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
 import { idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { exampleTopology, sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { dataByMachine, diskOf, type UsedDir } from '../tiup/disks';
@@ -12,26 +11,10 @@ const noDisks = new Set(['/', '/home', '/opt', '/usr', '/var', '/root', '/tmp'])
 /** Those that write so much that PD waits for them. */
 const busy = new Set(['tikv', 'tiflash', 'prometheus', 'pump', 'cdc']);
 
-const topology = (disk: string) =>
-  exampleTopology({
-    pd: [serverAt('10.0.1.1', `data_dir: ${disk}/pd`), '10.0.2.1', '10.0.3.1'],
-    tikv: [serverAt('10.0.1.1', 'data_dir: /data1/tikv'), '10.0.2.1', '10.0.3.1'],
-  }) + sections({ monitoring: [serverAt('10.0.1.1', 'data_dir: /data2/prometheus')] });
-
 export const sharedDisk: Rule = {
   code: 'pd/shared-disk',
   severity: 'information',
   title: tr('PD on the disk of a busy neighbour'),
-  why: tr(
-    'PD syncs every change to disk before it answers. If TiKV or Prometheus writes to the same disk, that can take seconds: PD loses its leadership, and every transaction waits for a timestamp. If the other process fills the disk, PD stops.\n\nDisks are guessed by the first step of the directories, and only on machines that use several.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
-    'https://docs.pingcap.com/tidb/stable/deploy-and-maintain-faq',
-    'https://github.com/pingcap/tidb-map/blob/master/maps/diagnose-case-study/case292.md',
-  ],
-  liveCheck: 'df --output=target <data_dir>; iostat -x 1',
-  example: { bad: topology('/data1'), good: topology('/data3') },
   perPlace: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);

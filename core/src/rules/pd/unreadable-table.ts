@@ -8,7 +8,7 @@ import { isBeforeCatalogue } from '../../input/config/setting';
 import { isPlaceholder, resolved } from '../../input/config/value';
 import { type ConfigEntry, configEntries } from '../../input/config/walk';
 import { configKey } from '../../input/schemas/config/catalogue';
-import { eachMap, exampleWith } from '../config/judge';
+import { eachMap } from '../config/judge';
 import type { Rule, Violation } from '../rule';
 
 export const unreadableTable: Rule = {
@@ -16,18 +16,6 @@ export const unreadableTable: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A list or a map that PD cannot read'),
-  why: tr(
-    'PD decodes its sections and the inside of `labels`, `label-property`, `schedule.schedulers` and its lists as strictly as single values, and does not start with a wrong type there. It cannot read `schedule.store-limit` from a file at all.',
-  ),
-  sources: [
-    'tikv/pd: server/config/config.go, Config',
-    'tikv/pd: pkg/schedule/config/config.go, ScheduleConfig',
-    'BurntSushi/toml: decode.go, unify',
-  ],
-  example: {
-    bad: exampleWith('v8.5.7', 'pd:\n  schedule.schedulers: [balance-leader]'),
-    good: exampleWith('v8.5.7', 'pd:\n  schedule.schedulers: [{ type: balance-leader }]'),
-  },
   check: eachMap(function* (config) {
     if (!reachesPdAsWritten(config) || isBeforeCatalogue(config)) return;
     const all = configEntries(config.map);

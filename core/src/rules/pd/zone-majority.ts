@@ -1,7 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { exampleTopology, storesAt } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
 import { majorityGroup, quorumOf } from '../majority';
@@ -9,33 +8,10 @@ import { listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
 
-const topology = (third: string) =>
-  exampleTopology({
-    levels: 'zone, host',
-    pd: ['10.0.1.1', '10.0.2.1', third],
-    tikv: storesAt({
-      '10.0.1.1': 'zone: z1, host: h1',
-      '10.0.2.1': 'zone: z2, host: h2',
-      '10.0.2.2': 'zone: z2, host: h3',
-      '10.0.1.2': 'zone: z1, host: h4',
-      '10.0.3.1': 'zone: z3, host: h5',
-      '10.0.3.2': 'zone: z3, host: h6',
-    }),
-  });
-
 export const zoneMajority: Rule = {
   code: 'pd/zone-majority',
   severity: 'error',
   title: tr('A majority of PD in one zone'),
-  why: tr(
-    'The labels spread the copies of every Region so that any one place may fail. But when the place with the majority of PD fails, nobody gets a timestamp, and the whole cluster stops although the stores keep their quorums.\n\nPD is assumed to be where a store on the same address is, or where its own labels or the plan put it. On Kubernetes the Nodes that PD may run on are read from the manifest, and it is a warning.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
-    'https://etcd.io/docs/v3.5/faq/',
-  ],
-  liveCheck: 'pd-ctl member',
-  example: { bad: topology('10.0.2.2'), good: topology('10.0.3.1') },
   needs: ['pd'],
   check: function* (cluster, context) {
     const found = onKubernetes(cluster)

@@ -1,39 +1,14 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import type { WrittenRule } from '../../input/cluster/placement';
-import { drExample } from '../dr-auto-sync/example';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { choiceFix, relatedAll, safeFix, valueFix } from '../messages';
-import { ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
-
-const inEast = (count: number) =>
-  ruleFile({
-    location_labels: '["zone", "host"]',
-    count: String(count),
-    label_constraints: '[{"key": "zone", "op": "in", "values": ["east"]}]',
-  });
-
-const zones = ['east', 'east', 'east', 'east', 'west', 'west'];
 
 export const drCounts: Rule = {
   code: 'placement-rules/dr-counts',
   severity: 'warning',
   title: tr('DR auto-sync has other numbers than the placement rules'),
-  why: tr(
-    'PD decides by the placement rules when to leave synchronous replication, and counts only voters: a learner has no vote. `primary-replicas` and `dr-replicas` only repeat what the rules should say. If they differ, one of them is wrong, and the cluster survives another number of failed stores than the file says.',
-  ),
-  sources: [
-    'tikv/pd: pkg/replication/replication_mode.go, checkStoreStatus',
-    'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
-  ],
-  liveCheck: 'pd-ctl config placement-rules show',
-  example: {
-    path: 'topology.yaml',
-    bad: drExample({ zones, primaryReplicas: 4 }),
-    good: drExample({ zones, primaryReplicas: 3 }),
-    beside: { [rulePath]: inEast(3) },
-  },
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey?.text;

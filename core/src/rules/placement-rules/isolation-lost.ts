@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
-import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import { lostLevel } from '../placement-isolation';
 import type { Rule } from '../rule';
 
@@ -8,20 +7,6 @@ export const ruleIsolationLost: Rule = {
   code: 'placement-rules/isolation-lost',
   severity: 'warning',
   title: tr('A rule that does not keep peers apart'),
-  why: tr(
-    'PD’s location-labels and isolation-level apply only to its own rule. Every other rule has its own `location_labels`. Without them PD puts the peers on any stores that match, several in one zone or on one machine.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
-    'tikv/pd: pkg/schedule/placement/fit.go, isolationScore',
-  ],
-  liveCheck: 'pd-ctl config placement-rules show',
-  example: {
-    path: rulePath,
-    bad: ruleFile({}),
-    good: ruleFile({ location_labels: '["zone", "host"]' }),
-    beside: { 'topology.yaml': placementCluster() },
-  },
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
     const written = cluster.placement?.ruleFiles.flatMap(({ rules }) => rules) ?? [];

@@ -1,25 +1,12 @@
 import { tr } from '../../base/messages/message';
-import { exampleTopology } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-
-const topology = (value: string) =>
-  exampleTopology({ pdConfig: [`replication.enable-placement-rules: ${value}`], tiflash: ['10.0.1.9'] });
 
 export const offWithTiFlash: Rule = {
   code: 'placement-rules/off-with-tiflash',
   severity: 'warning',
   title: tr('Placement rules switched off with TiFlash'),
-  why: tr(
-    'A TiFlash replica is a placement rule. TiUP and TiDB Operator therefore enable placement rules through PD’s API before TiFlash starts, whatever the file says. The file and the cluster then differ, which misleads readers of the file.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/tiflash.go, PrepareStart',
-    'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
-  ],
-  liveCheck: 'pd-ctl config show replication',
-  example: { bad: topology('false'), good: topology('true') },
   needs: ['pd', 'tiflash'],
   check: function* (cluster, context) {
     const { enablePlacementRules } = cluster.replication;

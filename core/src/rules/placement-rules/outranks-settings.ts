@@ -1,34 +1,11 @@
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
-import { placementCluster, ruleFile, rulePath } from '../placement-example';
 import type { Rule } from '../rule';
-
-const rules = (count: number) =>
-  ruleFile({
-    group_id: '"pd"',
-    id: '"default"',
-    count: String(count),
-    location_labels: '["zone", "host"]',
-  });
 
 export const ruleOutranksSettings: Rule = {
   code: 'placement-rules/outranks-settings',
   severity: 'warning',
   title: tr('A rule that outranks max-replicas or isolation-level'),
-  why: tr(
-    'If placement rules are on, PD places only by its rules. max-replicas and isolation-level only create the rule pd/default at the first start, and change it later as long as it still matches them. After that PD refuses to change them.',
-  ),
-  sources: [
-    'tikv/pd: server/server.go, SetReplicationConfig',
-    'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
-  ],
-  liveCheck: 'pd-ctl config placement-rules show --group=pd',
-  example: {
-    path: rulePath,
-    bad: rules(3),
-    good: rules(5),
-    beside: { 'topology.yaml': placementCluster('    replication.max-replicas: 5\n') },
-  },
   check: function* (cluster) {
     const { maxReplicas, isolationLevel } = cluster.replication;
     const written = cluster.placement?.ruleFiles.flatMap((file) => file.rules) ?? [];

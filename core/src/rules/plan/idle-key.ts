@@ -12,7 +12,6 @@ import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
 import type { RuleContext } from '../context';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
-import { threeZones } from './example';
 import { idleHardware } from './idle-hardware';
 import { idlePairs } from './idle-pairs';
 import { type IdleKey, reasons } from './idle-reasons';
@@ -22,16 +21,6 @@ export const idleKey: Rule = {
   code: 'plan/idle-key',
   severity: 'information',
   title: tr('A key of the plan that changes no answer'),
-  why: tr(
-    'Whoever writes a price or an objective expects that it counts. In this cluster it cannot: the component, the label or the other key that it belongs to is missing. It is a warning for `objectives.survive`, since every answer then counts with the loss of a single machine.',
-  ),
-  sources: ['Regionwise: docs/reference/plan.md'],
-  example: {
-    path: 'topology.plan.yaml',
-    bad: 'prices: { node: 1 USD/h, s3: 0.02 USD/GB/month }\n',
-    good: 'prices: { node: 1 USD/h }\n',
-    beside: { 'topology.yaml': threeZones },
-  },
   check: function* (cluster, context) {
     if (context.plan === undefined) return;
     const facts = factsOf(cluster, context.plan, context);

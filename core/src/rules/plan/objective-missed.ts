@@ -6,7 +6,6 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { RuleContext } from '../context';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { threeZones } from './example';
 import { openObjectives } from './judged';
 import { moreNodesFix } from './more-nodes';
 import { p99TooLow } from './p99-too-low';
@@ -21,16 +20,6 @@ export const objectiveMissed: Rule = {
   code: 'plan/objective-missed',
   severity: 'warning',
   title: tr('The cluster misses an objective of its plan'),
-  why: tr(
-    'The data and the load of the plan are placed on the nodes, with all of them up and after each failure that must be survived. The fix adds the nodes that `regionwise size` orders, with example addresses.\n\nAn objective is also missed where the reserve is used up, or where growth causes the miss within a year. An editor offers the fix on the section of the nodes too.',
-  ),
-  sources: ['Regionwise: docs/reference/size.md'],
-  example: {
-    path: 'topology.plan.yaml',
-    bad: 'objectives: { survive: host }\nobserved: { tidbCpu: 78 % }\n',
-    good: 'objectives: { survive: host }\nobserved: { tidbCpu: 30 % }\n',
-    beside: { 'topology.yaml': threeZones },
-  },
   check: function* (cluster, context) {
     for (const { status, objective, cause, at, message: why } of openObjectives(cluster, context.plan)) {
       // These rules report the same cause at the line of another objective, or in more detail.

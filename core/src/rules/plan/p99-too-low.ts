@@ -6,28 +6,12 @@ import { describeCluster } from '../../model/description/describe';
 import { quorumOf } from '../majority';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { threeZones } from './example';
 import { levelNamed, votersBy } from './voters';
-
-const planned = (p99: string) => `objectives: { p99: ${p99} }\nnetwork: { zone: 3 ms }\n`;
 
 export const p99TooLow: Rule = {
   code: 'plan/p99-too-low',
   severity: 'warning',
   title: tr('A latency that no write can have'),
-  why: tr(
-    'A write is confirmed when a majority of the copies has it. If no single place has a majority, that takes a round trip between places at least, mostly more: a timestamp from PD and two phases of the commit. If more than 1 % of the queries write, they are among the 99 %.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
-    'https://docs.pingcap.com/tidb/stable/latency-breakdown',
-  ],
-  example: {
-    path: 'topology.plan.yaml',
-    bad: planned('2 ms'),
-    good: planned('30 ms'),
-    beside: { 'topology.yaml': threeZones },
-  },
   check: function* (cluster, { plan }) {
     const p99 = plan?.objectives.p99;
     if (plan === undefined || p99?.at === undefined || writesOf(plan.workload) <= 0.01) return;

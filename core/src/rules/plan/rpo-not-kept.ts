@@ -4,26 +4,12 @@ import { describeCluster } from '../../model/description/describe';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { quorumOf } from '../majority';
 import type { Rule } from '../rule';
-import { twoZones } from './example';
 import { levelNamed, votersBy } from './voters';
 
 export const rpoNotKept: Rule = {
   code: 'plan/rpo-not-kept',
   severity: 'warning',
   title: tr('Writes can be lost, and the plan allows none'),
-  why: tr(
-    'A write is confirmed when a majority of the voters has it. If one place has that majority and is lost, the copies elsewhere may lack the latest writes; learners never count. Spread the voters over three places, or use DR auto-sync.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
-    'https://docs.pingcap.com/tidb/stable/configure-placement-rules',
-  ],
-  example: {
-    path: 'topology.plan.yaml',
-    bad: 'objectives: { survive: zone, rpo: 0 }\n',
-    good: 'objectives: { survive: host, rpo: 0 }\n',
-    beside: { 'topology.yaml': twoZones },
-  },
   check: function* (cluster, context) {
     const { rpo, survive } = context.plan?.objectives ?? {};
     if (context.plan === undefined || rpo?.at === undefined || rpo.value.mid > 0) return;

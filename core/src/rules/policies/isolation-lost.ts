@@ -2,7 +2,6 @@ import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { PlacementPolicy } from '../../input/cluster/placement';
 import { choiceFix, related } from '../messages';
-import { placementCluster, policyPath } from '../placement-example';
 import { lostLevel } from '../placement-isolation';
 import type { Rule } from '../rule';
 
@@ -10,21 +9,6 @@ export const policyIsolationLost: Rule = {
   code: 'policies/isolation-lost',
   severity: 'warning',
   title: tr('A policy that does not keep replicas apart'),
-  why: tr(
-    'PD’s location-labels and isolation-level apply only to its own rule. TiDB gives the rules of a policy the location labels of SURVIVAL_PREFERENCES (since v6.6), and none if that is missing. PD then puts the replicas of such tables on any stores that match, several in one zone or on one machine.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'pingcap/tidb: pkg/ddl/placement/bundle.go, newLocationLabelsFromSurvivalPreferences (none before v6.6.0)',
-    'https://github.com/tikv/pd/issues/8003',
-  ],
-  liveCheck: 'SHOW CREATE PLACEMENT POLICY app;',
-  example: {
-    path: policyPath,
-    bad: 'CREATE PLACEMENT POLICY app FOLLOWERS=4;\n',
-    good: 'CREATE PLACEMENT POLICY app FOLLOWERS=4 SURVIVAL_PREFERENCES="[zone, host]";\n',
-    beside: { 'topology.yaml': placementCluster() },
-  },
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
     const knows = atLeast(cluster.version.value, survivalPreferencesSince);

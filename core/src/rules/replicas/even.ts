@@ -1,29 +1,13 @@
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
-import { exampleTopology, grid } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { choiceFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-
-const topology = (replicas: number) =>
-  exampleTopology({
-    pdConfig: [`replication.max-replicas: ${replicas}`, 'replication.location-labels: [host]'],
-    tikv: grid((n) => `host: h${n}`, 5),
-  });
 
 export const evenReplicas: Rule = {
   code: 'replicas/even',
   severity: 'warning',
   title: tr('An even number of replicas'),
-  why: tr(
-    'A Region needs a majority of its copies. Four copies need three, so that they survive one loss, just as three copies do. The extra copy costs disk, network and writes, and one more failure can hit it. Two survive no loss: three are the smallest number that does.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
-    'tikv/pd: pkg/schedule/config/config.go, MaxReplicas',
-  ],
-  liveCheck: 'pd-ctl config show replication',
-  example: { bad: topology(4), good: topology(3) },
   check: function* (cluster, context) {
     const { maxReplicas } = cluster.replication;
     const replicas = maxReplicas.value;

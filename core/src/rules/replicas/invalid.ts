@@ -2,24 +2,15 @@ import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
 import { decodeInt, isNull } from '../../input/formats/tiup/decode';
-import { exampleTopology } from '../example';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
-
-const topology = (replicas: string) =>
-  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
 
 export const invalidReplicas: Rule = {
   code: 'replicas/invalid',
   severity: 'error',
   onFragments: true,
   title: tr('max-replicas is not a valid number'),
-  why: tr(
-    '`max-replicas` is a whole number from 1. PD does not start with a string or a fraction, and never gets a leader with a negative number. It silently treats 0 as the default of 3 (a warning).',
-  ),
-  sources: ['tikv/pd: pkg/schedule/config/config.go, ReplicationConfig.Adjust'],
-  example: { bad: topology('"3"'), good: topology('3') },
   check: function* (cluster, context) {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.max-replicas')) {
       const node = resolve(pair.value);

@@ -1,27 +1,13 @@
 import { tr } from '../../base/messages/message';
-import { exampleTopology } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { countPlace, onKubernetes, spansKubernetesClusters } from '../settings';
 
-const topology = (replicas: number) =>
-  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
-
 export const moreThanStores: Rule = {
   code: 'replicas/more-than-stores',
   severity: 'error',
   title: tr('More replicas than TiKV stores'),
-  why: tr(
-    'PD puts at most one copy of a Region on a store. With fewer stores than replicas every Region lacks copies for good: it survives less than it should, no TiKV can be scaled in, and TiFlash replicas may never become available.\n\nWhere `max-replicas` is not set, or there is a single TiKV, as on a trial cluster, it is a warning.',
-  ),
-  sources: [
-    'tikv/pd: pkg/schedule/checker/rule_checker.go',
-    'https://docs.pingcap.com/tidb/stable/troubleshoot-tiflash',
-    'https://github.com/tikv/pd/issues/2255',
-  ],
-  liveCheck: 'pd-ctl region check miss-peer',
-  example: { bad: topology(5), good: topology(3) },
   check: function* (cluster, context) {
     const { maxReplicas } = cluster.replication;
     const replicas = maxReplicas.value;

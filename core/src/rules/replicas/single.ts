@@ -1,14 +1,10 @@
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
-import { exampleTopology } from '../example';
 import { hasReplicationMode } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-
-const topology = (replicas: number) =>
-  exampleTopology({ pdConfig: [`replication.max-replicas: ${replicas}`] });
 
 /** Where one copy is asked for: in `max-replicas`, or in `pd/default` if no other rule adds voters to all its keys. */
 function singleCopyAt({ replication, placement }: Cluster): Place | undefined {
@@ -27,12 +23,6 @@ export const singleReplica: Rule = {
   code: 'replicas/single',
   severity: 'warning',
   title: tr('One replica only'),
-  why: tr(
-    'With `max-replicas: 1` every store that fails takes its Regions with it, and its disk their only copy. With several stores this is worse than one store: any of them can fail.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/pd-configuration-file#max-replicas'],
-  liveCheck: 'pd-ctl config show replication',
-  example: { bad: topology(1), good: topology(3) },
   check: function* (cluster, context) {
     const at = singleCopyAt(cluster);
     if (at === undefined || context.tikv.length < 2) return;

@@ -1,29 +1,13 @@
 import { tr } from '../../base/messages/message';
-import { exampleTopology, grid } from '../example';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { domainName, survivesOne, topLevel } from '../locations';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 
-const topology = (zones: readonly string[]) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: grid((n) => `zone: ${zones[n - 1]}, host: h${n - 1}`, zones.length),
-  });
-
 export const tooFewDomains: Rule = {
   code: 'replicas/too-few-domains',
   severity: 'error',
   title: tr('Too few places at the top level to lose one of them'),
-  why: tr(
-    'If there are too few places, one of them has a majority of a Region’s copies: with three copies in two zones, one zone has two, and its loss takes the quorum. Finer labels do not help against the loss of a whole zone. A third place, even a small one, or DR auto-sync does.\n\nIt is an error if the plan’s `objectives.survive` names this level, otherwise a warning.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment',
-    'https://docs.pingcap.com/tidb/stable/two-data-centers-in-one-city-deployment',
-  ],
-  liveCheck: 'regionwise survive topology.yaml',
-  example: { bad: topology(['z1', 'z1', 'z2', 'z2']), good: topology(['z1', 'z2', 'z3']) },
   check: function* (cluster, context) {
     if (!placedByLabels(cluster, context)) return;
     const { locations, tikv } = context;

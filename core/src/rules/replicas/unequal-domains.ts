@@ -1,17 +1,10 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { exampleTopology, grid } from '../example';
 import { placedByLabels } from '../labels/levels';
 import { type Domain, domainName, topLevel } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-
-const topology = (stores: number) =>
-  exampleTopology({
-    levels: 'zone, host',
-    tikv: grid((zone, n) => `zone: z${zone}, host: h${n}`, 3, 2).slice(0, stores),
-  });
 
 /** Smaller differences are part of growing a cluster store by store. */
 const minReportedRatio = 1.2;
@@ -20,12 +13,6 @@ export const unequalDomains: Rule = {
   code: 'replicas/unequal-domains',
   severity: 'information',
   title: tr('Places of unequal size, each with a copy of everything'),
-  why: tr(
-    'With as many places as replicas, each place has one copy of every Region. The smallest one fills first, and its stores take more load. The additional room of the others cannot be used, because PD balances only within a place.\n\nThe disks are compared if all are known from the plan, otherwise the number of stores.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/pd-scheduling-best-practices'],
-  liveCheck: "pd-ctl store | jq '.stores[] | {labels: .store.labels, used: .status.used_size}'",
-  example: { bad: topology(5), good: topology(6) },
   check: function* (cluster, context) {
     if (!placedByLabels(cluster, context)) return;
     const { locations } = context;

@@ -3,22 +3,12 @@ import { tr } from '../../base/messages/message';
 import { judgedBy } from '../../input/config/maps';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { cachesWithin } from './example';
 import { cachesInLimits } from './memory/caches-in-limits';
 
 export const cacheBeyondLimit: Rule = {
   code: 'resources/cache-beyond-limit',
   severity: 'error',
   title: tr('A block cache beyond the process’s memory limit'),
-  why: tr(
-    'TiUP writes `memory_limit` into the systemd unit. TiKV takes the smaller of that and the machine’s memory for all there is, and since v7.3 does not start with a larger block cache. Above 60 % of the limit it is a warning: memtables, Raft entries and requests need the rest, and systemd lets the process be killed when it takes more. Where nothing is set, TiKV takes 45 %, or 30 % with `partitioned-raft-kv`.',
-  ),
-  sources: [
-    'tikv/tikv: src/config/mod.rs, memory-usage-limit; components/tikv_util/src/sys/mod.rs, memory_limit',
-    'pingcap/tiup: embed/templates/systemd/system.service.tpl',
-  ],
-  liveCheck: 'systemctl show tikv-20160 -p MemoryMax -p MemoryLimit',
-  example: { bad: cachesWithin('16G', '24GB'), good: cachesWithin('16G', '7GB') },
   onFragments: true,
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

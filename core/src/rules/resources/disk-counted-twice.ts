@@ -4,40 +4,15 @@ import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
-import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { byMachine } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (setting: string) =>
-  exampleTopology({
-    levels: 'host',
-    tikv: twoPerMachine((n, port) => [`data_dir: /data1/tikv-${port}`, withLabels(`host: h${n}`, setting)]),
-  });
-
-const disk = [1, 2, 3]
-  .map((host) => `  10.0.${host}.1: { disks: [{ path: /data1, size: 3 TB }] }\n`)
-  .join('');
-
 export const diskCountedTwice: Rule = {
   code: 'resources/disk-counted-twice',
   severity: 'warning',
   title: tr('Several TiKV tell PD of one disk'),
-  why: tr(
-    'A TiKV reports the whole file system under its data directory as its own. With two on one disk PD sees twice the space, and keeps placing copies there when the disk is full. `raftstore.capacity` tells each its part.\n\nWhich directories share a disk, the plan says.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
-    'tikv/tikv: components/raftstore/src/store/worker/pd.rs',
-    'https://github.com/tikv/pd/issues/9858',
-  ],
-  liveCheck: 'df <data_dir>; pd-ctl store',
-  example: {
-    bad: topology(''),
-    good: topology('raftstore.capacity: 1.3TiB'),
-    beside: { 'topology.plan.yaml': `hosts:\n${disk}` },
-  },
   perPlace: ['store', 'other'],
   check: function* (cluster, context) {
     const { plan } = context;

@@ -5,7 +5,6 @@ import { monthMs, printMonths } from '../../model/results/amounts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { planned, storageSources, storesIn } from './example';
 import { sizedOf } from './sized';
 
 /** Disks are ordered within a year; what lies beyond, the lens tells. */
@@ -15,15 +14,6 @@ export const lowSpaceAhead: Rule = {
   code: 'resources/low-space-ahead',
   severity: 'information',
   title: tr('The disks reach PD’s line within a year'),
-  why: tr(
-    'With the growth of the plan the stores will be fuller than `low-space-ratio`. PD then places nothing more on them, and lost copies are not rebuilt. Start to scale out before that, because it moves data for hours or days.',
-  ),
-  sources: storageSources,
-  example: {
-    bad: storesIn(4),
-    good: storesIn(12),
-    beside: planned('4.5 TB', '1.5 TB', '  growth: 300 %/year\n'),
-  },
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     if (sized === undefined) return;

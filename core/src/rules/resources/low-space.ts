@@ -3,19 +3,12 @@ import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { planned, storageSources, storesIn } from './example';
 import { dataRelated, fits, sizedOf } from './sized';
 
 export const lowSpace: Rule = {
   code: 'resources/low-space',
   severity: 'warning',
   title: tr('The planned data fill the disks beyond PD’s line'),
-  why: tr(
-    'A store is low on space for PD once it is fuller than `low-space-ratio`, 80 % by default. PD puts no more copies there, and when all stores are that full, lost copies are not rebuilt. At 95 % TiKV refuses writes. The space that data takes on disk is worked out as in `regionwise size`, with compression.',
-  ),
-  sources: storageSources,
-  liveCheck: 'pd-ctl store',
-  example: { bad: storesIn(2), good: storesIn(6), beside: planned('6 TB', '1.5 TB') },
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     // Of a cluster that runs PD tells how full each store is.

@@ -6,7 +6,6 @@ import { withUnknownDisks } from '../../model/capacity/stated-disks';
 import { toleranceOf } from '../../model/capacity/tolerance';
 import type { Description } from '../../model/description/describe';
 import type { Rule } from '../rule';
-import { planned, storageSources, storesIn } from './example';
 import { dataRelated, fits, sizedOf } from './sized';
 
 const messages = {
@@ -22,12 +21,6 @@ export const noRoomAfterLoss: Rule = {
   code: 'resources/no-room-after-loss',
   severity: 'warning',
   title: tr('The others have no room for what one machine holds'),
-  why: tr(
-    'After `max-store-down-time` PD rebuilds the copies of a lost machine on the remaining stores, as long as they stay below `low-space-ratio`. If that is not enough, some Regions are missing a copy until you add disks, and the remaining disks are as full as PD allows.\n\nThe disks are filled as in the space budgets of `regionwise size`. The rule tries the loss that `size` keeps room for: one store, or one machine where `objectives.survive` names a machine or a domain. It is silent with `objectives.survive: none`. It is information where only a whole machine lacks room and the plan does not ask for that, and where the amount on the disks follows from an assumed compression, and a better one would leave room.',
-  ),
-  sources: storageSources,
-  liveCheck: 'pd-ctl store; pd-ctl region check miss-peer',
-  example: { bad: storesIn(2), good: storesIn(4), beside: planned('4.5 TB', '1.4 TB') },
   check: function* (cluster, context) {
     const sized = sizedOf(cluster, context);
     // Where the data do not even fit as it is, another finding says so.

@@ -4,7 +4,6 @@ import type { Place } from '../../base/text/tree/node';
 import { printNumber } from '../../base/units/print';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
-import { planned, storesIn } from './example';
 import { dataRelated, sizedOf, usageToday } from './sized';
 
 /** Peers on one store, from the largest. */
@@ -30,19 +29,6 @@ export const regionsPerStore: Rule = {
   code: 'resources/regions-per-store',
   severity: 'warning',
   title: tr('Many Regions on one TiKV'),
-  why: tr(
-    'Each Region of a store has its ticks, messages and heartbeats. About 30,000 are carried without tuning, 50,000 while most hibernate; above 100,000 users saw seconds of latency. Larger Regions (256 MiB is the default since v8.4) or more stores lower the number.\n\nIt is information from 30,000 on. The number comes from PD if there is a dump of the stores, otherwise from the plan.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/massive-regions-best-practices',
-    'https://github.com/pingcap/tidb-map/blob/master/maps/diagnose-case-study/case612.md',
-  ],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: storesIn(2, '  tikv:\n    coprocessor.region-split-size: 32MiB\n'),
-    good: storesIn(2),
-    beside: planned('4 TB', '4 TB'),
-  },
   check: function* (cluster, context) {
     const counted = context.tikv.flatMap((instance) => {
       const regions = cluster.running?.storeOf.get(instance)?.regions;

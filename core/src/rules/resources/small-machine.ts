@@ -3,9 +3,6 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { smallStoresOf } from '../../model/capacity/limit/small-stores';
 import type { Rule } from '../rule';
-import { storesIn } from './example';
-
-const plan = 'objectives: { survive: zone }\nhardware:\n  tikv: { cpu: 16, memory: 64 GiB }\n';
 
 const messages = {
   tests: tr(
@@ -20,15 +17,6 @@ export const smallMachine: Rule = {
   code: 'resources/small-machine',
   severity: 'warning',
   title: tr('A TiKV on too small a machine'),
-  why: tr(
-    'TiDB’s documentation asks for 16 cores and 64 GB for each TiKV in production, and for 8 cores and 32 GB in tests. With less, compaction, snapshots and Raft compete with the queries, and a repair slows the service. The rule applies where the plan asks to survive a failure. Between the two sizes it only informs.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
-  example: {
-    bad: `global:\n  resource_control: { cpu_quota: 200% }\n${storesIn(1)}`,
-    good: storesIn(1),
-    beside: { 'topology.plan.yaml': plan },
-  },
   check: function* (cluster, context) {
     if ((context.plan?.objectives.survive?.unit ?? 'nothing') === 'nothing') return;
     const small = smallStoresOf(cluster);

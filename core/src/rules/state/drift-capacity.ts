@@ -2,27 +2,14 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../model/results/amounts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 /** File systems keep some of a disk for themselves: less than this is no difference. */
 const tolerance = 0.1;
-
-const smaller = threeStores.map((store) => ({ ...store, capacity: '800GiB' }));
 
 export const driftCapacity: Rule = {
   code: 'state/drift-capacity',
   severity: 'warning',
   title: tr('A store has another capacity than planned'),
-  why: tr(
-    'PD uses the capacity that the store reports: the size of the file system under its data directory, or `raftstore.capacity`. If that is less than planned, the store is low on space sooner. If it is more, the plan is old, or several stores count one disk.',
-  ),
-  sources: [...stateSources, 'tikv/tikv: components/raftstore, store/worker/pd.rs'],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: topologyOf(undefined, '  tikv:\n    raftstore.capacity: 1.5TiB\n'),
-    good: topologyOf(undefined, '  tikv:\n    raftstore.capacity: 800GiB\n'),
-    beside: { 'state/store.json': storeDump(smaller) },
-  },
   perPlace: ['id'],
   check: function* ({ instances, running }) {
     if (running === undefined) return;

@@ -4,22 +4,11 @@ import { placeLabels, sameLabels } from '../../input/formats/pd/apply';
 import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
 
 export const driftLabels: Rule = {
   code: 'state/drift-labels',
   severity: 'warning',
   title: tr('A store has other labels than the file says'),
-  why: tr(
-    'PD places copies by the labels that the store reported at its last start, or that `pd-ctl store label` set. The labels of the file have no effect until the store restarts. Then they come into force, and PD may move many Regions.',
-  ),
-  sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: topologyOf(['z1', 'z2', 'z4']),
-    good: topologyOf(),
-    beside: { 'state/store.json': storeDump(threeStores) },
-  },
   check: function* ({ instances, running, kubernetes }) {
     // On Kubernetes labels come from the nodes, and the file has none.
     if (running === undefined || kubernetes !== undefined) return;

@@ -4,32 +4,11 @@ import { standingsOf } from '../../model/description/facts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
-
-const member = (name: string, host: string) =>
-  `    { "name": "${name}", "client_urls": ["http://${host}:2379"] }`;
-
-const dumped = `{
-  "members": [
-${[1, 2, 3].map((zone) => member(`pd-10.0.${zone}.1-2379`, `10.0.${zone}.1`)).join(',\n')}
-  ]
-}
-`;
 
 export const driftMembers: Rule = {
   code: 'state/drift-members',
   severity: 'warning',
   title: tr('PD has other members than the file'),
-  why: tr(
-    'A PD in the file that is not a member serves nobody and does not count for the majority. A member that the file does not list still counts for the majority, even when its process is long gone.',
-  ),
-  sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/pd-control'],
-  liveCheck: 'pd-ctl member',
-  example: {
-    bad: topologyOf().replace('  - host: 10.0.3.1\ntidb', '  - host: 10.0.3.1\n    client_port: 2378\ntidb'),
-    good: topologyOf(),
-    beside: { 'state/members.json': dumped, 'state/store.json': storeDump(threeStores) },
-  },
   check: function* (cluster) {
     const members = cluster.running?.state.members;
     if (members === undefined || standingsOf(cluster.running?.written ?? cluster).members === 'unknown')

@@ -10,28 +10,11 @@ import { standingsOf } from '../../model/description/facts';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
-
-const dumped = `{
-  "replication": { "max-replicas": 3, "location-labels": "zone", "isolation-level": "" },
-  "schedule": { "max-store-down-time": "30m0s", "low-space-ratio": 0.8 }
-}
-`;
 
 export const driftSetting: Rule = {
   code: 'state/drift-setting',
   severity: 'warning',
   title: tr('PD obeys another setting than the file’s'),
-  why: tr(
-    'PD reads `schedule`, `replication` and some other sections from its file only when the cluster is founded and keeps them in etcd from then on. A later change of the file does nothing, however often PD is restarted or the file reloaded. Everything that is worked out here uses PD’s values.\n\nSettings that the file leaves at their defaults are information, and so are those that only need a restart of PD.',
-  ),
-  sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/deploy-and-maintain-faq'],
-  liveCheck: 'pd-ctl config show all',
-  example: {
-    bad: topologyOf(undefined, '    replication.max-replicas: 5\n'),
-    good: topologyOf(undefined, '    replication.max-replicas: 3\n'),
-    beside: { 'state/config.json': dumped, 'state/store.json': storeDump(threeStores) },
-  },
   check: function* (cluster) {
     const config = cluster.running?.state.config;
     if (cluster.running === undefined || config === undefined) return;

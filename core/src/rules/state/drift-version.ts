@@ -6,24 +6,11 @@ import { replaceWord } from '../label-edits';
 import { choiceFix, related } from '../messages';
 import type { Fix, Rule } from '../rule';
 import { sectionKey } from '../settings';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
-
-const version = (text: string) => `# regionwise: version=${text}\n${topologyOf()}`;
 
 export const driftVersion: Rule = {
   code: 'state/drift-version',
   severity: 'warning',
   title: tr('The stores run a newer version than the file says'),
-  why: tr(
-    'The checks depend on the version: a setting may be new, renamed or removed. If the file is old, correct it. If it is a goal, it cannot be reached: PD refuses stores that are a minor version behind the cluster, and TiDB does not support going back.',
-  ),
-  sources: [...stateSources, 'tikv/pd: server/cluster/cluster.go, checkStoreVersion'],
-  liveCheck: 'pd-ctl config show cluster-version',
-  example: {
-    bad: version('v8.1.2'),
-    good: version('v8.5.0'),
-    beside: { 'state/store.json': storeDump(threeStores.map((store) => ({ ...store, version: '8.5.0' }))) },
-  },
   check: function* (cluster) {
     const { running, version: said } = cluster;
     if (running === undefined || said.origin === 'default' || parseVersion(said.value) === undefined) return;

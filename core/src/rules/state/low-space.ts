@@ -3,9 +3,6 @@ import { printShare } from '../../base/units/print';
 import { diskReserveOf } from '../../model/description/settings/disk-reserve';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
-
-const full = threeStores.map((store) => (store.id === 3 ? { ...store, available: '100GiB' } : store));
 
 const messages = {
   full: tr('{id} is {used} full: beyond {ratio} PD puts no more copies there. Add stores, or make room.'),
@@ -21,16 +18,6 @@ export const stateLowSpace: Rule = {
   code: 'state/low-space',
   severity: 'warning',
   title: tr('A store is fuller than PD’s line'),
-  why: tr(
-    'PD puts no more copies on a store that is fuller than `low-space-ratio`, 80 % by default. Where that is so of all stores of a place, Regions that lose a copy there stay with one less; TiKV refuses writes at 95 %.',
-  ),
-  sources: [...stateSources, 'tikv/pd: pkg/core/store.go, IsLowSpace'],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: topologyOf(),
-    good: topologyOf(undefined, '    schedule.low-space-ratio: 0.95\n'),
-    beside: { 'state/store.json': storeDump(full) },
-  },
   check: function* (cluster) {
     const { instances, running, replication } = cluster;
     if (running === undefined) return;

@@ -4,7 +4,6 @@ import { isDownState, isWorse } from '../../input/cluster/shown';
 import { memberOf } from '../../input/formats/pd/match';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { topologyOf } from './example';
 import { outageIn } from './offline-now';
 
 const messages = {
@@ -18,15 +17,6 @@ export const nodeDown: Rule = {
   code: 'state/node-down',
   severity: 'warning',
   title: tr('A node is shown as down'),
-  why: tr(
-    '`tiup cluster display`, `pd-ctl health` or the list of Pods shows that this node does not serve. One more failure then hits a cluster that has lost a copy, a PD member or a server already. An import keeps the state in a comment, `# regionwise: state=Down`. Delete the comment when the node is up again.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiup-component-cluster-display'],
-  liveCheck: 'tiup cluster display <name>',
-  example: {
-    bad: topologyOf().replace('host: 10.0.3.1\n', 'host: 10.0.3.1 # regionwise: state=Down\n'),
-    good: topologyOf(),
-  },
   check: function* (cluster, { plan }) {
     const { shown, running } = cluster;
     if (!shown?.states.size && running?.state.members === undefined) return;

@@ -8,7 +8,6 @@ import { describeCluster } from '../../model/description/describe';
 import { removedVoterStores } from '../../model/description/regions';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { stateSources, topologyOf } from './example';
 
 const messages = {
   offline: tr('Data is offline now. {cause} {advice}'),
@@ -21,17 +20,6 @@ export const offlineNow: Rule = {
   code: 'state/offline-now',
   severity: 'error',
   title: tr('Data is offline now'),
-  why: tr(
-    'A Region serves only while most of its voters answer, and the cluster only while most PD members do. A Region without a quorum has no leader to report it, so `pd-ctl region` still shows its last leader and no down peer. The states of its stores decide.\n\nStarting the nodes again loses nothing. A scale-in deletes the copies that the quorum needs. Unsafe recovery is only for stores that can never start again.\n\nWithout a dump of the Regions, the share is that of the expected placement. It is a warning where labels that were not seen could prevent the outage.',
-  ),
-  sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/online-unsafe-recovery'],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: topologyOf().replace(/host: 10\.0\.[23]\.1\n(?=\s+config)/g, (line) =>
-      line.replace('\n', ' # regionwise: state=Down\n'),
-    ),
-    good: topologyOf(),
-  },
   check: function* (cluster, { plan }) {
     const outage = outageIn(cluster, plan);
     if (outage === undefined) return;

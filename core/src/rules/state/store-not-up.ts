@@ -6,25 +6,12 @@ import type { RunningStoreState } from '../../input/cluster/running';
 import { holdsRegions } from '../../model/description/stores';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { stateSources, storeDump, threeStores, topologyOf } from './example';
 import { outageIn } from './offline-now';
-
-const gone = [...threeStores, { id: 4, address: '10.0.4.1:20160', zone: 'z4', state: 'Tombstone' }];
 
 export const storeNotUp: Rule = {
   code: 'state/store-not-up',
   severity: 'warning',
   title: tr('A store that is not up'),
-  why: tr(
-    'A store that is Disconnected or Down has already failed: one more failure hits Regions that have lost a copy. A store that is Offline moves its Regions away and becomes Tombstone when it has none. It stays Offline forever if the other stores have no room or too few are left. A Tombstone is no longer part of the cluster.\n\nOffline and Tombstone are information: they are intended. If fewer stores are up than copies are needed, Offline is a warning.',
-  ),
-  sources: [...stateSources, 'https://docs.pingcap.com/tidb/stable/tidb-scheduling'],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: topologyOf(['z1', 'z2', 'z3', 'z4']),
-    good: topologyOf(),
-    beside: { 'state/store.json': storeDump(gone) },
-  },
   check: function* (cluster, { plan }) {
     const { instances, running, shown, replication } = cluster;
     if (running === undefined && shown === undefined) return;

@@ -7,30 +7,10 @@ import { relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 
-const topology = (second: string) => `pd_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-tidb_servers:
-  - host: 10.0.1.1
-${second}tikv_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-  - host: 10.0.3.1
-`;
-
 export const onePlace: Rule = {
   code: 'tidb/one-place',
   severity: 'error',
   title: tr('All TiDB servers in one place'),
-  why: tr(
-    'TiDB servers hold no data, but clients need one. When the machine or the zone with all of them fails, the cluster keeps its data and serves nobody until another TiDB is started.\n\nIt is an error if the plan’s `objectives.survive` asks for more, otherwise information.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/multi-data-centers-in-one-city-deployment'],
-  example: {
-    bad: topology('  - host: 10.0.1.1\n    port: 4001\n    status_port: 10081\n'),
-    good: topology('  - host: 10.0.2.1\n'),
-  },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const machines = new Set(context.tikv.map((store) => store.host?.value));

@@ -1,31 +1,14 @@
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { byZone, exampleTopology, grid, serverAt, withConfig } from '../example';
 import { labelOf } from '../locations';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
-
-const topology = (second: string) =>
-  exampleTopology({
-    levels: 'zone',
-    tidb: [
-      serverAt('10.0.1.1', withConfig('labels: { zone: z1 }')),
-      serverAt('10.0.2.1', withConfig(second)),
-    ],
-    tikv: grid(byZone),
-  });
 
 export const zoneLabel: Rule = {
   code: 'tidb/zone-label',
   severity: 'warning',
   title: tr('A TiDB that does not know its zone'),
-  why: tr(
-    'With `tidb_replica_read = closest-replicas` a TiDB reads from the store with the same value of the label `zone`, which must have exactly this name. A TiDB without it reads from leaders in any zone, which is slower and costs traffic between zones. It is information if other TiDB have the label, or if they have it without effect because PD’s location-labels lack `zone`. It is a warning if the plan’s `workload.replicaRead` asks for the closest replicas.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
-  liveCheck: "mysql -e \"SHOW CONFIG WHERE type = 'tidb' AND name LIKE 'labels%'\"",
-  example: { bad: topology(''), good: topology('labels: { zone: z2 }') },
   perPlace: ['server'],
   check: function* (cluster, context) {
     const servers = context.ofRole('tidb');

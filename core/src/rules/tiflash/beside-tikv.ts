@@ -2,7 +2,6 @@ import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
-import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
@@ -11,17 +10,10 @@ import { diskOf } from '../tiup/disks';
 /** A cluster on one or two machines is for trials. */
 const machinesLeast = 3;
 
-const topology = (host: string) => exampleTopology({ tiflash: [host, '10.0.4.2'] });
-
 export const besideTiKV: Rule = {
   code: 'tiflash/beside-tikv',
   severity: 'information',
   title: tr('TiFlash on a machine of TiKV'),
-  why: tr(
-    'TiFlash uses all cores and most of the memory for a large query. A TiKV on the same machine then answers late, and delays everybody who waits for its leaders. If both must share a machine, each needs its own disk and a limit on memory and CPU (`resource_control`).\n\nWhere both keep their data below one directory of the root, they share a disk by all appearances.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
-  example: { bad: topology('10.0.3.1'), good: topology('10.0.4.1') },
   check: function* (cluster, { byHost, ofRole }) {
     if (!isTiUP(cluster) || byHost.size < machinesLeast) return;
     const shared = ofRole('tiflash').flatMap((tiflash) => {

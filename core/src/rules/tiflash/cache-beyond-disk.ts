@@ -4,7 +4,6 @@ import { printBytes } from '../../base/units/print';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { disaggregatedNodes, settingOf } from './disaggregation';
-import { disaggregated } from './example';
 
 /** What a cache may take of its disk, so that logs and spilled data have room. */
 const shareMax = 0.9;
@@ -15,16 +14,6 @@ export const cacheBeyondDisk: Rule = {
   code: 'tiflash/cache-beyond-disk',
   severity: 'warning',
   title: tr('A cache larger than its disk'),
-  why: tr(
-    'TiFlash drops files from its cache when `storage.remote.cache.capacity` is reached, and asks the disk nothing. With more than the disk has it goes on until the disk is full: then nothing can be cached any more, and queries that spill to the disk fail.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  liveCheck: 'df -h',
-  example: {
-    bad: disaggregated(),
-    good: disaggregated().replaceAll(`${capacity}: 800000000000`, `${capacity}: 400000000000`),
-    beside: { 'topology.plan.yaml': 'hardware:\n  tiflash: { disk: 500 GB }\n' },
-  },
   perPlace: ['store'],
   check: function* (cluster, context) {
     const seen = new Set<unknown>();

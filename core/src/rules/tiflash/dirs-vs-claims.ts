@@ -4,7 +4,6 @@ import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
 import { configValues } from '../../input/formats/operator/config/values';
 import { type Item, itemsOf } from '../../input/formats/operator/validate/component';
-import { withTiFlash } from '../k8s/example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 
@@ -14,15 +13,6 @@ export const dirsVsClaims: Rule = {
   code: 'tiflash/dirs-vs-claims',
   severity: 'warning',
   title: tr('A TiFlash directory without a volume'),
-  why: tr(
-    'TiDB Operator mounts the first of `storageClaims` at `/data0`, the second at `/data1`, and so on. A directory anywhere else is in the container’s own file system: its data is lost at the next restart of the Pod. A claim without a directory stays empty.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/deploy-tiflash'],
-  liveCheck: 'kubectl get pod -l app.kubernetes.io/component=tiflash -o yaml',
-  example: {
-    bad: withTiFlash('[storage.main]\ndir = ["/data0/db", "/data1/db"]'),
-    good: withTiFlash('[storage.main]\ndir = ["/data0/db"]'),
-  },
   check: function* (cluster, context) {
     const [first] = context.ofRole('tiflash');
     const component = asMap(first?.node);

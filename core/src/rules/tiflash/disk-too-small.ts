@@ -1,35 +1,12 @@
 import { tr } from '../../base/messages/message';
-import { exampleTopology, upTo } from '../example';
 import { dataRelated, sizedOf, usageToday } from '../resources/sized';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
-
-const topology = (nodes: number) => exampleTopology({ tiflash: upTo(nodes).map((n) => `10.0.4.${n}`) });
 
 export const diskTooSmall: Rule = {
   code: 'tiflash/disk-too-small',
   severity: 'warning',
   title: tr('TiFlash’s disks do not hold its replicas'),
-  why: tr(
-    'TiFlash keeps every replicated table once for each replica. PD stops placing at `low-space-ratio`, 80 % by default: replication then stays below 1.0, and queries on those tables do not reach TiFlash.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements',
-    'https://docs.pingcap.com/tidb/stable/troubleshoot-tiflash',
-  ],
-  liveCheck: 'pd-ctl store',
-  example: {
-    bad: topology(2),
-    good: topology(9),
-    beside: {
-      'topology.plan.yaml': `workload:
-  tables: [{ name: orders, rows: 20e9, row: 300 B, tiflash: 2 }]
-hardware:
-  tikv: { disk: 4 TB }
-  tiflash: { disk: 1 TB }
-`,
-    },
-  },
   check: function* (cluster, context) {
     const nodes = context.ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode === 'coupled');
     const sized = nodes.length === 0 ? undefined : sizedOf(cluster, context);

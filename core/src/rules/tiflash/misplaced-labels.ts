@@ -2,33 +2,16 @@ import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { byZone, exampleTopology, grid, serverAt } from '../example';
 import { addLabels, keyPlace } from '../label-edits';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-
-const topology = (home: string) =>
-  exampleTopology({
-    levels: 'zone',
-    tikv: grid(byZone),
-    tiflash: [serverAt('10.0.1.9', `${home}:`, '  server.labels: { zone: z1 }')],
-  });
 
 export const misplacedLabels: Rule = {
   code: 'tiflash/misplaced-labels',
   severity: 'warning',
   onFragments: true,
   title: tr('TiFlash labels under config'),
-  why: tr(
-    'TiFlash talks to PD through its learner proxy, whose settings are under `learner_config`. Labels under `config` reach nobody: PD sees a TiFlash without a place, and `LOCATION LABELS` of TiFlash replicas match nothing. Nothing refuses them.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels',
-    'https://docs.pingcap.com/tidb/stable/create-tiflash-replicas',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store | {address, labels}'",
-  example: { bad: topology('config'), good: topology('learner_config') },
   perPlace: ['store'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;

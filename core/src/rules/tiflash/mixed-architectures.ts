@@ -2,20 +2,11 @@ import { tr } from '../../base/messages/message';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { tiflashNodes } from './disaggregation';
-import { disaggregated } from './example';
 
 export const mixedArchitectures: Rule = {
   code: 'tiflash/mixed-architectures',
   severity: 'error',
   title: tr('Coupled TiFlash together with Write and Compute Nodes'),
-  why: tr(
-    'A cluster has either coupled TiFlash nodes or Write and Compute Nodes on S3, never both: queries fail or read wrong places. You cannot switch in place either. Set the TiFlash replicas of all tables to 0, scale in the coupled nodes, wait until they are Tombstone, prune them, then add the others. All data is then replicated again.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: {
-    bad: disaggregated({ more: '  - host: 10.0.7.3\n' }),
-    good: disaggregated(),
-  },
   check: function* (cluster, context) {
     const nodes = tiflashNodes(cluster, context);
     const [coupled, ...others] = nodes.filter((node) => node.mode === 'coupled');

@@ -5,18 +5,12 @@ import { replaceWord } from '../label-edits';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { modes, settingOf } from './disaggregation';
-import { disaggregated, withLine } from './example';
 
 export const mode: Rule = {
   code: 'tiflash/mode',
   severity: 'error',
   onFragments: true,
   title: tr('An unknown TiFlash mode'),
-  why: tr(
-    '`flash.disaggregated_mode` is `tiflash_write` or `tiflash_compute`; TiFlash does not start with another word. Without the setting a node is a coupled one.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: { bad: withLine('tiflash_compute', 'tiflash_computer'), good: disaggregated() },
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const instance of context.ofRole('tiflash')) {

@@ -2,17 +2,11 @@ import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { disaggregatedNodes, tiflashNodes } from './disaggregation';
-import { disaggregated } from './example';
 
 export const noComputeNode: Rule = {
   code: 'tiflash/no-compute-node',
   severity: 'warning',
   title: tr('Write Nodes without a Compute Node'),
-  why: tr(
-    'Write Nodes answer no queries. Without a Compute Node every query that needs TiFlash fails until one is started. That may be intended for hours without such queries: Compute Nodes hold no data and start in seconds.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: { bad: disaggregated({ compute: '' }), good: disaggregated() },
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     const [first] = nodes;

@@ -2,17 +2,11 @@ import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { disaggregatedNodes, tiflashNodes } from './disaggregation';
-import { disaggregated } from './example';
 
 export const noWriteNode: Rule = {
   code: 'tiflash/no-write-node',
   severity: 'error',
   title: tr('Compute Nodes without a Write Node'),
-  why: tr(
-    'Write Nodes take the changes from TiKV and put them on S3, and a Compute Node asks one for a snapshot before it reads. Without a Write Node there is no TiFlash replica at all.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: { bad: disaggregated({ write: '' }), good: disaggregated() },
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     const [first] = nodes;

@@ -8,27 +8,13 @@ import { choiceFix, relatedAll } from '../messages';
 import type { Edit, Rule } from '../rule';
 import { configMaps, onKubernetes } from '../settings';
 import { disaggregatedNodes, placesOf } from './disaggregation';
-import { disaggregated, withLine } from './example';
 
 const paths = ['storage.s3.access_key_id', 'storage.s3.secret_access_key'] as const;
-
-const bucket = '    storage.s3.bucket: analytics\n';
 
 export const s3Credentials: Rule = {
   code: 'tiflash/s3-credentials',
   severity: 'warning',
   title: tr('S3 credentials in plain text'),
-  why: tr(
-    'Anyone who reads the file, its backups or its history can read, change and delete the bucket. TiFlash also takes the credentials from the environment variables `S3_ACCESS_KEY_ID` and `S3_SECRET_ACCESS_KEY`, which override the file. On AWS it needs none if the machine has a role. Regionwise never prints their values.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: {
-    bad: withLine(
-      bucket,
-      `${bucket}    storage.s3.access_key_id: EXAMPLE-ONLY\n    storage.s3.secret_access_key: EXAMPLE-ONLY\n`,
-    ),
-    good: disaggregated(),
-  },
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     const pairs = paths.flatMap((path) => placesOf(cluster, nodes, path).map(({ found }) => found.pair));

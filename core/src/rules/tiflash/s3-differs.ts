@@ -7,23 +7,11 @@ import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';
 import { disaggregatedNodes, settingOf, type TiFlashNode } from './disaggregation';
-import { disaggregated } from './example';
 
 export const s3Differs: Rule = {
   code: 'tiflash/s3-differs',
   severity: 'error',
   title: tr('TiFlash nodes of one cluster with different places on S3'),
-  why: tr(
-    'Write Nodes put the data where Compute Nodes look for it: endpoint, bucket and root must be the same on every node. Otherwise queries find no data.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: {
-    bad: disaggregated().replace(
-      'flash.disaggregated_mode: tiflash_compute\n',
-      'flash.disaggregated_mode: tiflash_compute\n      storage.s3.root: /shop-2\n',
-    ),
-    good: disaggregated(),
-  },
   perPlace: ['store'],
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);

@@ -4,17 +4,11 @@ import { asScalar } from '../../base/text/tree/walk';
 import { choiceFix } from '../messages';
 import type { Fix, Rule } from '../rule';
 import { disaggregatedNodes, placesOf } from './disaggregation';
-import { disaggregated, withLine } from './example';
 
 export const s3Endpoint: Rule = {
   code: 'tiflash/s3-endpoint',
   severity: 'error',
   title: tr('The S3 endpoint is not a URL'),
-  why: tr(
-    '`storage.s3.endpoint` is the address of the service with its scheme, `http://` or `https://`; the bucket and the root are settings of their own. `s3://bucket/root` is another notation, of backups. Where only the scheme is missing it is a warning.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: { bad: withLine('https://s3.eu', 's3://s3.eu'), good: disaggregated() },
   check: function* (cluster, context) {
     for (const { found } of placesOf(cluster, disaggregatedNodes(cluster, context), 'storage.s3.endpoint')) {
       const scalar = asScalar(found.value);

@@ -5,7 +5,6 @@ import { listed, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';
 import { disaggregatedNodes, settingOf, type TiFlashNode } from './disaggregation';
-import { disaggregated } from './example';
 
 const needed = ['storage.s3.endpoint', 'storage.s3.bucket', 'storage.s3.root', 'storage.main.dir'] as const;
 
@@ -13,17 +12,6 @@ export const s3Keys: Rule = {
   code: 'tiflash/s3-keys',
   severity: 'error',
   title: tr('A disaggregated TiFlash lacks settings'),
-  why: tr(
-    'Write and Compute Nodes need `storage.s3.endpoint`, `storage.s3.bucket`, `storage.s3.root` and `storage.main.dir`: TiFlash does not start without them.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3',
-    'pingcap/tiflash: dbms/src/Server/StorageConfigParser.cpp',
-  ],
-  example: {
-    bad: disaggregated().replace('    storage.s3.root: /shop\n', ''),
-    good: disaggregated(),
-  },
   check: function* (cluster, context) {
     for (const [missing, nodes] of byMissing(cluster, disaggregatedNodes(cluster, context))) {
       const [first, ...others] = nodes;

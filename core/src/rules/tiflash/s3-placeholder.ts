@@ -2,7 +2,6 @@ import { tr } from '../../base/messages/message';
 import { resolve } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
 import { disaggregatedNodes, placesOf } from './disaggregation';
-import { disaggregated, withLine } from './example';
 
 const keys = ['endpoint', 'bucket', 'root', 'access_key_id', 'secret_access_key'] as const;
 
@@ -10,14 +9,6 @@ export const s3Placeholder: Rule = {
   code: 'tiflash/s3-placeholder',
   severity: 'error',
   title: tr('A placeholder left in the S3 settings'),
-  why: tr(
-    'The examples of the documentation write `{ACCESS_KEY_ID}` for what you are to fill in. Left as it is, it is a mapping in YAML, and TiFlash gets a table instead of a string; in the middle of a text (`s3.{region}.amazonaws.com`) it stays and leads nowhere.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: {
-    bad: withLine('storage.s3.bucket: analytics', 'storage.s3.bucket: {BUCKET}'),
-    good: disaggregated(),
-  },
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     for (const key of keys) {

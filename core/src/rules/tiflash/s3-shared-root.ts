@@ -3,32 +3,14 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type RuleContext, ruleContext } from '../context';
-import { withTiFlash } from '../k8s/example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { disaggregatedNodes, settingOf } from './disaggregation';
-
-const writeNode = (root: string) => `[flash]
-disaggregated_mode = "tiflash_write"
-[storage.s3]
-endpoint = "https://s3.eu-central-1.example.com"
-bucket = "analytics"
-root = "${root}"`;
-const cluster = (name: string, root: string) =>
-  withTiFlash(writeNode(root), { name, tidb: 'disaggregated-tiflash = true' });
 
 export const s3SharedRoot: Rule = {
   code: 'tiflash/s3-shared-root',
   severity: 'error',
   title: tr('Two clusters in one place on S3'),
-  why: tr(
-    'Each cluster needs its own bucket or root. TiFlash cleans up its root: it treats files that another cluster put there as garbage. A root inside the other’s root has the same problem.\n\nFiles that share a machine are treated as two versions of one cluster and are not compared.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: {
-    bad: `${cluster('shop', '/data')}---\n${cluster('bank', '/data')}`,
-    good: `${cluster('shop', '/shop')}---\n${cluster('bank', '/bank')}`,
-  },
   check: function* (own, context) {
     const mine = placeOf(own, context);
     if (mine === undefined) return;

@@ -3,17 +3,11 @@ import { tr } from '../../base/messages/message';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { disaggregatedNodes } from './disaggregation';
-import { disaggregated } from './example';
 
 export const s3Version: Rule = {
   code: 'tiflash/s3-version',
   severity: 'error',
   title: tr('Disaggregated TiFlash before it is ready'),
-  why: tr(
-    'Write and Compute Nodes on S3 exist since v7.0.0 as an experiment, and are ready for production since v7.4.0. From v7.0 to v7.3 it is a warning.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  example: { bad: disaggregated({ version: 'v6.5.0' }), good: disaggregated({ version: 'v7.5.0' }) },
   check: function* (cluster, context) {
     const { value: version, at, origin } = cluster.version;
     const [first] = disaggregatedNodes(cluster, context);

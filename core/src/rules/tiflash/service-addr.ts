@@ -3,25 +3,14 @@ import { tr } from '../../base/messages/message';
 import type { Pair } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import { findAll } from '../../input/formats/keys';
-import { withTiFlash } from '../k8s/example';
 import { configPlace, podSetsOf } from '../k8s/pod-sets';
 import { related, safeFix } from '../messages';
 import type { Fix, Rule } from '../rule';
-
-const address = 'service_addr = "orders-tiflash-POD_NUM.orders-tiflash-peer.shop.svc:3930"';
 
 export const serviceAddr: Rule = {
   code: 'tiflash/service-addr',
   severity: 'error',
   title: tr('flash.service_addr of a version that does not fit'),
-  why: tr(
-    'On Kubernetes TiDB Operator sets the address that TiFlash listens on, and a value of your own wins over it. Up to v4.0.4 it had to be set to the name of the Pod (an error where it is missing); since v4.0.5 it must not be, and has to go when you upgrade (a warning).',
-  ),
-  sources: ['https://docs.pingcap.com/tidb-in-kubernetes/stable/deploy-tiflash'],
-  example: {
-    bad: withTiFlash(`[flash]\ncompact_log_min_rows = 40960\n${address}`),
-    good: withTiFlash('[flash]\ncompact_log_min_rows = 40960'),
-  },
   check: function* (cluster, context) {
     const [first] = context.ofRole('tiflash');
     if (cluster.kind !== 'tidbcluster' || first === undefined) return;

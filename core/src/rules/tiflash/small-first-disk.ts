@@ -5,7 +5,6 @@ import { isUnder } from '../../input/cluster/apply-plan';
 import { findPath } from '../../input/formats/keys';
 import type { Disk, Plan } from '../../input/formats/plan/plan';
 import { type EffectiveInstance, hostOf, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from '../tiup/instances';
@@ -13,30 +12,10 @@ import { instancesOf } from '../tiup/instances';
 /** Of all that a node has: what TiDB’s hardware requirements ask of the first disk. */
 const shareMin = 0.1;
 
-const topology = (dirs: string) => exampleTopology({ tiflash: [serverAt('10.0.4.1', `data_dir: ${dirs}`)] });
-
 export const smallFirstDisk: Rule = {
   code: 'tiflash/small-first-disk',
   severity: 'information',
   title: tr('TiFlash writes first to its smallest disk'),
-  why: tr(
-    'TiFlash writes new data to the first of several directories, before it spreads it over the others. It should be the fastest disk, with at least a tenth of the total space: when it is full, the node accepts no more data, however empty the others are.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements'],
-  liveCheck: 'df -h',
-  example: {
-    bad: topology('/nvme0/tiflash,/ssd1/tiflash,/ssd2/tiflash'),
-    good: topology('/ssd1/tiflash,/nvme0/tiflash,/ssd2/tiflash'),
-    beside: {
-      'topology.plan.yaml': `hosts:
-  10.0.4.1:
-    disks:
-      - { path: /nvme0, size: 200 GB }
-      - { path: /ssd1, size: 2 TB }
-      - { path: /ssd2, size: 2 TB }
-`,
-    },
-  },
   onFragments: true,
   check: function* (cluster, context) {
     const { plan } = context;

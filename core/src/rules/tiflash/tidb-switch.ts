@@ -10,7 +10,6 @@ import type { Fix, Rule, Violation } from '../rule';
 import { setShared } from '../set-shared';
 import { isTiUP, sectionKey } from '../settings';
 import { settingOf, tiflashNodes } from './disaggregation';
-import { disaggregated } from './example';
 
 const key = 'disaggregated-tiflash';
 
@@ -18,12 +17,6 @@ export const tidbSwitch: Rule = {
   code: 'tiflash/tidb-switch',
   severity: 'error',
   title: tr('TiDB and TiFlash disagree on the architecture'),
-  why: tr(
-    'TiDB sends queries to Compute Nodes only with `disaggregated-tiflash: true` under `server_configs.tidb`; otherwise it looks for coupled nodes. With the setting and coupled nodes it is the reverse. Either way queries that need TiFlash fail. Reload TiDB after the change. (The documentation’s snippet is indented wrongly: the key belongs below `tidb:`.)',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/tiflash-disaggregated-and-s3'],
-  liveCheck: "mysql -e \"SHOW CONFIG WHERE type = 'tidb' AND name = 'disaggregated-tiflash'\"",
-  example: { bad: disaggregated({ tidb: '' }), good: disaggregated() },
   check: function* (cluster, context) {
     const nodes = tiflashNodes(cluster, context);
     const node = nodes.find(({ modeNode }) => modeNode !== undefined);

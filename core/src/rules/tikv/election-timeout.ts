@@ -5,25 +5,9 @@ import { parseGoDuration } from '../../base/units/duration';
 import type { Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type Found, findPath } from '../../input/formats/keys';
-import { exampleTopology, serverAt, withConfig } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
-
-const topology = (min: number, max: number) =>
-  exampleTopology({
-    tikv: [
-      '10.0.1.1',
-      '10.0.2.1',
-      serverAt(
-        '10.0.3.1',
-        withConfig(
-          `raftstore.raft-min-election-timeout-ticks: ${min}`,
-          `raftstore.raft-max-election-timeout-ticks: ${max}`,
-        ),
-      ),
-    ],
-  });
 
 /**
  * The documentation raises it to 50–60 ticks of a second for a distant store; more than a minute is no
@@ -36,14 +20,6 @@ export const electionTimeout: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('A store that waits minutes before it campaigns'),
-  why: tr(
-    'A raised election timeout keeps leaders off a distant store. But when the near copies are lost or lag behind, only the distant one can become leader, and the Region is unavailable for the whole timeout: with 1000 ticks of a second, 17 minutes. 50 to 60 ticks have the same effect at a tenth of the cost.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/three-data-centers-in-two-cities-deployment',
-    'pingcap/tiup: embed/examples/cluster/multi-dc.yaml',
-  ],
-  example: { bad: topology(1000, 1020), good: topology(50, 60) },
   perPlace: ['store'],
   check: function* (cluster, context) {
     if (findSetting(cluster, context, 'tikv', fewestTicks).length === 0) return;

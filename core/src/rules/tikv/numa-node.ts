@@ -4,35 +4,15 @@ import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
-import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { writtenIn } from '../tiup/instances';
 
-const topology = (second: number) =>
-  exampleTopology({
-    levels: 'host',
-    tikvConfig: ['storage.block-cache.capacity: 16GiB', 'readpool.unified.max-thread-count: 8'],
-    tikv: twoPerMachine((n, port) => [
-      `numa_node: "${n === 1 && port === 20161 ? second : port - 20160}"`,
-      withLabels(`host: h${n}`),
-    ]),
-  });
-
 export const numaNode: Rule = {
   code: 'tikv/numa-node',
   severity: 'error',
   title: tr('TiKV of one machine crowd one NUMA node'),
-  why: tr(
-    '`numa_node` binds the cores and the memory of a process to a node of the machine. Where one node has two instances more than another, or all of them, they compete for its cores and its memory while the rest of the machine is idle; this is information. A node that the plan says the machine has not is an error: `numactl` refuses it, and TiKV does not start.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
-    'pingcap/tiup: embed/templates/scripts/run_tikv.sh.tpl',
-  ],
-  liveCheck: 'numactl --hardware; numastat -p tikv-server',
-  example: { bad: topology(0), good: topology(1) },
   perPlace: ['host'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || bindings(context.tikv, '', bindingOf).every(({ length }) => length === 0)) return;

@@ -2,24 +2,14 @@ import { tr } from '../../base/messages/message';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
 import { isPartitionedEngine } from '../../input/config/storage-engine';
-import { exampleTopology } from '../example';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, sectionKey } from '../settings';
-
-const topology = (engine: string) =>
-  exampleTopology({ version: 'v8.5.0', tikvConfig: [`storage.engine: ${engine}`], tiflash: ['10.0.4.1'] });
 
 export const partitionedEngine: Rule = {
   code: 'tikv/partitioned-engine',
   severity: 'warning',
   title: tr('An experimental storage engine'),
-  why: tr(
-    'Partitioned Raft KV is experimental. You choose it before the first start and cannot change it later, neither to the other engine nor to a version that does not have it. TiFlash, Titan, backups by EBS snapshots, and recovery after a loss of quorum do not work with it. Together with TiFlash or Titan it is a warning, otherwise information.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/partitioned-raft-kv'],
-  liveCheck: "SHOW CONFIG WHERE type = 'tikv' AND name = 'storage.engine'",
-  example: { bad: topology('partitioned-raft-kv'), good: topology('raft-kv') },
   check: function* (cluster, context) {
     const [engine] = findSetting(cluster, context, 'tikv', 'storage.engine').flatMap(({ value }) => {
       const scalar = asScalar(value);

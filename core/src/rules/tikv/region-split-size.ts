@@ -2,15 +2,11 @@ import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
-import { exampleTopology } from '../example';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
 
 const mib = 1024 ** 2;
 const gib = 1024 * mib;
-
-const topology = (size: string) =>
-  exampleTopology({ tikvConfig: [`coprocessor.region-split-size: ${size}`] });
 
 /** From the largest. */
 const bands: readonly { readonly above: number; readonly severity: Severity; readonly template: Template }[] =
@@ -42,14 +38,6 @@ export const regionSplitSize: Rule = {
   code: 'tikv/region-split-size',
   severity: 'warning',
   title: tr('Regions that are too large'),
-  why: tr(
-    'A Region is the unit of everything: a snapshot sends all of it, a balance step moves all of it, TiFlash and the export tools read it at once. Above 1 GiB they run out of memory or time; above 10 GiB TiKV itself does.\n\nUp to 1 GiB it is information.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/tune-region-performance',
-    'https://github.com/pingcap/br/issues/751',
-  ],
-  example: { bad: topology('2GiB'), good: topology('256MiB') },
   check: function* (cluster, context) {
     for (const { value } of findSetting(cluster, context, 'tikv', 'coprocessor.region-split-size')) {
       const scalar = asScalar(value);

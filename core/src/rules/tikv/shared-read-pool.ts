@@ -5,7 +5,6 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
-import { exampleTopology, twoPerMachine, withLabels } from '../example';
 import { byMachine } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
@@ -16,30 +15,10 @@ const key = 'readpool.unified.max-thread-count';
 const share = 0.8;
 const least = 4;
 
-const topology = (setting: string) =>
-  exampleTopology({
-    levels: 'host',
-    tikvConfig: ['storage.block-cache.capacity: 16GiB', setting],
-    tikv: twoPerMachine((n) => [withLabels(`host: h${n}`)]),
-  });
-
 export const sharedReadPool: Rule = {
   code: 'tikv/shared-read-pool',
   severity: 'warning',
   title: tr('TiKV of one machine, each with threads for all of it'),
-  why: tr(
-    'A TiKV uses 0.8 of the cores that it sees for its unified read pool. Several on one machine use that much each. Under load they have more threads than there are cores, and latency rises for all processes there, including PD and TiDB. The documentation gives each `cores × 0.8 / instances`.\n\nA plan must tell the cores. Instances that are bound to a NUMA node or have a CPU quota see fewer cores and are left out.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/hybrid-deployment-topology',
-    'https://docs.pingcap.com/tidb/stable/tikv-configuration-file',
-  ],
-  liveCheck: `mysql -e "SHOW CONFIG WHERE type = 'tikv' AND name = '${key}'"`,
-  example: {
-    beside: { 'topology.plan.yaml': 'hardware:\n  tikv: { cpu: 32 }\n' },
-    bad: topology(''),
-    good: topology(`${key}: 12`),
-  },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     let first: Violation | undefined;

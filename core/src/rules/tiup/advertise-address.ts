@@ -1,16 +1,9 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr, trAs } from '../../base/messages/message';
 import type { EffectiveInstance } from '../../input/formats/tiup/effective';
-import { exampleTopology, serverAt } from '../example';
 import { choiceFix, related } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { instancesOf, mapOf, writtenIn } from './instances';
-
-const topology = (address: string) =>
-  exampleTopology({
-    pd: [serverAt('10.0.1.1', `advertise_client_addr: ${address}`), '10.0.2.1', '10.0.3.1'],
-    tikv: [],
-  });
 
 const urls = ['advertise_client_addr', 'advertise_peer_addr'];
 const addresses = ['advertise_addr', 'advertise_status_addr'];
@@ -19,17 +12,7 @@ export const advertiseAddress: Rule = {
   code: 'tiup/advertise-address',
   severity: 'error',
   title: tr('An advertised address of the wrong form'),
-  why: tr(
-    'TiUP passes advertised addresses on unchanged. PD needs URLs with their scheme, `http://10.0.1.1:2379`, and does not start otherwise. TiKV needs `host:port` without a scheme, and refuses anything else.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-    'pingcap/tiup: embed/templates/scripts/run_pd.sh.tpl, run_tikv.sh.tpl',
-    'tikv/tikv: src/server/config.rs, validate',
-  ],
-  liveCheck: "pd-ctl member; pd-ctl store | jq '.stores[].store.address'",
   onFragments: true,
-  example: { bad: topology('10.0.1.1:2379'), good: topology('http://10.0.1.1:2379') },
   perPlace: ['value'],
   check: function* (cluster, context) {
     const tls = writtenIn(mapOf(cluster, context, 'global'), 'enable_tls');

@@ -1,26 +1,14 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
-import { exampleTopology } from '../example';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, writtenIn } from './instances';
-
-const topology = (host: string) => exampleTopology({ tikv: ['10.0.1.2', '10.0.2.2', host] });
 
 export const badHost: Rule = {
   code: 'tiup/bad-host',
   severity: 'error',
   title: tr('A host that is not an address'),
-  why: tr(
-    'TiUP accepts any text as a host, and notices only when it connects. It needs an IP address or a name, without a scheme and without a port: the ports, including that of SSH, have their own fields.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-    'pingcap/tiup: pkg/cluster/spec/validate.go, platformConflictsDetect',
-  ],
-  liveCheck: 'getent hosts 10.0.3.2',
   onFragments: true,
-  example: { bad: topology('http://10.0.3.2'), good: topology('10.0.3.2') },
   perPlace: ['host'],
   check: function* (cluster, context) {
     yield* ofInstances(instancesOf(cluster, context));

@@ -2,7 +2,6 @@ import { parseVersion, type Version } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
-import { pdAndTiDB } from '../example';
 import { related, removalFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { mapOf, writtenIn } from './instances';
@@ -10,25 +9,10 @@ import { mapOf, writtenIn } from './instances';
 /** Those that are released and tested as one version. */
 const core = ['pd', 'tidb', 'tikv', 'tiflash', 'tso', 'scheduling'];
 
-const topology = (version: string) => `# regionwise: version=v8.5.1
-${pdAndTiDB}component_versions:
-  tikv: ${version}
-`;
-
 export const componentVersion: Rule = {
   code: 'tiup/component-version',
   severity: 'warning',
   title: tr('A core component of another version than the cluster'),
-  why: tr(
-    'PD, TiKV, TiDB and TiFlash are tested as one version. `component_versions` is for TiProxy, TiCDC and monitoring. PD does not accept a store that is older than the cluster, and going back to an older version is not supported. Differences in the last number are not reported.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-    'https://docs.pingcap.com/tidb/stable/upgrade-tidb-using-tiup',
-    'tikv/pd: pkg/versioninfo/versioninfo.go, IsCompatible',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store.version'; pd-ctl config show cluster-version",
-  example: { bad: topology('v7.5.4'), good: topology('v8.5.2') },
   check: function* (cluster, context) {
     const map = mapOf(cluster, context, 'component_versions');
     for (const component of core) {

@@ -1,25 +1,12 @@
 import { tr } from '../../base/messages/message';
-import { exampleTopology, serverAt } from '../example';
 import type { Rule } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
-
-const topology = (dirs: string) =>
-  exampleTopology({ tikv: [serverAt('10.0.1.1', `data_dir: ${dirs}`), '10.0.2.1', '10.0.3.1'] });
 
 export const dataDirList: Rule = {
   code: 'tiup/data-dir-list',
   severity: 'warning',
   title: tr('Several data directories for a component that uses one'),
-  why: tr(
-    'Only TiFlash spreads its data over a list of directories. Every other component uses only the first one. TiUP creates the rest on the machine, and the disks behind them stay empty.\n\nIn `global`, TiUP appends the name of each instance to the end of the whole list, so the first directories are the same for all.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/tikv.go, InitConfig; pkg/cluster/spec/pd.go, InitConfig',
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-  ],
-  liveCheck: 'ps -ef | grep -- --data-dir',
   onFragments: true,
-  example: { bad: topology('/data1/tikv,/data2/tikv'), good: topology('/data1/tikv') },
   check: function* (cluster, context) {
     const shared = writtenIn(mapOf(cluster, context, 'global'), 'data_dir');
     if (shared !== undefined && partsOf(shared.text).length > 1)

@@ -1,32 +1,17 @@
 import { tr } from '../../base/messages/message';
 import { absDir, below } from '../../input/formats/tiup/dirs';
 import { type EffectiveInstance, idOf, machineOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { dataByMachine, type UsedDir } from './disks';
 import { instancesOf } from './instances';
 import { shareDir } from './shared-dirs';
 
-const topology = (dir: string) =>
-  exampleTopology({
-    tidb: ['10.0.1.1', '10.0.2.1', serverAt('10.0.3.1', `deploy_dir: ${dir}`, 'log_dir: /logs/tidb')],
-    tikv: ['10.0.1.1', '10.0.2.1', serverAt('10.0.3.1', 'data_dir: /data1')],
-  });
-
 export const deployInData: Rule = {
   code: 'tiup/deploy-in-data',
   severity: 'warning',
   title: tr('An instance deployed inside another one’s data'),
-  why: tr(
-    'When TiUP takes the outer instance away (scale-in, destroy, clean) it removes its data directory with all that is in it: the binaries and scripts of the inner instance, which goes on running until its next start.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/manager/check.go, CheckClusterDirOverlap',
-    'pingcap/tiup: pkg/cluster/operation/destroy.go',
-  ],
   onFragments: true,
-  example: { bad: topology('/data1/tidb'), good: topology('/deploy/tidb') },
   perPlace: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);

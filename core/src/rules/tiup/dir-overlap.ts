@@ -13,7 +13,6 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
-import { pdAndTiDB, sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
@@ -40,19 +39,11 @@ interface Used {
   readonly instance: EffectiveInstance;
 }
 
-const topology = (log: string) =>
-  pdAndTiDB + sections({ cdc: [serverAt('10.0.1.2', 'data_dir: /data/cdc', `log_dir: ${log}`), '10.0.2.2'] });
-
 /** A data or log directory lies in another one. */
 export const dirOverlap: Rule = {
   code: 'tiup/dir-overlap',
   severity: 'error',
   title: tr('Data or log directories that overlap'),
-  why: tr(
-    'TiUP refuses to deploy if the data or log directory of one instance is that of another on the same machine, or is inside it, and if logs are below the data: removing one would destroy the other.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, CheckClusterDirOverlap', 'pingcap/tiup issue 1047'],
-  example: { bad: topology('/data/cdc/log'), good: topology('/data/cdc-log') },
   // Takes the topology with its directories as they are written, and expands them itself.
   perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {

@@ -10,7 +10,6 @@ import {
   textOf,
 } from '../../input/formats/tiup/effective';
 import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
-import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
@@ -24,23 +23,12 @@ const messages = {
   other: trAs('already', '{dir} is used here'),
 } as const;
 
-const topology = (dir: string) =>
-  exampleTopology({
-    tikv: [serverAt('10.0.1.2', 'data_dir: /data1'), '10.0.2.2', '10.0.3.2'],
-    tiflash: [serverAt('10.0.1.2', 'resource_control: { memory_limit: 32G }', `data_dir: ${dir}`)],
-  });
-
 /** Two instances of a host share a data or deploy directory. */
 export const directoryConflict: Rule = {
   code: 'tiup/directory-conflict',
   severity: 'error',
   title: tr('Two instances of one host share a directory'),
-  why: tr(
-    'TiUP compares the absolute `data_dir` and `deploy_dir` of all instances of a host and refuses the file where two are the same: the processes would overwrite each other’s data or binaries.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, dirConflictsDetect'],
   onFragments: true,
-  example: { bad: topology('/data1'), good: topology('/data2') },
   perPlace: ['host', 'owner'],
   check: onTopology(dirConflict, storageTwice),
 };

@@ -4,7 +4,6 @@ import { type Arguments, message, type Template, tr } from '../../base/messages/
 import { removePair, replaceScalar } from '../../base/text/edit/edit';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { type EffectiveInstance, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
@@ -18,24 +17,12 @@ const messages = {
   first: tr('The same name is here'),
 } as const;
 
-const topology = (second: string) =>
-  sections({
-    pd: [serverAt('10.0.1.1', 'name: pd-1'), serverAt('10.0.2.1', `name: ${second}`), '10.0.3.1'],
-    tidb: ['10.0.1.1'],
-  });
-
 /** PD members know each other by name; TiUP requires the same of PD's services. */
 export const duplicateName: Rule = {
   code: 'tiup/duplicate-name',
   severity: 'error',
   title: tr('Two members have the same name'),
-  why: tr(
-    'PD’s members find each other by name (`initial-cluster`): with one name twice the second cannot join. TiUP compares names in each section after it has filled in the missing ones.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validatePDNames', 'pingcap/tiup issue 764'],
-  liveCheck: 'pd-ctl member',
   onFragments: true,
-  example: { bad: topology('pd-1'), good: topology('pd-2') },
   check: onTopology(function* ({ instances }) {
     const taken = new Map<string, EffectiveInstance>();
     for (const instance of instances) {

@@ -10,30 +10,17 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
-import { pdAndTiDB, sections, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { instancesOf } from './instances';
 
 const ngPort = 12020;
 
-const topology = (port: number) =>
-  pdAndTiDB + sections({ monitoring: ['10.0.4.1'], grafana: [serverAt('10.0.4.1', `port: ${port}`)] });
-
 export const hiddenPortConflict: Rule = {
   code: 'tiup/hidden-port-conflict',
   severity: 'error',
   title: tr('A port that conflicts with one that TiUP does not compare'),
-  why: tr(
-    'TiUP’s comparison of ports leaves out the SSH port, over which it reaches the machine itself, and the port 12020 of ng-monitoring, which it fills in afterwards for Prometheus since v5.4. The second process on the port does not start.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/validate.go, portConflictsDetect',
-    'pingcap/tiup: pkg/cluster/spec/spec.go, AdjustByVersion',
-  ],
-  liveCheck: 'ss -lntp',
   onFragments: true,
-  example: { bad: topology(12020), good: topology(3000) },
   perPlace: ['host'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);

@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, hostOf, placeOf, sharingHosts } from '../../input/formats/tiup/effective';
-import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
@@ -15,20 +14,12 @@ const messages = {
   other: tr('The other instance of {host}'),
 } as const;
 
-const topology = (host: string) =>
-  exampleTopology({ tikv: [serverAt(host, 'ignore_exporter: true'), '10.0.2.2', '10.0.3.2'] });
-
 /** The exporters run for all instances of a host, or for none. */
 export const ignoreExporterMismatch: Rule = {
   code: 'tiup/ignore-exporter-mismatch',
   severity: 'error',
   title: tr('Instances of one host disagree on ignore_exporter'),
-  why: tr(
-    'The exporters run once on a host. TiUP refuses the file where its instances disagree on `ignore_exporter`; TiProxy has no such field and counts as false.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateMonitorAgent'],
   onFragments: true,
-  example: { bad: topology('10.0.1.1'), good: topology('10.0.1.2') },
   perPlace: ['host'],
   check: onTopology(function* ({ instances }) {
     const first = new Map<string, EffectiveInstance>();

@@ -1,7 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Role } from '../../input/cluster/cluster';
 import { hostOf, idOf } from '../../input/formats/tiup/effective';
-import { exampleTopology } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf, writtenIn } from './instances';
@@ -11,21 +10,10 @@ const reached: ReadonlySet<Role> = new Set(['pd', 'tikv', 'tiflash', 'tidb', 'ti
 /** With one of these the address that others are told is another. */
 const advertised = ['advertise_addr', 'advertise_client_addr', 'advertise_address'];
 
-const topology = (third: string) => exampleTopology({ pd: ['10.0.1.1', '10.0.2.1', third], tikv: [] });
-
 export const loopbackHost: Rule = {
   code: 'tiup/loopback-host',
   severity: 'error',
   title: tr('A loopback address in a cluster of several machines'),
-  why: tr(
-    '`host` is what an instance tells all others as its address. On another machine `127.0.0.1` is that machine itself: a TiKV there never reaches this PD, and PD never finds that store.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-    'pingcap/tiup: embed/templates/scripts/run_pd.sh.tpl',
-  ],
-  liveCheck: "pd-ctl store | jq '.stores[].store.address'",
-  example: { bad: topology('127.0.0.1'), good: topology('10.0.3.1') },
   perPlace: [],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);

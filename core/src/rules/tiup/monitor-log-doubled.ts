@@ -1,23 +1,14 @@
 import { tr } from '../../base/messages/message';
 import { textOf } from '../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../input/formats/tiup/expand';
-import { pdAndTiDB } from '../example';
 import { settingFix } from '../messages';
 import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
-
-const topology = (dir: string) => `global:\n  deploy_dir: ${dir}\n${pdAndTiDB}`;
 
 export const monitorLogDoubled: Rule = {
   code: 'tiup/monitor-log-doubled',
   severity: 'hint',
   title: tr('Logs of the exporters in a path within the path'),
-  why: tr(
-    'Where `monitored` says no log directory, TiUP puts it below the exporters’ deploy directory. With a relative one it does so twice, first when it fills in the default, then when it makes the paths absolute. Nothing fails, but the logs are not where one looks for them.',
-  ),
-  sources: ['pingcap/tiup: pkg/cluster/spec/spec.go, setMonitoredDirs; ExpandRelativeDir'],
-  liveCheck: 'ls ~/deploy/monitor-9100',
-  example: { bad: topology('deploy'), good: topology('/tidb-deploy') },
   check: function* (cluster, context) {
     const monitored = mapOf(cluster, context, 'monitored');
     const at =

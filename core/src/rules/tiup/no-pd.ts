@@ -3,7 +3,6 @@ import { appendYaml } from '../../base/text/edit/edit';
 import { stringText } from '../../base/text/edit/render';
 import { asMap } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import { byZoneAndHost, exampleTopology, grid } from '../example';
 import type { Locations } from '../locations';
 import { choiceFix } from '../messages';
 import type { Fix, Rule } from '../rule';
@@ -17,17 +16,10 @@ const messages = {
   addPd: tr('Add PD'),
 };
 
-const stores = { levels: 'zone, host', tikv: grid(byZoneAndHost) };
-
 export const noPd: Rule = {
   code: 'tiup/no-pd',
   severity: 'warning',
   title: tr('Stores without a PD'),
-  why: tr(
-    'A file that sets `location-labels` and has a store for each replica is read as a cluster, because a scale-out file cannot set them. Its labels are checked, and failures are worked out for its stores. What happens to PD is unknown.\n\nThe fix puts PD and TiDB on machines of the stores, as far apart as the labels allow. Change the addresses if they get machines of their own.\n\nA file stays a scale-out file if its name contains `scale-out`, or if it has the comment `# regionwise: base=FILE`.',
-  ),
-  sources: ['https://docs.pingcap.com/tidb/stable/schedule-replicas-by-topology-labels'],
-  example: { bad: exampleTopology({ ...stores, pd: [], tidb: [] }), good: exampleTopology(stores) },
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || !cluster.missing.includes('pd_servers')) return;
     const fixes = addServers(cluster, context.locations);

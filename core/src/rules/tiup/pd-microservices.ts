@@ -2,7 +2,6 @@ import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { pdAndTiDB } from '../example';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
@@ -14,27 +13,6 @@ export const pdMicroservices: Rule = {
   code: 'tiup/pd-microservices',
   severity: 'error',
   title: tr('PD’s mode and its microservices do not match'),
-  why: tr(
-    '`pd_mode: ms` starts PD as an API service that leaves timestamps to TSO nodes. Any other text means an ordinary PD, which does not need them. TiUP does not compare the two: without TSO nodes nobody gives out timestamps, and without the mode they do not start. Both need v7.3 or newer.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb/stable/pd-microservices',
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-    'pingcap/tiup: embed/templates/scripts/run_pd.sh.tpl',
-  ],
-  liveCheck: 'tiup cluster display <cluster>',
-  example: {
-    bad: `global:\n  pd_mode: ms\n${pdAndTiDB}`,
-    good: `# regionwise: version=v8.5.0\nglobal:\n  pd_mode: ms\n${pdAndTiDB}tso_servers:
-  - host: 10.0.1.1
-  - host: 10.0.2.1
-scheduling_servers:
-  - host: 10.0.1.1
-    port: 3380
-  - host: 10.0.2.1
-    port: 3380
-`,
-  },
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const mode = writtenIn(mapOf(cluster, context, 'global'), 'pd_mode');

@@ -6,7 +6,6 @@ import {
   sharingHosts,
   textOf,
 } from '../../input/formats/tiup/effective';
-import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
@@ -19,20 +18,12 @@ const messages = {
   first: tr('The other entry is here'),
 } as const;
 
-const topology = (field: string) =>
-  exampleTopology({ tikv: [serverAt('10.0.1.1', field), '10.0.2.1', '10.0.3.1'] });
-
 /** One machine, two platforms. */
 export const platformMismatch: Rule = {
   code: 'tiup/platform-mismatch',
   severity: 'error',
   title: tr('Instances of one host with different os or arch'),
-  why: tr(
-    'A machine has one operating system and one processor. TiUP compares `os` and `arch` of all instances of a host, where a missing value differs from a written one, and refuses the file.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, platformConflictsDetect'],
   onFragments: true,
-  example: { bad: topology('arch: arm64'), good: topology('') },
   perPlace: ['host'],
   check: onTopology(function* ({ instances }) {
     const before = new Map<string, EffectiveInstance>();

@@ -16,7 +16,6 @@ import {
 } from '../../input/formats/tiup/effective';
 import { readLabels } from '../../input/formats/tiup/labels';
 import { monitored } from '../../input/schemas/tiup/map-sections';
-import { exampleTopology, serverAt } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { freePorts } from './free-port';
@@ -55,21 +54,12 @@ interface Exporter {
   readonly at?: Place;
 }
 
-const topology = (...fields: readonly string[]) =>
-  exampleTopology({ tidb: ['10.0.1.1', '10.0.2.1', serverAt('10.0.2.1', ...fields)], tikv: [] });
-
 /** Two processes on one address want one port, defaults included; addresses are compared as text, as TiUP does. */
 export const portConflict: Rule = {
   code: 'tiup/port-conflict',
   severity: 'error',
   title: tr('Two processes of one machine take the same port'),
-  why: tr(
-    'TiUP compares the ports of all instances on one address, defaults included, and refuses the topology at the first clash. The second process could not start.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, portConflictsDetect', 'pingcap/tiup issue 379'],
-  liveCheck: 'ss -lnt',
   onFragments: true,
-  example: { bad: topology('port: 4001'), good: topology('port: 4001', 'status_port: 10081') },
   perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const taken = new Map<string, Owner>();

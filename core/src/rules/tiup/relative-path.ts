@@ -2,7 +2,6 @@ import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { pdAndTiDB, sections, serverAt } from '../example';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
 
@@ -14,20 +13,12 @@ const fields = ['rule_dir', 'dashboard_dir', 'config_file'];
 
 const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
-const topology = (file: string) =>
-  pdAndTiDB + sections({ alertmanager: [serverAt('10.0.4.1', `config_file: ${file}`)] });
-
 /** A file of the control machine named by a relative path. */
 export const relativePath: Rule = {
   code: 'tiup/relative-path',
   severity: 'error',
   title: tr('A relative path to a file of the control machine'),
-  why: tr(
-    '`rule_dir`, `dashboard_dir` and `config_file` are read on the machine that runs TiUP, which takes absolute paths only.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, RelativePathDetect'],
   onFragments: true,
-  example: { bad: topology('alerts.yml'), good: topology('/home/tidb/alerts.yml') },
   check: onTopology(({ instances }) => concat(eachInstance(instances, '', relativePathsOf))),
 };
 

@@ -2,7 +2,6 @@ import { tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
-import { pdAndTiDB } from '../example';
 import { valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
@@ -38,19 +37,7 @@ export const resourceControl: Rule = {
   code: 'tiup/resource-control',
   severity: 'warning',
   title: tr('A limit that systemd does not understand'),
-  why: tr(
-    'TiUP copies the texts of `resource_control` into the unit of systemd as they are. What systemd cannot read it ignores with a line in its journal: the process runs without the limit. A CPU quota in particular is a percentage of one CPU, not a count of cores.',
-  ),
-  sources: [
-    'https://www.freedesktop.org/software/systemd/man/latest/systemd.resource-control.html',
-    'pingcap/tiup: embed/templates/systemd/system.service.tpl',
-  ],
-  liveCheck: 'systemctl show <component>-<port> -p MemoryLimit -p CPUQuotaPerSecUSec',
   onFragments: true,
-  example: {
-    bad: `global:\n  resource_control:\n    cpu_quota: "8"\n${pdAndTiDB}`,
-    good: `global:\n  resource_control:\n    cpu_quota: 800%\n${pdAndTiDB}`,
-  },
   check: function* (cluster, context) {
     yield* judge(mapOf(cluster, context, 'global'));
     yield* judge(mapOf(cluster, context, 'monitored'));

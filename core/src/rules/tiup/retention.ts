@@ -1,30 +1,15 @@
 import { tr } from '../../base/messages/message';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { retentionSize, retentionTime, retentionTimeField } from '../../input/formats/tiup/retention';
-import { pdAndTiDB } from '../example';
 import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf, writtenIn } from './instances';
-
-const topology = (retention: string) => `${pdAndTiDB}monitoring_servers:
-  - host: 10.0.4.1
-    storage_retention: ${retention}
-`;
 
 export const retention: Rule = {
   code: 'tiup/retention',
   severity: 'warning',
   title: tr('A retention that TiUP does not take'),
-  why: tr(
-    'TiUP accepts `storage_retention_time` and the older `storage_retention` in whole days, `15d`, and `storage_retention_size` as a whole number with a unit, `50GB`. It silently replaces anything else: the time by 30 days, the size by no limit. If a size is set, the start script does not pass the time (information).',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/template/scripts/monitoring.go; embed/templates/scripts/run_prometheus.sh.tpl',
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-  ],
-  liveCheck: 'curl http://<prometheus>:9090/api/v1/status/flags',
   onFragments: true,
-  example: { bad: topology('4w'), good: topology('28d') },
   check: function* (cluster, context) {
     for (const { section, node } of instancesOf(cluster, context)) {
       if (section.component !== 'prometheus') continue;

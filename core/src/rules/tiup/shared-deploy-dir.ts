@@ -8,33 +8,16 @@ import {
   placeOf,
   textOf,
 } from '../../input/formats/tiup/effective';
-import { pdAndTiDB } from '../example';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf } from './instances';
 import { areTwins } from './shared-dirs';
 
-const topology = (second: string) => `${pdAndTiDB}  - host: 10.0.4.1
-    deploy_dir: tidb
-    log_dir: /logs/tidb-4000
-  - host: 10.0.4.1
-    port: 4001
-    status_port: 10081
-    deploy_dir: ${second}
-    log_dir: /logs/tidb-4001
-`;
-
 export const sharedDeployDir: Rule = {
   code: 'tiup/shared-deploy-dir',
   severity: 'error',
   title: tr('Two instances with one relative deploy directory'),
-  why: tr(
-    'TiUP compares only absolute directories. A relative one is below the deploy user’s home, where two instances of a machine can share it: the scripts and configurations of the second overwrite those of the first.',
-  ),
-  sources: ['pingcap/tiup: pkg/cluster/spec/validate.go, dirConflictsDetect'],
-  liveCheck: 'systemctl cat <component>-<port> | grep WorkingDirectory',
   onFragments: true,
-  example: { bad: topology('tidb'), good: topology('tidb-4001') },
   perPlace: ['other'],
   check: function* (cluster, context) {
     const user = textOf(context.topology().global, 'user');

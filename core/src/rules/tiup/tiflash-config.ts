@@ -2,7 +2,6 @@ import { tr } from '../../base/messages/message';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import { plain, stringList } from '../../input/formats/tiup/values';
-import { exampleTopology, serverAt, withConfig } from '../example';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
 
@@ -24,26 +23,12 @@ const messages = {
 const main = 'storage.main.dir';
 const latest = 'storage.latest.dir';
 
-const topology = (...settings: readonly string[]) =>
-  exampleTopology({
-    tikv: ['10.0.1.2', '10.0.2.2', '10.0.3.2'],
-    tiflash: [serverAt('10.0.4.1', withConfig(...settings))],
-  });
-
 /** Directories of TiFlash where TiUP does not take them. */
 export const tiflashConfig: Rule = {
   code: 'tiup/tiflash-config',
   severity: 'error',
   title: tr('TiFlash directories set in the wrong place'),
-  why: tr(
-    'TiUP writes TiFlash’s paths from `data_dir` or from `storage.main.dir` under `config` of the instance. It refuses them in `server_configs`, `storage.latest.dir` and `storage.raft.dir` without `storage.main.dir`, and `path` or `data_dir` under `config`.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/tiflash.go, CheckIncorrectConfigs'],
   onFragments: true,
-  example: {
-    bad: topology('storage.latest.dir: [/ssd/tiflash]'),
-    good: topology('storage.main.dir: [/hdd/tiflash]', 'storage.latest.dir: [/ssd/tiflash]'),
-  },
   check: onTopology(function* ({ root, instances }) {
     const tiflash = instances.filter(({ section }) => section.role === 'tiflash');
     if (tiflash.length === 0) return;

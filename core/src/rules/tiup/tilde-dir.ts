@@ -2,7 +2,6 @@ import { remembered } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { MapNode } from '../../base/text/tree/node';
-import { pdAndTiDB } from '../example';
 import { choiceFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { instancesOf, mapOf, writtenIn } from './instances';
@@ -13,18 +12,6 @@ export const tildeDir: Rule = {
   code: 'tiup/tilde-dir',
   severity: 'warning',
   title: tr('A directory that begins with ~'),
-  why: tr(
-    'TiUP puts paths between quotes, and no shell replaces `~` there: it creates a directory of that name below the deploy user’s home or the deploy directory. A path without a leading slash is already relative to the home.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/util.go, Abs',
-    'https://docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference',
-  ],
-  liveCheck: "ls -d '/home/tidb/~'",
-  example: {
-    bad: `global:\n  deploy_dir: ~/tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
-    good: `global:\n  deploy_dir: /home/tidb/tidb\nmonitored:\n  log_dir: log\n${pdAndTiDB}`,
-  },
   perPlace: ['field', 'dir'],
   check: function* (cluster, context) {
     const maps = [

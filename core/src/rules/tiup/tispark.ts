@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, hostOf, placeOf } from '../../input/formats/tiup/effective';
-import { pdAndTiDB } from '../example';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
@@ -21,20 +20,6 @@ export const tispark: Rule = {
   code: 'tiup/tispark',
   severity: 'error',
   title: tr('TiSpark masters and workers that TiUP refuses'),
-  why: tr(
-    'TiUP accepts exactly one TiSpark master if there are workers, and one worker on a host. It refuses everything else.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateTiSparkSpec'],
-  example: {
-    bad: `${pdAndTiDB}tispark_workers:
-  - host: 10.0.4.1
-`,
-    good: `${pdAndTiDB}tispark_masters:
-  - host: 10.0.4.1
-tispark_workers:
-  - host: 10.0.4.1
-`,
-  },
   check: onTopology(function* ({ instances }) {
     const masters = instances.filter(({ section }) => section.name === 'tispark_masters');
     const workers = instances.filter(({ section }) => section.name === 'tispark_workers');

@@ -3,7 +3,6 @@ import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import { placeOf } from '../../input/formats/tiup/effective';
 import { tiflashSupportsTls } from '../../input/formats/tiup/version-gates';
-import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
@@ -16,20 +15,12 @@ const messages = {
   ),
 } as const;
 
-const topology = (tls: boolean) =>
-  `${pdAndTiDB}global:\n  enable_tls: ${tls}\ntispark_masters:\n  - host: 10.0.4.1\n`;
-
 /** TLS with a component that cannot encrypt. */
 export const tlsUnsupported: Rule = {
   code: 'tiup/tls-unsupported',
   severity: 'error',
   title: tr('TLS with a component that cannot encrypt'),
-  why: tr(
-    'With `enable_tls` every component encrypts. TiSpark cannot, and TiFlash only since v4.0.5: TiUP refuses them.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateTLSEnabled'],
   onFragments: true,
-  example: { bad: topology(true), good: topology(false) },
   check: onTopology(function* ({ global, root, instances }, version) {
     if (global.enable_tls !== true) return;
     const at = find(asMap(find(root, 'global')?.value), 'enable_tls')?.value;

@@ -1,7 +1,6 @@
 import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
-import { pdAndTiDB } from '../example';
 import { choiceFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { eachInstance, instancesOf, mapOf, writtenIn } from './instances';
@@ -16,19 +15,7 @@ export const unknownPlatform: Rule = {
   code: 'tiup/unknown-platform',
   severity: 'error',
   title: tr('An operating system or architecture without packages'),
-  why: tr(
-    'TiUP puts `os` and `arch` into the name of the package that it downloads, and checks neither. With another word there is no such package, and the deployment stops.',
-  ),
-  sources: [
-    'pingcap/tiup: pkg/cluster/spec/spec.go, platform fields; pkg/cluster/task/download.go',
-    'https://docs.pingcap.com/tidb/stable/hardware-and-software-requirements',
-  ],
-  liveCheck: 'uname -sm',
   onFragments: true,
-  example: {
-    bad: `global:\n  arch: x86\n${pdAndTiDB}`,
-    good: `global:\n  arch: x86_64\n${pdAndTiDB}`,
-  },
   check: function* (cluster, context) {
     yield* unknown(mapOf(cluster, context, 'global'));
     yield* ofInstances(instancesOf(cluster, context));

@@ -1,7 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
 import { textOf } from '../../input/formats/tiup/effective';
-import { pdAndTiDB } from '../example';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
@@ -19,19 +18,12 @@ const messages = {
   ),
 } as const;
 
-const topology = (user: string) => `${pdAndTiDB}global:\n  user: ${user}\n`;
-
 /** A user or group that Linux would not create. */
 export const userGroupInvalid: Rule = {
   code: 'tiup/user-group-invalid',
   severity: 'error',
   title: tr('A user or group name that TiUP refuses'),
-  why: tr(
-    'TiUP creates the user and the group on every machine. It takes names that begin with a lowercase letter or “_” and go on with lowercase letters, digits, “_” and “-”, up to 32 characters for a user and 16 for a group.',
-  ),
-  sources: ['pingcap/tiup pkg/cluster/spec/validate.go, validateUserGroup'],
   onFragments: true,
-  example: { bad: topology('TiDB'), good: topology('tidb') },
   check: onTopology(function* (topology) {
     for (const field of ['user', 'group'] as const) {
       const name = textOf(topology.global, field);

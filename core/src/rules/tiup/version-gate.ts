@@ -7,7 +7,6 @@ import {
   supportsCdcConfig,
   supportsTiKVCdc,
 } from '../../input/formats/tiup/version-gates';
-import { exampleTopology, sections, serverAt } from '../example';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
 
@@ -23,19 +22,11 @@ const messages = {
   ),
 } as const;
 
-const topology = (field: string) =>
-  exampleTopology({ version: 'v6.1.0', tikv: [] }) + sections({ cdc: [serverAt('10.0.4.1', field)] });
-
 /** Something that this version of the cluster does not have yet. */
 export const versionGate: Rule = {
   code: 'tiup/version-gate',
   severity: 'error',
   title: tr('Not there yet in this version'),
-  why: tr(
-    'TiUP notices only when it writes the configurations, after it has changed the machines: the deployment stops halfway.',
-  ),
-  sources: ['pingcap/tiup pkg/tidbver/tidbver.go', 'pingcap/tiup pkg/cluster/spec/cdc.go'],
-  example: { bad: topology('ticdc_cluster_id: one'), good: topology('') },
   check: onTopology(function* (topology, version) {
     const args = { version };
     const shared = asMap(find(asMap(find(topology.root, 'server_configs')?.value), 'cdc')?.value);

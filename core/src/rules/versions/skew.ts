@@ -4,7 +4,6 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { tidbCluster } from '../k8s/example';
 import { podSetsOf } from '../k8s/pod-sets';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -16,15 +15,6 @@ export const skew: Rule = {
   code: 'versions/skew',
   severity: 'warning',
   title: tr('Components of different versions'),
-  why: tr(
-    'PD, TiKV, TiDB, TiFlash and TiCDC of one cluster are released and tested together. Different versions may run together only during an upgrade, in this order: PD, TiFlash, TiKV, TiDB, TiCDC. Otherwise a TiDB that is newer than its TiKV can ask for something that TiKV does not know, and checks of TiDB Operator depend on the version that they find first. If only the last number differs, as with a hotfix, it is information.',
-  ),
-  sources: [
-    'https://docs.pingcap.com/tidb-in-kubernetes/stable/upgrade-a-tidb-cluster',
-    'https://docs.pingcap.com/tidb/stable/versioning',
-  ],
-  liveCheck: 'SELECT type, instance, version FROM information_schema.cluster_info',
-  example: { bad: tidbCluster({ tikv: 'version: v7.5.0' }), good: tidbCluster({}) },
   onFragments: true,
   check: function* (cluster) {
     const sets = podSetsOf(cluster, ...released).filter(({ instances }) => instances.length > 0);

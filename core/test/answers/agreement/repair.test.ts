@@ -3,7 +3,7 @@ import { check } from '#core/check/check';
 import { simulate, size, survive } from '#core/index';
 import { repairCell } from '#core/present/summaries/failure-cells';
 import { simulateSummary } from '#core/present/summaries/simulate';
-import { byZone, exampleTopology, grid, twoPerMachine, withLabels } from '#core/rules/example';
+import { byZone, exampleTopology, grid, twoPerMachine, withLabels } from '../../examples/topology';
 
 const language = 'en';
 const apart = { pd: ['10.0.9.1', '10.0.9.2', '10.0.9.3'], tidb: ['10.0.8.1', '10.0.8.2'] };

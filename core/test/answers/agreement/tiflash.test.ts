@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { simulate, survive } from '#core/index';
 import { repairCell } from '#core/present/summaries/failure-cells';
 import { simulateSummary } from '#core/present/summaries/simulate';
-import { byZone, exampleTopology, grid, serverAt } from '#core/rules/example';
+import { byZone, exampleTopology, grid, serverAt } from '../../examples/topology';
 
 const language = 'en';
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { simulateScenario } from '#core/commands/simulate';
 import { simulateSummary } from '#core/present/summaries/simulate';
-import { exampleTopology, upTo } from '#core/rules/example';
+import { exampleTopology, upTo } from '../../examples/topology';
 
 const topology = exampleTopology({
   pd: upTo(3).map((n) => `10.0.1.${n}`),

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/index';
-import { exampleTopology, serverAt, withLabels } from '#core/rules/example';
+import { exampleTopology, serverAt, withLabels } from '../../examples/topology';
 
 describe('the timeline of a zone failure', () => {
   // PD and TiDB are at 10.0.*.1. Only a store on the same machine tells their zone.

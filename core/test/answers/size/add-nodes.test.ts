@@ -5,10 +5,10 @@ import { ordersOf } from '#core/answers/size/needs';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';
-import { storesIn } from '#core/rules/resources/example';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
 import { edited } from '../../check/harm';
+import { storesIn } from '../../examples/topology';
 
 const each = (text: (n: number) => string, between = ', ') => [1, 2, 3].map(text).join(between);
 const store = (n: number, port: number) =>

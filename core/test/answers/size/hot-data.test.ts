@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check, size } from '#core/index';
-import { exampleTopology, serverAt } from '#core/rules/example';
+import { exampleTopology, serverAt } from '../../examples/topology';
 
 const memory = 'hardware: { tikv: { memory: 100 GB } }\n';
 const filesOf = (workload: string, more = memory, text = exampleTopology({ version: 'v8.5.0' })) => [

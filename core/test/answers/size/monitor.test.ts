@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert';
 import { size } from '#core/commands/size';
 import { sizeLenses } from '#core/editor/lenses/size';
 import { statusMarks } from '#core/model/results/outcome';
-import { smallCluster } from '#core/rules/k8s/example';
 import { openWorkspace } from '#core/workspace/workspace';
+import { smallCluster } from '../../examples/tidb-cluster';
 
 function filesOf(spec: string, cluster = 'orders', isApart = false) {
   const monitor = `---

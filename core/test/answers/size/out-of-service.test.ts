@@ -3,8 +3,8 @@ import { size } from '#core/commands/size';
 import { sizeLenses } from '#core/editor/lenses/size';
 import { statusMarks } from '#core/model/results/outcome';
 import { sizeSummary } from '#core/present/summaries/size';
-import { byZone, exampleTopology, grid } from '#core/rules/example';
 import { openWorkspace } from '#core/workspace/workspace';
+import { byZone, exampleTopology, grid } from '../../examples/topology';
 
 /** Four stores of 1 TB in each of three zones. One copy takes half of the data's size. */
 function sized(states: Readonly<Record<string, string>>, workload: string) {

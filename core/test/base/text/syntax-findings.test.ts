@@ -4,6 +4,7 @@ import { syntaxCodes } from '#core/base/findings/syntax-codes';
 import { render } from '#core/base/messages/message';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { parseFile } from '#core/base/text/parse';
+import { pagesOf } from '../../examples/pages';
 
 /** Text, then: severity, code, sentence, title of the fix. */
 const cases: readonly (readonly [string, string])[] = [
@@ -54,9 +55,9 @@ describe('findings/syntax', () => {
     });
   }
 
-  for (const { code, severity, example } of syntaxCodes) {
+  for (const { code, severity, example } of pagesOf(syntaxCodes)) {
     it(`${code}: the bad example has it, the good one nothing, a fix removes it`, () => {
-      const findings = (text: string) => syntaxFindings(parseFile(example.path ?? 'x.yaml', text));
+      const findings = (text: string) => syntaxFindings(parseFile(example.path, text));
       const found = findings(example.bad);
       assert.deepEqual(
         found.map((finding) => [finding.code, finding.severity]),

@@ -7,6 +7,7 @@ import { exampleFiles } from '#core/check/example-files';
 import { documented } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
+import { pagesOf } from '../../examples/pages';
 import { effectOf, type Offered, offeredButtons, offeredFixes, valuesOf } from './offered';
 import { plainStyle, restyled, type Style } from './restyle';
 
@@ -156,7 +157,7 @@ function assertSameStyle({ before, after }: Offered['changes'][number], style: S
 }
 
 describe('an edit does the same in every style of YAML', () => {
-  for (const { code, example } of documented) {
+  for (const { code, example } of pagesOf(documented)) {
     const files = exampleFiles(example, example.bad);
     if (!files.every(hasPlainForm)) continue;
     it(`the fixes for the example of ${code}`, () =>

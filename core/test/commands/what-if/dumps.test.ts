@@ -3,10 +3,10 @@ import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
 import { textIn } from '#core/generate/what-if/draft';
-import { exampleTopology, twoPerMachine, withLabels } from '#core/rules/example';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
+import { exampleTopology, twoPerMachine, withLabels } from '../../examples/topology';
 import { opened, today, whatIfOn } from './tried';
 
 interface Dumped {

@@ -8,6 +8,7 @@ import { documented } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { planPath } from '#core/workspace/plans';
 import { openWorkspace } from '#core/workspace/workspace';
+import { pagesOf } from '../../examples/pages';
 
 const zones = `server_configs:
   pd: { replication.location-labels: [zone, host] }
@@ -59,7 +60,7 @@ describe('the draft of a plan', () => {
         .map((file) => ({ path: file, text: readFileSync(`samples/${name}/${file}`, 'utf8') })),
     }));
   /** Those whose places, disks or components differ: a draft is made of nothing else. */
-  const examples = documented
+  const examples = pagesOf(documented)
     .filter(({ code }) => /^(?:labels|k8s|pd|replicas|resources|tidb|tiflash)\//.test(code))
     .map(({ code, example }) => ({ name: code, files: exampleFiles(example, example.bad) }));
   const told = (files: readonly InputFile[]) =>

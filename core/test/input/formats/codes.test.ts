@@ -7,6 +7,7 @@ import { readerCodes } from '#core/input/formats/codes';
 import { readParsed } from '#core/input/formats/read';
 import { scriptCodes } from '#core/input/formats/scenario/codes';
 import { catalogue } from '#core/rules/catalogue';
+import { pagesOf } from '../../examples/pages';
 
 function findingsOf(text: string, path = 'a.yaml'): readonly Finding[] {
   const parsed = parseFile(path, text);
@@ -23,10 +24,10 @@ describe('what the readers report', () => {
   const needTopology = readerCodes.filter(({ code }) =>
     Object.values(scriptCodes).some((one) => one.code === code),
   );
-  for (const { code, severity, example } of needTopology) {
+  for (const { code, severity, example } of pagesOf(needTopology)) {
     it(`${code}: beside a topology the bad example has it, the good one nothing`, () => {
       const path = 'a.scenario.yaml';
-      const beside = Object.entries(example.beside ?? {}).map(([name, text]) => ({ path: name, text }));
+      const beside = Object.entries(example.beside).map(([name, text]) => ({ path: name, text }));
       const found = (text: string) =>
         analyse([...beside, { path, text }], { language: 'en' })
           .byFile.get(path)
@@ -35,7 +36,9 @@ describe('what the readers report', () => {
     });
   }
 
-  for (const { code, severity, example } of readerCodes.filter((one) => !needTopology.includes(one))) {
+  for (const { code, severity, example } of pagesOf(
+    readerCodes.filter((one) => !needTopology.includes(one)),
+  )) {
     it(`${code}: the bad example has it, the good one nothing, a fix removes it`, () => {
       const findings = (text: string) => findingsOf(text, example.path);
       const found = findings(example.bad);

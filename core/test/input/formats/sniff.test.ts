@@ -4,10 +4,11 @@ import { parseFile } from '#core/base/text/parse';
 import { readParsed } from '#core/input/formats/read';
 import { mayBeOurs } from '#core/input/formats/sniff';
 import { documented } from '#core/rules/documented';
+import { pagesOf } from '../../examples/pages';
 
 describe('a look before parsing', () => {
   it('lets every file of ours pass', () => {
-    const texts = documented.flatMap(({ example: { path = 'a.yaml', bad, good } }) => [
+    const texts = pagesOf(documented).flatMap(({ example: { path, bad, good } }) => [
       { path, text: bad },
       { path, text: good },
     ]);

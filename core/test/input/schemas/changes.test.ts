@@ -15,7 +15,7 @@ import {
   monitored,
 } from '#core/input/schemas/tiup/map-sections';
 import { serverSections } from '#core/input/schemas/tiup/topology';
-import { exampleTopology } from '#core/rules/example';
+import { exampleTopology } from '../../examples/topology';
 
 function nameOf(found: SettingClass | undefined): string {
   if (found?.how === 'never') return found.because;

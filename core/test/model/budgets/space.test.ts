@@ -9,6 +9,7 @@ import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
 import { describeCluster } from '#core/model/description/describe';
 import { namedParts, tightest } from '#core/present/summaries/size-budgets';
+import { runs } from '../../../../tools/mocha/runs';
 import {
   byZone,
   exampleTopology,
@@ -17,8 +18,7 @@ import {
   serverAt,
   twoPerMachine,
   withLabels,
-} from '#core/rules/example';
-import { runs } from '../../../../tools/mocha/runs';
+} from '../../examples/topology';
 
 const measured = 'formulas: { compression_ratio: 0.5, space_amplification: 1.2 }';
 

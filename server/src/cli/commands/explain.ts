@@ -1,7 +1,8 @@
 import { type Described, message, nearest, tr, translate } from '#core/base';
-import { pageOf, severityName } from '#core/check';
+import { printPage, severityName } from '#core/check';
 import { toJson } from '#core/model';
 import { describedBy, documented } from '#core/rules';
+import { pageOf } from '../../rule-pages/page-of';
 import { type Call, type Command, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { formatFlag } from '../flags';
@@ -41,8 +42,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     return exitCode.clean;
   }
   const rule = describedBy(code.toLowerCase());
-  const markdown = pageOf(rule?.code ?? '', language);
-  if (rule === undefined || markdown === undefined) return unknownCode(code);
+  if (rule === undefined) return unknownCode(code);
+  const markdown = printPage(pageOf(rule, language), language);
   terminal.out(asJson ? json({ ...entry(rule, call), markdown }) : markdownText(markdown, style));
   return exitCode.clean;
 }

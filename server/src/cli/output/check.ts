@@ -2,6 +2,7 @@ import { type Language, translate } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
 import { sarif } from '#core/present';
 import { documented } from '#core/rules';
+import { pageOf } from '../../rule-pages/page-of';
 import { version } from '../../version';
 import { checkGithub } from './check-github';
 import { checkMarkdown } from './check-markdown';
@@ -43,11 +44,11 @@ function sarifTool(language: Language) {
   return {
     version,
     informationUri: project,
-    rules: documented.map(({ code, severity, title, why }) => ({
-      code,
-      severity,
-      title: translate(title, language),
-      why: translate(why, language),
+    rules: documented.map((rule) => ({
+      code: rule.code,
+      severity: rule.severity,
+      title: translate(rule.title, language),
+      why: pageOf(rule, language).why,
     })),
   };
 }

@@ -1,6 +1,7 @@
 import type { Position } from 'vscode-languageserver';
 import { type Described, type Language, translate } from '#core/base';
 import { describedBy } from '#core/rules';
+import { pageOf } from '../../rule-pages/page-of';
 import type { Client } from '../client';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
@@ -22,9 +23,10 @@ export function findingHover(session: Session, document: OpenDocument, position:
 
 /** The first paragraph says why; the others are on the page of the rule, since a hover is small. */
 function reason(rule: Described, client: Client, language: Language): string {
+  const page = pageOf(rule, language);
   const title = `**${translate(rule.title, language)}** · \`${rule.code}\``;
-  const sources = rule.sources.map((source) => `${translate(messages.source, language)}: ${source}`);
+  const sources = page.sources.map((source) => `${translate(messages.source, language)}: ${source}`);
   const link = `[${translate(messages.ruleLink, language)}](${rulePage(rule.code, client, language)})`;
-  const [why = ''] = translate(rule.why, language).split('\n\n');
+  const [why = ''] = page.why.split('\n\n');
   return [title, why, sources.join('  \n'), link].join('\n\n');
 }

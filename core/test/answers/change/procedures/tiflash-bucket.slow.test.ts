@@ -1,4 +1,4 @@
-import { disaggregated, withLine } from '#core/rules/tiflash/example';
+import { disaggregated, withLine } from '../../../examples/disaggregated';
 import { objectsOf, v1, v2, yamlOf } from '../manifest-pairs';
 import { table } from '../table';
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check, simulate, survive, why } from '#core/index';
-import { storeDump, threeStores, topologyOf } from '#core/rules/state/example';
+import { storeDump, threeStores, topologyOf } from '../../../examples/state';
 
 const stores = (state: string, capacity: string, available: string, third = state) => ({
   stores: [1, 2, 3].map((id) => ({

@@ -1,0 +1,10 @@
+// The build replaces this module with one that holds all pages: see `tools/build/lazy-texts.mjs`.
+// This form serves the tests and tools that run from the sources, in the root of the repository.
+import { existsSync, readFileSync } from 'node:fs';
+import type { Language } from '#core/base';
+
+/** Returns the Markdown page of a code in a language, or undefined if there is none. */
+export function pageText(code: string, language: Language): string | undefined {
+  const path = `docs/rules/${code}${language === 'en' ? '' : `.${language}`}.md`;
+  return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+}
