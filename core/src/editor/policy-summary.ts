@@ -1,5 +1,7 @@
 /** What a policy makes of a table's replicas, and the loss of which place they survive, in sentences for a hover. */
+
 import { ruleWords } from '../answers/survive/rule-text';
+import { spareMembers } from '../base/facts/majority';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import { peerRoleOf, type Rule } from '../engines/placement/model/rule';
 import type { PlacementPolicy } from '../input/cluster/placement';
@@ -34,7 +36,7 @@ function sum(rules: readonly Rule[], role: 'voter' | 'learner'): number {
 
 /** Of every place that a constraint names: how many voters it holds at least, and at most. */
 function losses(rules: readonly Rule[], voters: number): Message[] {
-  const spare = Math.floor((voters - 1) / 2);
+  const spare = spareMembers(voters);
   const voting = rules.filter(({ role }) => role !== 'learner');
   const places = new Map<string, { readonly key: string; readonly value: string }>();
   for (const { labelConstraints } of voting) {

@@ -6,6 +6,7 @@
 
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import { rememberedGroups } from '../base/collections/remembered-groups';
+import { spareMembers } from '../base/facts/majority';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { partName } from '../model/results/names';
@@ -87,7 +88,7 @@ export function topLevel(locations: Locations): number | undefined {
  * evenly as it can.
  */
 export function survivesOne(domains: number, replicas: number): boolean {
-  return Math.ceil(replicas / domains) <= Math.floor((replicas - 1) / 2);
+  return Math.ceil(replicas / domains) <= spareMembers(replicas);
 }
 
 /** `r1 (z1)`, as people say it. */

@@ -1,11 +1,8 @@
 /** Places whose loss takes PD's majority. */
-import { groupBy } from '../base/collections/maps';
-import type { Instance } from '../input/cluster/cluster';
 
-/** So many members are needed for PD to serve. */
-export function quorumOf(members: number): number {
-  return Math.floor(members / 2) + 1;
-}
+import { groupBy } from '../base/collections/maps';
+import { majority } from '../base/facts/majority';
+import type { Instance } from '../input/cluster/cluster';
 
 /** The group without whose members no quorum is left, whatever is true of members in no group. */
 export function majorityGroup(
@@ -15,7 +12,7 @@ export function majorityGroup(
   for (const [group, [first, second, ...rest]] of groupBy(members, groupOf)) {
     if (group === undefined || second === undefined) continue;
     const left = members.length - rest.length - 2;
-    if (left < quorumOf(members.length)) return [first, second, ...rest];
+    if (left < majority(members.length)) return [first, second, ...rest];
   }
   return undefined;
 }

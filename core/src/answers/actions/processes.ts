@@ -1,5 +1,6 @@
 /** Actions that stop and start processes. Source: pingcap/tiup pkg/cluster/operation/action.go. */
 
+import { majority } from '../../base/facts/majority';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Node } from '../../model/description/nodes';
 import type { Access, Action, Applied, ClusterState, Recovery } from './action';
@@ -32,7 +33,8 @@ export function pdServes(state: ClusterState): boolean {
   const { pdMembers = idsOf(state.cluster.nodes.filter(({ role }) => role === 'pd')), pdNeeds } =
     state.recovery ?? {};
   return (
-    pdNeeds === undefined && 2 * pdMembers.filter((id) => isRunning(state, id)).length > pdMembers.length
+    pdNeeds === undefined &&
+    pdMembers.filter((id) => isRunning(state, id)).length >= majority(pdMembers.length)
   );
 }
 

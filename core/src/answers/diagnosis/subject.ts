@@ -1,5 +1,6 @@
 /** Which store or Region is asked about, as the user names it. */
 
+import { majority } from '../../base/facts/majority';
 import { nearest } from '../../base/findings/nearest';
 import { type Arguments, message, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
@@ -101,7 +102,7 @@ function describedPeer(cluster: Description, item: string, id: number): Result<D
 function likelyLeader(described: readonly DescribedPeer[]): Peer | null {
   const voters = described.filter(({ peer }) => peer.role === 'voter');
   const up = voters.filter(({ marks }) => !marks.includes('down'));
-  return up.length * 2 > voters.length ? (up[0]?.peer ?? null) : null;
+  return up.length >= majority(voters.length) ? (up[0]?.peer ?? null) : null;
 }
 
 /** A peer that is said to be down has been so for as long as PD waits. */

@@ -1,3 +1,4 @@
+import { majority } from '../../base/facts/majority';
 import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -9,7 +10,7 @@ import { type Hit, hitOf, survivorsOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
 import type { RulePart } from './copies/rule-parts';
 import type { Shape } from './copies/shape';
-import { breaking, type Shares } from './copies/shares';
+import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
 import { copiesWithStores } from './copies/stores-shared';
 import { type HeldUp, heldUp } from './held-up';
@@ -77,7 +78,7 @@ export function healingOf(
     parts.map((part) => render(part, language)).join(punctuation(language).sentence);
   if (most === 0) return { outcome: 'not-needed', copies: placed, reason: format([message(messages.none)]) };
   const fewest = Math.max(0, placed - most);
-  const quorum = placed - breaking(placed) + 1;
+  const quorum = majority(placed);
   if (pd === 'lost') {
     const copies = shares.degraded > 0 ? Math.max(fewest, quorum) : fewest;
     return { outcome: 'blocked', copies, reason: format([message(messages.noPd)]) };

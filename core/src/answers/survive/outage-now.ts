@@ -6,6 +6,7 @@
  */
 
 import { remembered } from '../../base/collections/remembered';
+import { spareMembers } from '../../base/facts/majority';
 import type { Description } from '../../model/description/describe';
 import { serviceWithout } from '../../model/description/failures/service-without';
 import { deadMembers, type Node } from '../../model/description/nodes';
@@ -94,7 +95,7 @@ function expected(
   // PD has rebuilt the copies of a store on which it counts none.
   const hasCounts = cluster.dumps.includes('store') && tikv.some(({ store }) => store.regionCount > 0);
   const holding = silent.flatMap(({ node, store }) => (hasCounts && store.regionCount === 0 ? [] : node));
-  if (holding.length === 0 || holding.length * 2 < fewestPlacedVoters(cluster)) return served;
+  if (holding.length === 0 || holding.length <= spareMembers(fewestPlacedVoters(cluster))) return served;
   const { unavailable, lost } = expectedOutage(cluster, holding);
   const isAll = unavailable > 1 - 1e-9;
   return {

@@ -1,5 +1,6 @@
 /** The conditions of `survive`'s verdict. */
 
+import { spareMembers } from '../../base/facts/majority';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-objective';
@@ -231,7 +232,7 @@ function serviceChecks(judged: Judged, { where }: SurvivalModel): Check[] {
 /** Where so many PD members must stand to keep a majority without any one domain. */
 function pdCondition(members: number, level: string): Message {
   const template = members < 3 ? 'fewPd' : members === 3 ? 'threePd' : 'manyPd';
-  return message(messages[template], { level, most: Math.floor((members - 1) / 2) });
+  return message(messages[template], { level, most: spareMembers(members) });
 }
 
 function tiflashFailures({ levels }: Judged, { where: { tiflash }, gone }: SurvivalModel): TiflashFailure[] {

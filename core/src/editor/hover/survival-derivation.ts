@@ -5,6 +5,7 @@ import { breaking } from '../../answers/survive/copies/shares';
 import { damageOf } from '../../answers/survive/judge';
 import { type SurvivalModel, survivalModel } from '../../answers/survive/model';
 import { ruleWords } from '../../answers/survive/rule-text';
+import { majority } from '../../base/facts/majority';
 import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Description } from '../../model/description/describe';
@@ -63,7 +64,7 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
   const stores = result.stores;
   const steady = model.steady();
   const placement = [
-    format(messages.copies, { replicas, stores, placed, quorum: placed - breaking(placed) + 1 }),
+    format(messages.copies, { replicas, stores, placed, quorum: majority(placed) }),
     ...ruleLines(model, language),
     ...(steady === undefined ? [] : [format(messages.sampled, { count: steady.count })]),
   ];

@@ -1,3 +1,4 @@
+import { majority } from '../../base/facts/majority';
 import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
@@ -158,7 +159,7 @@ function serverOutcomes(
     }
     if (perhaps.has(id)) return stated(id, 'filling', format(messages.perhaps));
     const counts = times.map(countAt);
-    const minority = counts.find(({ left, count }) => left <= count / 2);
+    const minority = counts.find(({ left, count }) => left < majority(count));
     if (role === 'pd' && minority !== undefined)
       return stated(id, 'full', format(messages.noMajority, minority));
     const before = all.filter((each) => !joining.has(each.id)).length;

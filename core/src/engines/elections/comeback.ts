@@ -1,3 +1,4 @@
+import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
 import type { RaftstoreSettings } from '../raft/tikv/settings';
 import type { Trial } from './distribution';
@@ -21,8 +22,8 @@ export interface Comeback {
  */
 export function simulateComeback(comeback: Comeback, random: RandomStream): Trial {
   const { voters, survivors, returning, settings } = comeback;
-  if (survivors > voters / 2) return { ms: 0, events: 0 };
-  if (survivors + returning <= voters / 2) return { ms: Number.POSITIVE_INFINITY, events: 0 };
+  if (survivors >= majority(voters)) return { ms: 0, events: 0 };
+  if (survivors + returning < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const { baseTickMs, electionTicks } = settings;
   const group = new RegionGroup(voters, settings, random);
   // The first store leads, and may be among the survivors.

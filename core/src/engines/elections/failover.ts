@@ -1,3 +1,4 @@
+import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
 import type { RaftstoreSettings } from '../raft/tikv/settings';
 import type { Trial } from './distribution';
@@ -30,7 +31,7 @@ export interface Failover {
 /** Plays one Region by real Raft nodes as TiKV drives them: how long after the loss a new leader can serve. */
 export function simulateFailover(failover: Failover, random: RandomStream): Trial {
   const { voters, survivors, settings, noticedMs, hang } = failover;
-  if (survivors <= voters / 2) return { ms: Number.POSITIVE_INFINITY, events: 0 };
+  if (survivors < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const group = new RegionGroup(voters, settings, random, failover.latencyMs);
   loseStores(group, failover, random);
   const [from, to] = noticedMs;

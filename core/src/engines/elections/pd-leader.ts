@@ -1,5 +1,6 @@
 /** How long nobody hands out timestamps after PD's leader is lost: etcd elects, and the old leader's lease runs out. */
 
+import { majority } from '../../base/facts/majority';
 import type { Interval } from '../../base/units/quantity';
 import { raftstoreDefaults } from '../raft/tikv/settings';
 import { electionTimes } from './election-times';
@@ -25,7 +26,7 @@ export function pdElection({ tickMs, electionMs }: PdTimers, members: number): E
     heartbeatTicks: 1,
     hibernateRegions: false,
   };
-  return { settings, voters, survivors: Math.floor(voters / 2) + 1, how: 'crash', quietShare: 0 };
+  return { settings, voters, survivors: majority(voters), how: 'crash', quietShare: 0 };
 }
 
 /** etcd looks for expired leases so often. Source: etcd-io/etcd server/lease/lessor.go, runLoop. */

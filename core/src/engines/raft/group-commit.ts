@@ -1,4 +1,5 @@
-import { type Ack, majority } from './quorum';
+import { majority } from '../../base/facts/majority';
+import type { Ack } from './quorum';
 
 /** A commit index, and whether at least two groups of stores have it. */
 export interface GroupIndex {

@@ -1,12 +1,9 @@
+import { majority } from '../../base/facts/majority';
+
 /** What a voter has acknowledged: every index up to `match`. */
 export interface Ack {
   readonly id: number;
   readonly match: number;
-}
-
-/** Number of voters that make a majority. */
-export function majority(voters: number): number {
-  return Math.floor(voters / 2) + 1;
 }
 
 /**

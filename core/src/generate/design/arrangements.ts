@@ -1,6 +1,7 @@
 /** Where the machines of a new cluster may stand, with how many replicas, and what runs on them. */
 
 import { groupBy } from '../../base/collections/maps';
+import { spareMembers } from '../../base/facts/majority';
 import { atLeast, newestLts } from '../../base/facts/versions';
 import type { Site } from '../../input/formats/plan/plan';
 import { askedCompanions } from '../../model/sizing/companions';
@@ -122,5 +123,5 @@ export function leastCount(
 ): number {
   if (role === 'tiflash') return tiflash === undefined ? 0 : tiflash.stores + tiflash.computeNodes;
   if (role === 'tikv') return places.length * Math.ceil(copies / places.length);
-  return role === 'pd' || (role === 'tidb' && isPdShared) ? copies : (copies + 1) / 2;
+  return role === 'pd' || (role === 'tidb' && isPdShared) ? copies : spareMembers(copies) + 1;
 }

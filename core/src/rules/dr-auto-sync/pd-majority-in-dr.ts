@@ -1,3 +1,4 @@
+import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
@@ -15,7 +16,7 @@ export const pdMajorityInDr: Rule = {
     const members = context.ofRole('pd');
     const there = members.filter((member) => context.standing(member).value(labelKey.text) === dr.text);
     const [first, ...others] = there;
-    if (first === undefined || members.length < 2 || there.length * 2 < members.length) return;
+    if (first === undefined || members.length < 2 || there.length <= spareMembers(members.length)) return;
     yield {
       at: first.head,
       template: tr(

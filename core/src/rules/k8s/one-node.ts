@@ -1,7 +1,8 @@
 import { groupBy } from '../../base/collections/maps';
+import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { majorityGroup, quorumOf } from '../majority';
+import { majorityGroup } from '../majority';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
 
@@ -37,7 +38,7 @@ function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
 
 /** The other Nodes have too few stores for a majority of a Region's copies. */
 function* storesTogether({ replication }: Cluster, stores: readonly Instance[]): Iterable<Violation> {
-  const quorum = quorumOf(Math.min(replication.maxReplicas.value, stores.length));
+  const quorum = majority(Math.min(replication.maxReplicas.value, stores.length));
   for (const [node, group] of groupBy(stores, nodeOf)) {
     if (node === undefined || group.length < 2 || stores.length - group.length >= quorum) continue;
     yield {

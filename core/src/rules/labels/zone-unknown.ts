@@ -1,3 +1,4 @@
+import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -7,7 +8,6 @@ import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
 import { podSetsOf } from '../k8s/pod-sets';
 import { survivesOne, topLevel } from '../locations';
-import { quorumOf } from '../majority';
 import { choiceFix, listed, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
@@ -29,7 +29,7 @@ export const zoneUnknown: Rule = {
     if (!survivesOne(locations.domains(top).length, cluster.replication.maxReplicas.value)) return;
     const placeOf = (instance: Instance) => context.standing(instance).location[top]?.toLowerCase();
     const unknown = [
-      ...undecided(context.ofRole('pd'), placeOf, (members) => quorumOf(members) - 1),
+      ...undecided(context.ofRole('pd'), placeOf, (members) => majority(members) - 1),
       ...undecided(context.ofRole('tidb'), placeOf, () => 0),
     ];
     const [first] = unknown;

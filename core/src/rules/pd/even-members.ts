@@ -1,3 +1,4 @@
+import { majority, spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -16,7 +17,13 @@ export const evenMembers: Rule = {
     yield {
       at: countPlace(cluster, 'pd'),
       template: count === 2 ? messages.two : messages.even,
-      args: { count, quorum: count / 2 + 1, losses: count / 2 - 1, fewer: count - 1, more: count + 1 },
+      args: {
+        count,
+        quorum: majority(count),
+        losses: spareMembers(count),
+        fewer: count - 1,
+        more: count + 1,
+      },
       related: last.host === undefined ? [] : [related(last.head, messages.last, { count })],
       topic: 'pd/even-members',
     };

@@ -1,7 +1,8 @@
+import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
-import { majorityGroup, quorumOf } from '../majority';
+import { majorityGroup } from '../majority';
 import { relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
@@ -28,7 +29,7 @@ export const machineMajority: Rule = {
       template: tr(
         '{count} of {members} PD members are on {machine}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops. Put each on its own machine.',
       ),
-      args: { count: group.length, members: members.length, machine, quorum: quorumOf(members.length) },
+      args: { count: group.length, members: members.length, machine, quorum: majority(members.length) },
       related: relatedAll(
         [first, ...rest],
         ({ head }) => head,

@@ -1,9 +1,10 @@
+import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
 import { survivesOne } from '../locations';
-import { majorityGroup, quorumOf } from '../majority';
+import { majorityGroup } from '../majority';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
@@ -71,7 +72,7 @@ function violation(
       count: group.length,
       members: members.length,
       domain,
-      quorum: quorumOf(members.length),
+      quorum: majority(members.length),
     },
     related: [
       ...relatedAll(

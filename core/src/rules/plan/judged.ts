@@ -4,13 +4,13 @@ import { judgingObjectives, type ObjectiveJudgement } from '../../answers/object
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { spareMembers } from '../../base/facts/majority';
 import { toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { quorumOf } from '../majority';
 import { levelNamed, votersBy } from './voters';
 
 export interface PlacedJudgement extends ObjectiveJudgement {
@@ -73,5 +73,5 @@ function mayLoseQuorum(cluster: Description): boolean {
   const wanted = cluster.demand.subject.plan?.objectives.survive;
   if (wanted === undefined || wanted.unit === 'nothing') return false;
   const level = wanted.unit === 'domain' ? levelNamed(cluster.levels, wanted.value) : undefined;
-  return votersBy(cluster, level).some(({ all, inOne }) => inOne > all - quorumOf(all));
+  return votersBy(cluster, level).some(({ all, inOne }) => inOne > spareMembers(all));
 }

@@ -1,9 +1,9 @@
+import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
 import type { Network, Plan, Planned, Workload } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { describeCluster } from '../../model/description/describe';
-import { quorumOf } from '../majority';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { levelNamed, votersBy } from './voters';
@@ -47,7 +47,7 @@ function roundTrip(described: Description, { network }: Plan): RoundTrip | undef
     const label = levelNamed(described.levels, level);
     if (time === undefined || (label === undefined && level !== 'host')) continue;
     const voters = votersBy(described, level === 'host' ? undefined : label);
-    if (voters.some(({ all, inOne }) => inOne < quorumOf(all))) return { level, time };
+    if (voters.some(({ all, inOne }) => inOne < majority(all))) return { level, time };
   }
   return undefined;
 }

@@ -1,8 +1,8 @@
+import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { describeCluster } from '../../model/description/describe';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
-import { quorumOf } from '../majority';
 import type { Rule } from '../rule';
 import { levelNamed, votersBy } from './voters';
 
@@ -20,7 +20,7 @@ export const rpoNotKept: Rule = {
     const byMachine = unit === 'machine';
     if (level === undefined && !byMachine) return;
     const worst = votersBy(described, byMachine ? undefined : level).find(
-      ({ all, inOne }) => inOne > all - quorumOf(all),
+      ({ all, inOne }) => inOne > spareMembers(all),
     );
     if (worst === undefined) return;
     yield {

@@ -1,3 +1,4 @@
+import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { hasReplicationMode } from '../labels/levels';
@@ -33,7 +34,7 @@ function even(at: Place, replicas: number, stores: number): Violation {
   return {
     at,
     template: more <= stores ? messages.even : messages.fewer,
-    args: { replicas, losses: replicas / 2 - 1, fewer, more },
+    args: { replicas, losses: spareMembers(replicas), fewer, more },
     fixes: [use(at, fewer)],
   };
 }

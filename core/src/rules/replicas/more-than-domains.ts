@@ -1,3 +1,4 @@
+import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, placedByLabels } from '../labels/levels';
 import { survivesOne, topLevel } from '../locations';
@@ -22,7 +23,7 @@ export const moreThanDomains: Rule = {
     if (isolationIndex(cluster, context) === top) return;
     yield {
       at: maxReplicas.at,
-      template: Math.floor((replicas - 1) / 2) > held ? messages.room : messages.exact,
+      template: spareMembers(replicas) > held ? messages.room : messages.exact,
       args: { replicas, count, level: level.name, held },
       related: [related(level.at, tr('The top level.'))],
     };

@@ -1,6 +1,7 @@
 /** When each played Region is without a leader. The times are drawn from Raft groups that play the same loss. */
 
 import { cached } from '../../base/collections/maps';
+import { majority } from '../../base/facts/majority';
 import { type RandomStream, randomStream } from '../../base/random';
 import { type ElectionTimes, evenMix } from '../../engines/elections/distribution';
 import { electionTimes } from '../../engines/elections/election-times';
@@ -87,7 +88,7 @@ export class Gaps {
         continue;
       }
       // Behind a cut line all voters are up, and still the old leader is out of reach.
-      const waited = Math.min(open?.up ?? 0, Math.floor(voters / 2));
+      const waited = Math.min(open?.up ?? 0, majority(voters) - 1);
       const isReturn = before.leader === null || voters < 3;
       const group = cached(known, `${isReturn} ${voters} ${up} ${waited} ${gap.loss}`, (): Group => {
         if (!isReturn) return this.failover(voters, Math.min(up, voters - 1), loss);

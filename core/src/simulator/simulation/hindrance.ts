@@ -1,5 +1,6 @@
 /** Requests that wait or fail although their Region has a leader: behind a cut line, on bad disks, or for a lost site. */
 
+import { majority } from '../../base/facts/majority';
 import { isLearner } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
 import type { Faults } from './faults';
@@ -48,7 +49,7 @@ export function hindranceOf(
       isLearner(peer) ? [] : (cluster.storeById.get(peer.storeId) ?? []),
     );
     const writing = voters.filter(({ node }) => isUp.has(node) && !bad.has(node));
-    if (bad.has(leads) || writing.length * 2 <= voters.length) refused += world.weightOf(id);
+    if (bad.has(leads) || writing.length < majority(voters.length)) refused += world.weightOf(id);
     else if (
       replication?.blocks(
         region,

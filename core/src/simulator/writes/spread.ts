@@ -1,5 +1,6 @@
 /** Which stores the writes into a key range reach. */
 
+import { majority } from '../../base/facts/majority';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { World } from '../pd/world';
 import { everywhere } from './parts';
@@ -88,6 +89,6 @@ function refusalOf(world: World, region: Region, { hindered, blocks }: Obstacles
     if (cause === undefined) writing.push(peer.storeId);
     hasFull ||= cause === 'disk-space';
   }
-  if (writing.length * 2 > voters && !blocks?.(region, writing)) return undefined;
+  if (writing.length >= majority(voters) && !blocks?.(region, writing)) return undefined;
   return hasFull ? 'disk-space' : 'unavailable';
 }

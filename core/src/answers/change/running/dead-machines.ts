@@ -1,6 +1,7 @@
 /** Which nodes do not answer. A dump shows only stores or only PD members, so their neighbours are judged by their machine. */
 
 import { groupBy } from '../../../base/collections/maps';
+import { spareMembers } from '../../../base/facts/majority';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions, isSilentStore } from '../../../model/description/stores';
 import type { Difference } from '../difference/difference';
@@ -30,7 +31,7 @@ export function deadNodesOf({ cluster, description }: Side, { removed }: Differe
   const givenUp = unseen.filter(({ id }) => removed.some((one) => one.id === id));
   const members = (some: readonly Node[]) => some.filter(({ role }) => role === 'pd').length;
   // PD has answered for the dump, so a majority of its members lives.
-  const mayBeDead = 2 * members([...shown, ...givenUp]) < members(nodes);
+  const mayBeDead = members([...shown, ...givenUp]) <= spareMembers(members(nodes));
   const presumed = givenUp.filter(({ role }) => role !== 'pd' || mayBeDead);
   return { shown, presumed, doubtful: unseen.filter((node) => !presumed.includes(node)) };
 }

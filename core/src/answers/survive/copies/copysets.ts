@@ -1,3 +1,4 @@
+import { majority } from '../../../base/facts/majority';
 import { type CopysetColumns, roleAt } from './gathered';
 import { type Shares, tidy } from './shares';
 
@@ -207,7 +208,7 @@ export class Copysets {
       }
     }
     const count = regions[kind] ?? 0;
-    const isUnavailable = nowUp * 2 <= now || beforeUp * 2 <= before;
+    const isUnavailable = nowUp < majority(now) || beforeUp < majority(before);
     if (isUnavailable) sums.unavailable += count;
     if (withData === 0) sums.lost += count;
     if (!isUnavailable && nowUp < (wanted[kind] ?? 0)) sums.degraded += count;

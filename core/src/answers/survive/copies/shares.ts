@@ -1,3 +1,4 @@
+import { spareMembers } from '../../../base/facts/majority';
 import type { ShareRange } from '../../../model/results/results';
 
 /** Expected shares of Regions, 0..1. */
@@ -15,7 +16,7 @@ export interface Copies {
 
 /** Failed copies that leave a Region without a quorum. */
 export function breaking(placed: number): number {
-  return placed - Math.floor(placed / 2);
+  return spareMembers(placed) + 1;
 }
 
 /** `chances[x]`: that x copies of a Region are on failed stores. */

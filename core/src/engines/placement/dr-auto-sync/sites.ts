@@ -2,6 +2,7 @@
  * The two sites as PD sees them: which stores are there, and which voters are left for certain.
  * Source: tikv/pd pkg/replication/replication_mode.go, checkStoreStatus and tickUpdateState.
  */
+import { majority } from '../../../base/facts/majority';
 import { matchesConstraints } from '../label-constraint';
 import type { Rule } from '../model/rule';
 import type { Store } from '../model/store';
@@ -65,7 +66,7 @@ function votersByRules({ primary, dr }: Sites, rules: readonly Rule[]): Voters {
   const sum = (pick: (one: (typeof left)[number]) => number) => left.reduce((all, one) => all + pick(one), 0);
   return {
     canSync: left.some((one) => one.primary > 0) && left.some((one) => one.dr > 0),
-    hasMajority: 2 * sum(({ both }) => both) > sum(({ count }) => count),
+    hasMajority: sum(({ both }) => both) >= majority(sum(({ count }) => count)),
   };
 }
 
@@ -85,6 +86,6 @@ function votersByCounts(sites: Sites, { primaryReplicas, drReplicas }: DrAutoSyn
   const left = Math.max(0, primaryReplicas - primary.down) + Math.max(0, drReplicas - dr.down);
   return {
     canSync: primary.down < primaryReplicas && dr.down < drReplicas && primary.up > 0 && dr.up > 0,
-    hasMajority: 2 * left > primaryReplicas + drReplicas,
+    hasMajority: left >= majority(primaryReplicas + drReplicas),
   };
 }

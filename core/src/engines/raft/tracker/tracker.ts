@@ -1,5 +1,5 @@
+import { majority } from '../../../base/facts/majority';
 import type { Configuration } from '../membership/configuration';
-import { majority } from '../quorum';
 import { Progress } from './progress';
 
 const nobody: readonly Progress[] = [];

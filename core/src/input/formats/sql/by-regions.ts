@@ -3,6 +3,7 @@
  * NewBundleFromSugarOptions.
  */
 
+import { majority } from '../../../base/facts/majority';
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { Place } from '../../../base/text/tree/node';
@@ -38,7 +39,7 @@ export function byRegions(settings: PolicySettings, head: Place): Translated {
   }
   const wrong = [...checkPrimary(primary, regions, settings), ...checkSchedule(schedule)];
   if (primary === undefined || wrong.length > 0) return { drafts: [], findings: wrong };
-  const atHome = isMajority(schedule) ? Math.floor(replicas / 2) + 1 : Math.ceil(replicas / regions.length);
+  const atHome = isMajority(schedule) ? majority(replicas) : Math.ceil(replicas / regions.length);
   const others = regions.filter((_, at) => at !== regions.findIndex(({ text }) => text === primary.text));
   const home = inRegions([primary]);
   const draft = { at: primary.at, countAt, constraints: home };
@@ -55,7 +56,7 @@ export function byRegions(settings: PolicySettings, head: Place): Translated {
 
 /** Nobody moves the leaders elsewhere then: the others have no quorum. */
 function checkMajority(primary: Piece, atHome: number, replicas: number): Finding[] {
-  if (atHome === replicas || atHome <= replicas / 2) return [];
+  if (atHome === replicas || atHome < majority(replicas)) return [];
   const args = { primary: primary.text, atHome, replicas };
   return [policyFinding(['majority-in-primary', 'information'], primary.at, messages.majority, { args })];
 }

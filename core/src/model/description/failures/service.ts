@@ -1,3 +1,4 @@
+import { majority } from '../../../base/facts/majority';
 import type { Service } from '../../results/results';
 import type { Members } from './levels';
 import type { Whereabouts } from './whereabouts';
@@ -15,7 +16,7 @@ export function serviceAfter(where: Whereabouts, failed: readonly Fallen[], serv
   const pd = countsOf('pd', where, failed);
   const tidb = countsOf('tidb', where, failed);
   const tiflash = countsOf('tiflash', where, failed);
-  const state = pdState(pd, Math.floor(pd.all / 2) + 1);
+  const state = pdState(pd, majority(pd.all));
   const left = tidb.all === 0 ? 1 : tidb.left / tidb.all;
   return {
     pd: state,

@@ -1,5 +1,6 @@
 /** One failure as a step, and as the script that `simulate --fail` plays. */
 
+import { majority } from '../../../base/facts/majority';
 import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { type FailureMode, usualSlowness } from '../../../input/formats/scenario/scenario';
@@ -125,7 +126,7 @@ function partition(
   // Nothing is served without timestamps, so the side with PD's majority goes on, if it has stores.
   const members = nodes.filter(({ role }) => role === 'pd');
   const goesOn =
-    members.filter((member) => from.has(member)).length * 2 > members.length &&
+    members.filter((member) => from.has(member)).length >= majority(members.length) &&
     [...from].some(({ role }) => role === 'tikv');
   return { ok: true, result: { ...step, domains: goesOn ? other : one, isDeaf: goesOn && isOneWay } };
 }
