@@ -49,6 +49,8 @@ jobs:
         with:
           paths: samples/three-zones
 
+  # `engines` has the acceptance cases, and `suites` our measurements. What needs the vectors of other projects is
+  # skipped here, and listed at the end of the job's log.
   full:
     strategy:
       fail-fast: false
