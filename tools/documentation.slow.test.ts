@@ -88,13 +88,18 @@ describe('the documentation', () => {
     for (const { text } of own) assert.doesNotMatch(text, /!\[|<img/);
   });
 
-  it('has every page of the manual in its index', () => {
-    const index = 'docs/README.md';
-    const text = readFileSync(index, 'utf8');
+  it('has every page of the manual in its index, and every page of a rule in an index of rules', () => {
+    const indexes = ['docs/README.md', 'docs/rules/en.md', 'docs/rules/zh-cn.md'];
+    const listed = new Set(
+      indexes.flatMap((index) =>
+        [...readFileSync(index, 'utf8').matchAll(/\]\(([^)]+)\)/g)].map(
+          ([, link]) => `${dirname(index)}/${link}`,
+        ),
+      ),
+    );
     const missing = pages
       .map(({ path }) => path)
-      .filter((path) => path.startsWith('docs/') && path !== index)
-      .filter((path) => !text.includes(`](${path.slice('docs/'.length)})`));
+      .filter((path) => path.startsWith('docs/') && path !== 'docs/README.md' && !listed.has(path));
     assert.deepEqual(missing, []);
   });
 });
