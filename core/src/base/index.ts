@@ -46,4 +46,4 @@ export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';
 export { findDirectives, isSql } from './text/yaml/directives';
 export { parseQuantity } from './units/parse-quantity';
-export { printBytes, printNumber, printShare } from './units/print';
+export { monthMs, printBytes, printDuration, printNumber, printShare } from './units/print';

@@ -7,7 +7,6 @@ export { type Description, describeCluster } from './description/describe';
 export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
 export { type Node, nodesOf } from './description/nodes';
 export { idsIn } from './results/absences';
-export { monthMs, printBytes, printLongDuration, printMonths } from './results/amounts';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type { CollectResult } from './results/collect-result';
@@ -31,7 +30,6 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
-export { percent } from './results/percent';
 export type { Chip, ClusterReport, ReportData, SeenNode } from './results/report';
 export { resourceNames } from './results/resource';
 export type {

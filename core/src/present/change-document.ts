@@ -1,9 +1,10 @@
 /** A change plan as Markdown with boxes to tick, for the editor and for pull requests; and the words that the terminal shares. */
+
 import { escapeMarkdown } from '../base/messages/markdown';
-import { type Language, tr, trAs, translate } from '../base/messages/message';
+import { type Language, render, tr, trAs, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
+import { printDuration } from '../base/units/print';
 import type { Interval } from '../base/units/quantity';
-import { printMinutes } from '../model/results/amounts';
 import type { ChangedLine, ChangeResult, ChangeStep } from '../model/results/change-result';
 import type { Summary } from './summary';
 import { codeBlock, summaryMarkdown } from './summary-markdown';
@@ -26,7 +27,8 @@ export const changeWords = {
 };
 
 function timeOf({ low, mid, high }: Interval, language: Language): string {
-  return `${printMinutes(mid, language)} (${printMinutes(low, language)} – ${printMinutes(high, language)})`;
+  const time = (minutes: number) => render(printDuration(minutes * 60_000), language);
+  return `${time(mid)} (${time(low)} – ${time(high)})`;
 }
 
 /** What is to be known of a step, as pairs of a heading and its text. */

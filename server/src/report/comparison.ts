@@ -1,14 +1,14 @@
 /** Two runs side by side. */
 
-import { tr, trAs, translate } from '#core/base';
-import { percent, type SimulateResult } from '#core/model';
+import { printDuration, printShare, render, tr, trAs, translate } from '#core/base';
+import type { SimulateResult } from '#core/model';
 import { left, marked, simulateSummary } from '#core/present';
 import { lineChart } from './chart';
 import { changes, failedRequests, fullestDisk, missingCopies } from './curves';
 import type { View } from './links';
 import { html, type Markup } from './markup';
 import { tableBlock } from './summary';
-import { eventTicks, pointsOf, positionOf, printTime, stopsOf } from './time-axis';
+import { eventTicks, pointsOf, positionOf, stopsOf } from './time-axis';
 import { peakRate, writeCharts } from './write-charts';
 
 const messages = {
@@ -43,7 +43,10 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
   const stops = stopsOf(runs);
   const ticks = runs.flatMap((run) =>
     run.writes === undefined
-      ? run.events.map(({ tMs }) => ({ x: positionOf(stops, tMs), label: printTime(tMs, language) }))
+      ? run.events.map(({ tMs }) => ({
+          x: positionOf(stops, tMs),
+          label: render(printDuration(tMs), language),
+        }))
       : eventTicks(run, stops, language).map(({ x, label }) => ({ x, label })),
   );
   const written = runs.filter((run) => peakRate(run) > 0);
@@ -68,7 +71,7 @@ export function comparisonSection(runs: readonly SimulateResult[], view: View): 
       series,
       ticks,
       yMost: Math.max(0.01, yMost),
-      yLabel: (share) => percent(share, language),
+      yLabel: (share) => render(printShare(share), language),
     });
     return html`<h4>${translate(name, language)}</h4><ul class="legend">${legend}</ul>${chart}`;
   });

@@ -1,7 +1,7 @@
 /** Which store leads how much of the writes, over time. */
 
-import { formatIn, type Language, tr } from '#core/base';
-import { percent, type SimulateResult } from '#core/model';
+import { formatIn, type Language, printShare, render, tr } from '#core/base';
+import type { SimulateResult } from '#core/model';
 import { axis, type Tick } from './chart';
 import { html, type Markup } from './markup';
 import { positionOf } from './time-axis';
@@ -68,16 +68,14 @@ export function heatMap(
   const format = formatIn(language);
   const rows = heatRows(result, stops, language);
   const heightPx = rows.length * rowPx;
-  const peaks = rows.map((row) =>
-    format(messages.peak, { store: row.name, share: percent(peakOf(row), language) }),
-  );
+  const peaks = rows.map((row) => format(messages.peak, { store: row.name, share: printShare(peakOf(row)) }));
   const labels = labelsOf(rows.map(({ name }) => name)).map(
     (label, at) => html`<text class="end" x="-8" y="${at * rowPx + 11}">${label}</text>`,
   );
   const cells = rows.map((row, at) => html`<g><title>${peaks[at]}</title>${stripes(row, at * rowPx)}</g>`);
   const key = shades.map(
     ({ above, opacity }) =>
-      html`<li><svg width="14" height="10" aria-hidden="true"><rect width="14" height="10" fill-opacity="${opacity}"/></svg> &gt; ${percent(above, language)}</li>`,
+      html`<li><svg width="14" height="10" aria-hidden="true"><rect width="14" height="10" fill-opacity="${opacity}"/></svg> &gt; ${render(printShare(above), language)}</li>`,
   );
   return html`<div class="heat"><h4>${format(messages.title)}</h4><ul class="legend">${key}</ul>
 <div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${[format(messages.title), ...peaks].join(' · ')}">${labels}<svg viewBox="0 0 ${columns} ${heightPx}" preserveAspectRatio="none">${cells}</svg>${axis(ticks, heightPx)}</svg></div></div>`;

@@ -1,12 +1,5 @@
-import { type Language, punctuation } from '#core/base';
-import {
-  idsIn,
-  isInS3,
-  percent,
-  type SeenNode,
-  type SimulateResult,
-  type TopologyInstance,
-} from '#core/model';
+import { type Language, printShare, punctuation, render } from '#core/base';
+import { idsIn, isInS3, type SeenNode, type SimulateResult, type TopologyInstance } from '#core/model';
 import { eventSentence } from '#core/present';
 import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
@@ -75,7 +68,9 @@ export function momentAt(
       lastMs === undefined || lastMs === tMs
         ? text
         : text + signs.remark(timeLabel(lastMs, result, language)),
-    values: curves.map((one) => percent(one.findLast((each) => each.tMs <= tMs)?.share ?? 0, language)),
+    values: curves.map((one) =>
+      render(printShare(one.findLast((each) => each.tMs <= tMs)?.share ?? 0), language),
+    ),
     states: Object.fromEntries(states),
     fills: instances
       .map(({ id }) => (shares.has(id) ? fillStep(shares.get(id) ?? 0).toString(36) : '-'))

@@ -1,7 +1,7 @@
 /** The look of a cluster as it is now, before any failure is simulated. */
 
-import { formatIn, type Language, tr, trAs, translate } from '#core/base';
-import { type ClusterReport, percent, type SeenNode, type TopologyInstance } from '#core/model';
+import { formatIn, type Language, printShare, tr, trAs, translate } from '#core/base';
+import type { ClusterReport, SeenNode, TopologyInstance } from '#core/model';
 import { sizeLines } from '#core/present';
 import { fillStep, instancesIn, type Look, type NodeState, nodeStates } from './drawing';
 
@@ -48,7 +48,7 @@ export function presentLook(cluster: ClusterReport, language: Language): Look {
       const { state, fill } = byId.get(id) ?? {};
       return [
         ...(state === undefined ? [] : [format(messages[state])]),
-        ...(fill === undefined ? [] : [format(messages.fill, { share: percent(fill, language) })]),
+        ...(fill === undefined ? [] : [format(messages.fill, { share: printShare(fill) })]),
       ];
     },
   };

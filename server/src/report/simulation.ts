@@ -1,14 +1,15 @@
-import { formatIn, joinList, type Language, tr, translate } from '#core/base';
 import {
-  type ClusterReport,
-  componentNames,
-  hasKnownDisks,
+  formatIn,
+  joinList,
+  type Language,
   monthMs,
-  percent,
-  printLongDuration,
-  printMonths,
-  type SimulateResult,
-} from '#core/model';
+  printDuration,
+  printShare,
+  render,
+  tr,
+  translate,
+} from '#core/base';
+import { type ClusterReport, componentNames, hasKnownDisks, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import { lineChart, type Tick } from './chart';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
@@ -46,7 +47,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
       : failure === ''
         ? result.writes === undefined
           ? events[0]?.name
-          : format(messages.writes, { time: printLongDuration(result.horizonMs, language) })
+          : format(messages.writes, { time: printDuration(result.horizonMs) })
         : format(messages.failure, { failure: joinList(result.failedNames, language) });
   const buttons = [
     view.down && askButton('save', language),
@@ -77,7 +78,9 @@ function orderTick(
   const { month, component } = writes?.growth ?? {};
   if (!month || component === undefined || month * monthMs > horizonMs) return [];
   const event = formatIn(language)(messages.add, { name: componentNames[component] });
-  return [{ x: positionOf(stops, month * monthMs), label: printMonths(month * monthMs, language), event }];
+  return [
+    { x: positionOf(stops, month * monthMs), label: render(printDuration(month * monthMs), language), event },
+  ];
 }
 
 /** It opens on the worst lasting state, also where no script runs. */
@@ -125,7 +128,7 @@ function timeline(
     yMost: drawn
       .flatMap((curve) => curve.shares)
       .reduce((most, { share }) => Math.max(most, Math.min(1, share)), isFilling ? lowSpaceRatio : 0.01),
-    yLabel: (share) => percent(share, language),
+    yLabel: (share) => render(printShare(share), language),
     limits: isFilling ? [{ y: lowSpaceRatio, label: format(messages.lowSpace), look: 'information' }] : [],
     overlay: html`<input type="range" min="0" max="${stops.length - 1}" value="${worst}" aria-label="${format(messages.slider)}"/>`,
   });

@@ -3,14 +3,11 @@
  * Where data is written and nothing fails it is linear, so that a slope is a rate.
  */
 
-import { formatIn, type Language, type Template, tr } from '#core/base';
+import { formatIn, type Language, monthMs, printDuration, render, type Template, tr } from '#core/base';
 import {
   width as columnsOf,
   idsIn,
   lastingErrors,
-  monthMs,
-  printLongDuration,
-  printMonths,
   type SimulatedEvent,
   type SimulateResult,
 } from '#core/model';
@@ -127,18 +124,13 @@ export function pointsOf(stops: readonly number[], shares: Shares): Point[] {
   return shares.map(({ tMs, share }) => ({ x: positionOf(stops, tMs), y: share }));
 }
 
-/** `0 s`, not `0.0 s`. */
-export function printTime(tMs: number, language: Language): string {
-  return printLongDuration(tMs, language).replace('.0 ', ' ');
-}
-
 /** Late in a scenario the seconds after an event would be rounded away: `5 h + 18 s`. */
 export function timeLabel(tMs: number, result: SimulateResult, language: Language): string {
   const fromMs = beginnings(result).findLast((event) => event.tMs <= tMs)?.tMs ?? 0;
   const isClose = !isLinear(result) && tMs > fromMs && tMs - fromMs < fromMs / 20;
   return isClose
-    ? `${printTime(fromMs, language)} + ${printTime(tMs - fromMs, language)}`
-    : printTime(tMs, language);
+    ? `${render(printDuration(fromMs), language)} + ${render(printDuration(tMs - fromMs), language)}`
+    : render(printDuration(tMs), language);
 }
 
 /** The first event that each line of the scenario leads to. */
@@ -197,14 +189,9 @@ export function eventTicks(result: SimulateResult, stops: readonly number[], lan
           .filter(({ name }) => !name.endsWith('…')),
         ...events.map(({ tMs }) => unnamed(tMs)),
       ];
-  // One axis has one unit: `2 months`, not `61 days`, before `4 months`.
-  const isInMonths = isLinear(result) && stepMs >= monthMs;
   return marks.map(({ tMs, name }) => ({
     x: positionOf(stops, tMs),
-    label:
-      isInMonths && tMs > 0 && name === undefined
-        ? printMonths(tMs, language)
-        : timeLabel(tMs, result, language),
+    label: timeLabel(tMs, result, language),
     event: name,
   }));
 }

@@ -1,7 +1,7 @@
 /** The writes of a simulation over time: how much the cluster accepts, and which stores take it. */
 
-import { formatIn, type Language, tr } from '#core/base';
-import { printBytes, type SimulateResult } from '#core/model';
+import { formatIn, type Language, printBytes, tr } from '#core/base';
+import type { SimulateResult } from '#core/model';
 import { lineChart } from './chart';
 import { heatMap } from './heat-map';
 import { html, type Markup } from './markup';

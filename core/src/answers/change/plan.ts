@@ -5,7 +5,7 @@ import { punctuation } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
-import { printMinutes } from '../../model/results/amounts';
+import { printDuration } from '../../base/units/print';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
 import { add } from '../../model/sizing/intervals';
 import { sharedSetup } from '../actions/setup';
@@ -121,11 +121,11 @@ function resultOf(
     language,
   );
   const stepMinutes = steps.map((step) => step.minutes.mid);
-  book.risks.unshift(...book.passing.map((flaw) => passingRisk(flaw, stepMinutes, language)));
+  book.risks.unshift(...book.passing.map((flaw) => passingRisk(flaw, stepMinutes)));
   const minutes = add(steps.map((step) => step.minutes));
   const verdict = message(ok ? (steps.length === 1 ? messages.one : messages.several) : messages.refused, {
     count: steps.length,
-    time: printMinutes(minutes.mid, language),
+    time: printDuration(minutes.mid * 60_000),
   });
   const phrases = phrasesOf(book.difference, language)
     .map(({ text }) => text)

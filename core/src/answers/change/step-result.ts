@@ -1,13 +1,13 @@
 /** A step with what the simulator made of it. */
+
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { sanitizeLine } from '../../base/messages/sanitize';
+import { printBytes, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import { knowsFill } from '../../model/description/fill';
-import { printBytes } from '../../model/results/amounts';
 import type { ChangeStep, StepEffect } from '../../model/results/change-result';
-import { percent } from '../../model/results/percent';
 import { stopsService } from '../../model/results/state';
 import type { Progress } from '../../simulator/simulation/operations';
 import { shareAt } from '../../simulator/simulation/shares';
@@ -124,7 +124,7 @@ function effectOf(
   const messages = note.flatMap(([template, value]): Message[] =>
     template === undefined || !value
       ? []
-      : [message(template, { share: percent(Number(value), language), bytes: printBytes(bytesMoved) })],
+      : [message(template, { share: printShare(Number(value)), bytes: printBytes(bytesMoved) })],
   );
   return {
     ...figures,

@@ -1,7 +1,8 @@
 /** What the play of a plan, and the cluster that it leaves, show to be unsafe. */
+
 import { type Message, message, render, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
-import { percent } from '../../model/results/percent';
 import type { Work } from '../../model/sizing/demand';
 import { roomUpTo } from '../../simulator/pd/any-room';
 import { repairWords } from '../diagnosis/messages/repair';
@@ -76,7 +77,7 @@ export function judgeSimulation(book: Runbook, ending: Ending): void {
     refuse(
       refusals.outage,
       operations.findLastIndex(({ startsMs = 0 }) => startsMs <= outage.tMs),
-      { share: percent(outage.noQuorum, language) },
+      { share: printShare(outage.noQuorum) },
     );
 }
 
@@ -100,14 +101,14 @@ function storesNeeded({ sides: { today, wanted } }: Runbook): number {
 
 /** Only what the change makes worse is held against it. */
 function judgeRoom(book: Runbook, ending: Ending): void {
-  const { stage, cluster, language, last } = ending;
+  const { stage, cluster, last } = ending;
   const { world, before } = stage;
   const upTo = roomUpTo(
     cluster,
     before,
     before.map((_, place) => world.momentOf(place)),
   );
-  if (upTo !== undefined) book.risks.push(message(repairWords.room, { fill: percent(upTo, language) }));
+  if (upTo !== undefined) book.risks.push(message(repairWords.room, { fill: printShare(upTo) }));
   const sized = ending.script.start.stores.map(
     ({ store }, place) => (before[place]?.usedBytes ?? 0) / (store.capacityBytes || Number.POSITIVE_INFINITY),
   );
@@ -115,8 +116,8 @@ function judgeRoom(book: Runbook, ending: Ending): void {
   const limit = fillLimit(book, ending);
   if (knowsFill(ending) && fill > limit && fill > Math.max(...sized) + 0.01) {
     book.refuse(refusals.headroom, 'TiKV', {
-      fill: percent(fill, language),
-      limit: percent(limit, language),
+      fill: printShare(fill),
+      limit: printShare(limit),
       stores: storesNeeded(book),
     });
   }
@@ -124,10 +125,7 @@ function judgeRoom(book: Runbook, ending: Ending): void {
     workLoadOf(ending, periods).filter(
       (one) => one.resource !== 'disk-space' && one.peak > one.before + 0.001,
     );
-  for (const why of loadMessages(
-    rising([last]).filter(({ peak }) => peak > 1),
-    language,
-  ))
+  for (const why of loadMessages(rising([last]).filter(({ peak }) => peak > 1)))
     book.refuse(refusals.load, String(why.args.scope), { why });
-  book.risks.push(...loadMessages(rising(stage.periods), language));
+  book.risks.push(...loadMessages(rising(stage.periods)));
 }

@@ -1,5 +1,7 @@
 /** What stands in PD's way by settings, rules and stores, whether a Region feels it yet or not. */
+
 import { type Arguments, message, type Template, tr } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
 import { storageThresholdFilter } from '../../engines/placement/filter/simple';
 import { refusals } from '../../engines/placement/filter/store-filter';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
@@ -10,7 +12,6 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { locationOf } from '../../engines/placement/store/label';
 import { isSlow } from '../../engines/placement/store/state';
-import { printBytes } from '../../model/results/amounts';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';

@@ -1,7 +1,8 @@
 /** Why PD makes operators for a cluster, or none: its Regions by what they want, and what stands in the way. */
-import { type Message, message, tr } from '../../base/messages/message';
+
+import { type Message, message, render, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
-import { percent } from '../../model/results/percent';
 import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
 import type { Census, Stuck } from './census';
 import type { Explainer } from './explainer';
@@ -90,12 +91,17 @@ function verdictOf(
   if (stuck > 0) {
     const why = blockedBy[0]?.sentence ?? '';
     if (origin === 'made') {
-      return message(messages.stuckMade, { share: percent(stuck / count, language), reason: why });
+      return message(messages.stuckMade, { share: printShare(stuck / count), reason: why });
     }
     const template = origin === 'listed' ? messages.stuckListed : messages.stuck;
     return message(template, { stuck, count, reason: message(messages.leftAlone, { why }) });
   }
-  const note = unhindered(origin, counts, busy, percent(counts.helped / Math.max(1, count), language));
+  const note = unhindered(
+    origin,
+    counts,
+    busy,
+    render(printShare(counts.helped / Math.max(1, count)), language),
+  );
   const [obstacle] = found;
   return obstacle === undefined
     ? note

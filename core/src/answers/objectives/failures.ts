@@ -1,11 +1,12 @@
 /** `objectives.survive`, `rpo` and `rto`: what the failure of any one domain does. */
 
-import { localized, message, tr } from '../../base/messages/message';
+import { unhashed } from '../../base/findings/fingerprint';
+import { message, tr } from '../../base/messages/message';
+import { printDuration } from '../../base/units/print';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { serviceAfter } from '../../model/description/failures/service';
 import { whereabouts } from '../../model/description/failures/whereabouts';
-import { printDuration } from '../../model/results/amounts';
 import { levelWord, partName } from '../../model/results/names';
 import { stopsService } from '../../model/results/state';
 import { backOff } from '../../simulator/simulation/retries';
@@ -88,7 +89,7 @@ export function* judgingRecovery(
     if (ms > worst.ms) worst = { ms, failure };
   }
   const { ms, failure } = worst;
-  const duration = (time: number) => localized((language) => printDuration(time, language));
+  const duration = (time: number) => unhashed(printDuration(time));
   const args = { got: duration(ms), wanted: duration(wantedMs) };
   if (ms > wantedMs) return { ...missed, failure, message: message(messages.late, args) };
   // Applications do not recover on time for certain where the rest is overloaded, or may be gone too.
@@ -128,7 +129,7 @@ export function judgeService(
 /** Misses `objectives.rto` without a simulation, where one election timeout and a client's retries take longer. */
 export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number): Judgement | undefined {
   const leastMs = raftstore.baseTickMs * raftstore.electionTicks + backOff.budgetMs;
-  const time = localized((language) => printDuration(leastMs, language));
+  const time = unhashed(printDuration(leastMs));
   return wantedMs > leastMs
     ? undefined
     : { status: 'missed', cause: 'time', message: message(messages.bound, { time }) };

@@ -1,12 +1,13 @@
 /** The time of a restore against `objectives.restore`. */
 
 import { slowestSsd } from '../../base/facts/hardware';
-import { localized, message, tr } from '../../base/messages/message';
+import { unhashed } from '../../base/findings/fingerprint';
+import { message, tr } from '../../base/messages/message';
+import { printDuration } from '../../base/units/print';
 import { printFigure } from '../../engines/formula/derivation';
 import { backupSheet } from '../../model/capacity/durations';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import { printDuration } from '../../model/results/amounts';
 import { knowsDiskSpeeds } from '../../model/sizing/backups/inputs';
 import type { Judgement } from './judgement';
 
@@ -38,7 +39,7 @@ export function judgeRestore(cluster: Description, month: number): Judgement | u
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
   if (sheet.value('restore_time_least') === undefined)
     return { status: 'unknown', missing: 'workload', message: message(messages.data) };
-  const time = (seconds: number) => localized((language) => printDuration(seconds * 1000, language));
+  const time = (seconds: number) => unhashed(printDuration(seconds * 1000));
   // A store that cannot write never ends.
   const got = sheet.value('restore_time')?.mid ?? Number.POSITIVE_INFINITY;
   const args = { got: time(got), wanted: time(goal), month };

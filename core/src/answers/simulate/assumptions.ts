@@ -2,10 +2,9 @@
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, render, tr } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
+import { printDuration, printShare } from '../../base/units/print';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { surplusAssumption } from '../../model/description/describe';
-import { printDuration } from '../../model/results/amounts';
 import { healthyWriteMs } from '../../simulator/simulation/hindrance';
 import { restartMs } from '../../simulator/simulation/operations';
 import type { Ending } from './ending';
@@ -64,7 +63,7 @@ export function assumptionsOf(ending: Ending): string[] {
   return [...assumptions, ...more].map((each) => render(each, language));
 }
 
-function ofSteps({ script, failures, operations, language }: Ending): Message[] {
+function ofSteps({ script, failures, operations }: Ending): Message[] {
   const firstMs = script.file?.firstMs ?? 0;
   const kinds = new Set<string>([
     ...failures.map(({ how, cut }) => (cut === undefined ? how.kind : 'cut')),
@@ -77,7 +76,7 @@ function ofSteps({ script, failures, operations, language }: Ending): Message[] 
     ...(firstMs > 0 ? ['shifted'] : []),
   ]);
   const args = {
-    time: printDuration(firstMs, language),
+    time: printDuration(firstMs),
     write: healthyWriteMs,
     restart: restartMs.process / 1000,
   };

@@ -3,8 +3,8 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, render, type Template, tr, translate } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { printDuration } from '../../base/units/print';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
-import { printDuration } from '../../model/results/amounts';
 import type { SimulatedStore, TimeRange } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
 import { nodesIn, type Step, silences } from '../../simulator/simulation/script/script';
@@ -113,7 +113,7 @@ export function timeline(
   if (served !== null && served.mid > 0 && service.pd !== 'unknown' && service.tidb > 0) {
     add(
       served.mid,
-      message(messages.served, { high: printDuration(served.high, language) }),
+      message(messages.served, { high: printDuration(served.high) }),
       translate(messages.applications, language),
     );
   }

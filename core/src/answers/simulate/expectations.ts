@@ -1,18 +1,17 @@
 /** The `expect` of a scenario against what was played. */
 
 import {
-  type Language,
   type Message,
   message,
+  render,
   type Template,
   tr,
   trAs,
   translate,
+  verbatim,
 } from '../../base/messages/message';
-import { printNumber } from '../../base/units/print';
+import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Comparison } from '../../input/formats/scenario/scenario';
-import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
-import { percent } from '../../model/results/percent';
 import type { ExpectationResult } from '../../model/results/results';
 import type { WrittenResult } from '../../model/results/writes-result';
 import { clientOf } from '../../simulator/simulation/client';
@@ -69,12 +68,10 @@ const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
   '!=': [-1, 1],
 };
 
-const printers: Readonly<Record<string, (value: number, language: Language) => string>> = {
-  'repair.bytes': printBytes,
-  written: (bytes) => `${printBytes(bytes)}/s`,
-  regions: printNumber,
-  'writes.lowSpaceMs': printLongDuration,
-  'writes.fullMs': printLongDuration,
+const printers: Readonly<Record<string, (value: number) => Message>> = {
+  'repair.bytes': (bytes) => message(verbatim(printBytes(bytes))),
+  written: (bytes) => message(verbatim(`${printBytes(bytes)}/s`)),
+  regions: (count) => message(verbatim(printNumber(count))),
 };
 
 const never = Number.POSITIVE_INFINITY;
@@ -99,11 +96,11 @@ export function expectationResults(
     const worst = values.find((got) => !holds(got)) ?? values[0] ?? 0;
     const print =
       printers[metric] ??
-      (metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms') ? printDuration : percent);
+      (metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms') ? printDuration : printShare);
     return {
       text,
       title,
-      got: worst === never ? translate(messages.never, language) : print(worst, language),
+      got: render(worst === never ? message(messages.never) : print(worst), language),
       ok: holds(worst),
       line,
     };

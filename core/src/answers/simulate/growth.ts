@@ -2,13 +2,12 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
+import { monthMs, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgedUsages } from '../../model/capacity/judge';
 import { leastNodes } from '../../model/capacity/least-nodes';
 import { decidingOf, hasUnknownDisks, type Judged, useOf } from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
-import { monthMs } from '../../model/results/amounts';
-import { percent } from '../../model/results/percent';
 import type { DecidingLimit } from '../../model/results/resource';
 import type { SeriesPoint } from '../../model/results/writes-result';
 import { componentNames } from '../../model/sizing/components';
@@ -51,7 +50,7 @@ export function growthHeadline(
   ending: Ending,
 ): { readonly status: 'ok' | 'warning'; readonly headlines: readonly Message[] } {
   const { component, month } = limit;
-  const fill = (at: number) => percent(series.at(at)?.fullest ?? 0, ending.language);
+  const fill = (at: number) => printShare(series.at(at)?.fullest ?? 0);
   const template = month === null ? headlines.enough : month === 0 ? headlines.now : headlines.later;
   const args = { from: fill(0), to: fill(-1), name: componentNames[component], month: month ?? 0 };
   return { status: isReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };

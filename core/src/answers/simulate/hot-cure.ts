@@ -2,9 +2,8 @@
 
 import { atLeast } from '../../base/facts/versions';
 import { type Message, message, render, type Template, tr, translate } from '../../base/messages/message';
-import { printBytes } from '../../model/results/amounts';
+import { printBytes, printShare } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
-import { percent } from '../../model/results/percent';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
 import { mysql } from '../actions/mysql';
@@ -109,8 +108,8 @@ export function cureStep(cure: Cure, before: Ending, after: Ending): NextStep[] 
     ? message(messages.takesMore, { step, before: printBytes(was.accepted), after: printBytes(now.accepted) })
     : message(messages.spreads, {
         step,
-        before: percent(was.meanHottest, language),
-        after: percent(now.meanHottest, language),
+        before: printShare(was.meanHottest),
+        after: printShare(now.meanHottest),
       });
   const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
   return [

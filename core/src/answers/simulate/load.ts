@@ -2,7 +2,8 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import {
   byScope,
   isHardLimit,
@@ -14,7 +15,6 @@ import { fillOf } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
 import { busyShare } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult } from '../../model/results/results';
 import { roleOf, scopeName } from '../../model/sizing/components';
@@ -159,15 +159,15 @@ function peakOf(
 }
 
 /** A sentence for each resource that gets busy or overloaded. */
-export function loadMessages(load: readonly LoadResult[], language: Language): Message[] {
+export function loadMessages(load: readonly LoadResult[]): Message[] {
   return load
     .filter(({ peak }) => peak > busyShare)
     .map(({ scope, resource, before, peak }) =>
       message(peak > 1 ? messages.over : messages.high, {
         scope: scopeName(scope),
         resource: message(resourceNames[resource]),
-        before: percent(before, language),
-        peak: percent(peak, language),
+        before: printShare(before),
+        peak: printShare(peak),
       }),
     );
 }

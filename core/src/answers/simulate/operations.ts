@@ -1,9 +1,8 @@
 /** How long each operation took, what held it up, and why it did not end. */
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
-import { printNumber } from '../../base/units/print';
+import { printBytes, printDuration, printNumber } from '../../base/units/print';
 import type { Action } from '../../input/formats/scenario/scenario';
-import { printBytes, printDuration } from '../../model/results/amounts';
 import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
 import type { Progress } from '../../simulator/simulation/operations';
@@ -125,7 +124,7 @@ export function operationMessages(ending: Ending): Message[] {
       return operation.what !== 'set' || isAllSettings ? [message(messages.instant, { name })] : [];
     const args = {
       name,
-      time: printDuration(endsMs, language),
+      time: printDuration(endsMs),
       bytes: printBytes(stage.world.bytesOf(moves)),
     };
     const late =
@@ -143,7 +142,7 @@ export function operationMessages(ending: Ending): Message[] {
       limit === undefined
         ? message(messages.takes, args)
         : message(messages.moves, { ...args, limit: limitMessage(limit) }),
-      ...(startsMs > 0 ? [message(messages.starts, { time: printDuration(startsMs, language) })] : []),
+      ...(startsMs > 0 ? [message(messages.starts, { time: printDuration(startsMs) })] : []),
       ...late,
     ];
   });

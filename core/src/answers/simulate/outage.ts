@@ -2,11 +2,10 @@
 
 import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
+import { printDuration, printShare } from '../../base/units/print';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
-import { printDuration } from '../../model/results/amounts';
 import { partName } from '../../model/results/names';
-import { percent } from '../../model/results/percent';
 import type { ClientResult } from '../../model/results/results';
 import { type OutageResult, worstLasting } from '../../model/results/simulation/lasting';
 import { stopsService } from '../../model/results/state';
@@ -88,13 +87,12 @@ export function outageOf(ending: Ending, unavailable: readonly SharePoint[]): Ou
 export function outageHeadline(
   { what, share, fromMs, toMs }: Omit<OutageResult, 'sentence'>,
   { longestMs }: ClientResult,
-  language: Language,
 ): Message {
   const ownMs = (toMs ?? fromMs) - fromMs;
   const isAll = longestMs !== null && longestMs >= ownMs && longestMs <= ownMs + returnMostMs;
   return message(headlines[what][toMs === null ? 'lasting' : 'ending'], {
-    share: shareName(share, language),
-    time: printDuration(isAll ? longestMs : ownMs, language),
+    share: shareName(share),
+    time: printDuration(isAll ? longestMs : ownMs),
   });
 }
 
@@ -111,10 +109,10 @@ export function offlineByStore({ stage: { world }, last }: Ending): Map<number, 
 }
 
 /** A fraction has its word only where both are printed as the same percentage. */
-function shareName(share: number, language: Language): Message {
-  const text = percent(share, language);
-  const [, name] = fractions.find(([fraction]) => percent(fraction, language) === text) ?? [];
-  return message(name ?? messages.share, { share: text });
+function shareName(share: number): Message {
+  const printed = printShare(share);
+  const [, name] = fractions.find(([fraction]) => printShare(fraction).text === printed.text) ?? [];
+  return message(name ?? messages.share, { share: printed });
 }
 
 function stretchesOf({ stage: { periods }, last }: Ending, lastShare: number): Stretch[] {
@@ -124,7 +122,7 @@ function stretchesOf({ stage: { periods }, last }: Ending, lastShare: number): S
     const what = service.pd === 'lost' ? 'pd' : stopsService(service) ? 'tidb' : 'quorums';
     const share = what !== 'quorums' ? 1 : period === last ? lastShare || noQuorum : noQuorum;
     const before = stretches.at(-1);
-    const goesOn = before?.what === what && percent(before.share) === percent(share);
+    const goesOn = before?.what === what && printShare(before.share).text === printShare(share).text;
     if (goesOn) stretches.pop();
     stretches.push({
       what,
@@ -160,7 +158,7 @@ function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
   const { language } = ending;
   const { members, serving, noQuorum, lost } = period;
   const down = partsDown(ending, period);
-  const noCopy = lost > 0 ? [message(messages.noCopy, { share: percent(lost, language) })] : [];
+  const noCopy = lost > 0 ? [message(messages.noCopy, { share: printShare(lost) })] : [];
   if (what === 'quorums') return quorumCause(ending, period, down, noCopy);
   const isOfRole = ({ role }: Node) => role === what;
   const parts = down.filter(({ nodes }) => nodes.some(isOfRole));
@@ -171,7 +169,7 @@ function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
   };
   return [
     ...(parts.length === 0 ? [] : [message(messages[what], args)]),
-    ...(noQuorum > 0 ? [message(messages.alsoQuorums, { share: percent(noQuorum, language) })] : []),
+    ...(noQuorum > 0 ? [message(messages.alsoQuorums, { share: printShare(noQuorum) })] : []),
     ...noCopy,
   ];
 }

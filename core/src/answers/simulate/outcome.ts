@@ -3,14 +3,13 @@
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { monthMs, printDuration, printShare } from '../../base/units/print';
 import { isHardLimit, mayBeOverloaded, servingLoad } from '../../model/capacity/serving-load';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
-import { monthMs, printDuration } from '../../model/results/amounts';
 import { levelWord, partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
 import type { OutageResult } from '../../model/results/simulation/lasting';
@@ -85,7 +84,7 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
     ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
     client.recoveredMs?.high === 0
       ? message(messages.unnoticed)
-      : message(messages.recovers, { time: printDuration(client.longestMs ?? 0, language) }),
+      : message(messages.recovers, { time: printDuration(client.longestMs ?? 0) }),
   ];
   const service = serviceChecks(ending, result, good);
   const writes = writesHeadline(ending, result);
@@ -177,11 +176,11 @@ function serviceChecks(
   const harm = (what: OutageResult['what'], share: number): Trouble | undefined => {
     const own = worst?.what === what ? worst : share > 0 && { what, share, fromMs: 0, toMs: null };
     if (!own) return undefined;
-    return { ...trouble('failed', outageHeadline(own, client, language)), weight: Number(own === worst) };
+    return { ...trouble('failed', outageHeadline(own, client)), weight: Number(own === worst) };
   };
   const offline = harm('quorums', unavailable.at(-1)?.share || last.noQuorum);
   const hasOutage = offline !== undefined;
-  const failing = message(messages.failing, { share: percent(client.errors.at(-1)?.share ?? 1, language) });
+  const failing = message(messages.failing, { share: printShare(client.errors.at(-1)?.share ?? 1) });
   const doubt = quorumDoubt(ending, hasOutage, good);
   const { recoveredMs } = client;
   const waited =
@@ -236,7 +235,7 @@ function tiflashFailures({ stage }: Ending, headlines: readonly Message[]): Tifl
 }
 
 function loadCheck(
-  { script: { start: cluster }, stage, language }: Ending,
+  { script: { start: cluster }, stage }: Ending,
   load: Simulated['load'],
   good: readonly Message[],
 ): Check {
@@ -261,7 +260,7 @@ function loadCheck(
   const args = {
     scope: scopeName(busy.scope),
     resource: message(resourceNames[busy.resource]),
-    share: percent(busy.peak, language),
+    share: printShare(busy.peak),
   };
   const headlines = [...good.map((headline) => message(messages.busy, { headline, ...args })), ...good];
   return { ...check, trouble: { status: 'warning', headlines, weight: -1 } };

@@ -1,8 +1,7 @@
 /** Sentences on failures that leave the nodes running: cut lines, slow and full disks, clocks. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
-import { printDuration } from '../../model/results/amounts';
-import { percent } from '../../model/results/percent';
+import { printDuration, printShare } from '../../base/units/print';
 import type { Hindrance } from '../../simulator/simulation/hindrance';
 import type { Failure } from '../../simulator/simulation/script/script';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
@@ -34,11 +33,11 @@ const messages = {
 };
 
 export function partialFailureMessages(ending: Ending): Message[] {
-  const { stage, last, language, cluster } = ending;
+  const { stage, last, cluster } = ending;
   const { isForwarded } = cluster.requests;
   const atPeak = (kind: keyof Hindrance, template: Template) => {
     const peak = stage.periods.reduce((most, period) => Math.max(most, period[kind]), 0);
-    return peak === 0 ? [] : [message(template, { share: percent(last[kind] || peak, language) })];
+    return peak === 0 ? [] : [message(template, { share: printShare(last[kind] || peak) })];
   };
   return [
     ...ending.failures.flatMap((failure) => messagesOf(ending, failure)),
@@ -69,12 +68,12 @@ function messagesOf(ending: Ending, failure: Failure): Message[] {
     return [
       message(evicted === undefined ? messages.slow : messages.evicted, {
         subject,
-        time: printDuration(evicted?.tMs ?? 0, language),
+        time: printDuration(evicted?.tMs ?? 0),
       }),
     ];
   }
   if (how.kind !== 'clock') return [];
-  const by = printDuration(Math.abs(how.byMs), language);
+  const by = printDuration(Math.abs(how.byMs));
   const ofPd = named.some(({ role }) => role === 'pd')
     ? [message(how.byMs > 0 ? messages.ahead : messages.behind, { by })]
     : [];

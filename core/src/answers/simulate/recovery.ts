@@ -1,8 +1,8 @@
 /** What an unsafe recovery did, and what it cost. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import { onlineRecoverySince, type RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
-import { percent } from '../../model/results/percent';
 import type { RecoveryRefusal } from '../../simulator/simulation/recovery';
 import type { Step } from '../../simulator/simulation/script/script';
 import type { Ending } from './ending';
@@ -89,7 +89,7 @@ export function recoveryMessages(ending: Ending): Message[] {
   const { forced, emptied } = recovered;
   if (forced + emptied === 0) return [message(messages.needless)];
   const about = (template: Template, share: number) =>
-    share === 0 ? [] : [message(template, { share: percent(share, ending.language) })];
+    share === 0 ? [] : [message(template, { share: printShare(share) })];
   return [
     ...about(wasInSync(ending) ? messages.inSync : messages.forced, forced),
     ...about(messages.emptied, emptied),
@@ -102,7 +102,7 @@ export function recoveryHeadline(ending: Ending): Message | undefined {
   const recovered = recoveredOf(ending);
   if (recovered === undefined) return undefined;
   if (recovered.emptied > 0)
-    return message(messages.emptiedHeadline, { share: percent(recovered.emptied, ending.language) });
+    return message(messages.emptiedHeadline, { share: printShare(recovered.emptied) });
   if (recovered.forced === 0) return message(messages.needlessHeadline);
   return message(wasInSync(ending) ? messages.inSyncHeadline : messages.forcedHeadline);
 }

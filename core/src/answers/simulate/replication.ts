@@ -1,8 +1,7 @@
 /** The states of DR auto-sync, and what the loss of the primary site costs in each. */
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
-import { printDuration } from '../../model/results/amounts';
-import { percent } from '../../model/results/percent';
+import { printDuration, printShare } from '../../base/units/print';
 import type { DrAutoSyncResult, DrMoment } from '../../model/results/simulation/replication-result';
 import type { Exposure } from '../../simulator/simulation/replication';
 import type { Ending } from './ending';
@@ -23,11 +22,11 @@ const messages = {
   primaryLost: tr('The primary site fails in the state {state}: if the DR site takes over, {loss}.'),
 };
 
-function lossOf({ language }: Ending, { unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
+function lossOf({ unsyncedSinceMs, lacksDrVoters }: Exposure): Message {
   if (lacksDrVoters) return message(messages.noVoters);
   if (unsyncedSinceMs === null) return message(messages.nothing);
   if (unsyncedSinceMs === 0) return message(messages.sinceBefore);
-  return message(messages.since, { since: printDuration(unsyncedSinceMs, language) });
+  return message(messages.since, { since: printDuration(unsyncedSinceMs) });
 }
 
 /** Where the primary site is still down at the end. A DR store that is down then takes its voters along. */
@@ -47,7 +46,7 @@ export function drAutoSyncOf(ending: Ending): DrAutoSyncResult | undefined {
     state: exposure.state,
     mayLoseWrites: exposure.unsyncedSinceMs !== null || exposure.lacksDrVoters,
     unsyncedSinceMs: exposure.unsyncedSinceMs,
-    loss: render(lossOf(ending, exposure), ending.language),
+    loss: render(lossOf(exposure), ending.language),
   });
   const states = ending.stage.replication?.states.map(momentOf);
   const lost = primaryLossOf(ending);
@@ -61,32 +60,32 @@ export function replicationEvents(ending: Ending): { readonly tMs: number; reado
     tMs: exposure.tMs,
     what: message(exposure.tMs > lostMs ? messages.switchesAlone : messages.switches, {
       state: exposure.state,
-      loss: lossOf(ending, exposure),
+      loss: lossOf(exposure),
     }),
   }));
 }
 
 export function replicationMessages(ending: Ending): Message[] {
-  const { stage, language } = ending;
+  const { stage } = ending;
   const states = stage.replication?.states ?? [];
   const [last, lost] = [states.at(-1), primaryLossOf(ending)];
   if (last === undefined) return [];
   const about = (template: Template, exposure: Exposure) =>
-    message(template, { state: exposure.state, loss: lossOf(ending, exposure) });
+    message(template, { state: exposure.state, loss: lossOf(exposure) });
   const waits = waitMessages(ending, states);
   if (lost !== undefined) return [...waits, about(messages.primaryLost, lost)];
   if (last.state !== 'sync') return [...waits, about(messages.stays, last)];
-  const time = printDuration(last.tMs, language);
+  const time = printDuration(last.tMs);
   return states.length === 1 ? waits : [...waits, message(messages.back, { time })];
 }
 
 /** Of the first time that writes wait. */
-function waitMessages({ stage: { periods }, language }: Ending, states: readonly Exposure[]): Message[] {
+function waitMessages({ stage: { periods } }: Ending, states: readonly Exposure[]): Message[] {
   const at = periods.findIndex(({ unsynced }) => unsynced > 0);
   const first = periods[at];
   if (first === undefined) return [];
   const endMs = periods.slice(at).find(({ unsynced }) => unsynced === 0)?.tMs;
   return endMs !== undefined && states.findLast(({ tMs }) => tMs <= endMs)?.state === 'async'
-    ? [message(messages.waits, { time: printDuration(endMs - first.tMs, language) })]
-    : [message(messages.waitsForCopies, { share: percent(first.unsynced, language) })];
+    ? [message(messages.waits, { time: printDuration(endMs - first.tMs) })]
+    : [message(messages.waitsForCopies, { share: printShare(first.unsynced) })];
 }

@@ -1,7 +1,7 @@
 /** Whether a rolling restart costs Regions their quorum. */
 
-import { type Language, type Message, message, tr } from '../../base/messages/message';
-import { percent } from '../../model/results/percent';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { Fault } from '../../simulator/simulation/faults';
 import { silences } from '../../simulator/simulation/script/script';
 import type { Period, Stage } from '../../simulator/simulation/stage';
@@ -35,11 +35,11 @@ export function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
 }
 
 /** Names the restart as the cause of an outage; nothing where it is none. */
-export function restartCause(stage: Stage, language: Language): Message | undefined {
+export function restartCause(stage: Stage): Message | undefined {
   const [worst] = periodsHurtByRestart(stage).sort((a, b) => b.noQuorum - a.noQuorum);
   if (worst === undefined) return undefined;
   const overlaps = stage.faults.all.some(
     (fault) => !fault.isPlanned && silences(fault.failure) && lastsAt(fault, worst.tMs),
   );
-  return message(overlaps ? messages.overlap : messages.alone, { share: percent(worst.noQuorum, language) });
+  return message(overlaps ? messages.overlap : messages.alone, { share: printShare(worst.noQuorum) });
 }

@@ -4,11 +4,11 @@ import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { render } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
+import { printDuration } from '../../base/units/print';
 import { assumedDiskBytes } from '../../model/description/data';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { Absence } from '../../model/results/absences';
-import { printDuration } from '../../model/results/amounts';
 import type { NextStep } from '../../model/results/next-step';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { roomUpTo } from '../../simulator/pd/any-room';
@@ -74,12 +74,12 @@ export function resultOf(
     ...lossMessages(ending, stores, fill),
     ...replicationMessages(ending),
     ...writeMessages(ending, written, stores),
-    ...loadMessages(load, language),
+    ...loadMessages(load),
     ...unmetMessages(expect),
   ];
   const drAutoSync = drAutoSyncOf(ending);
   const recovery = recoveredOf(ending);
-  const cause = restartCause(stage, language);
+  const cause = restartCause(stage);
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
   const outage = outageOf(ending, unavailable);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
@@ -215,8 +215,8 @@ function objectivesOf(
   return [
     {
       name: 'rto',
-      wanted: printDuration(wanted, language),
-      got: printDuration(recoveredMs, language),
+      wanted: render(printDuration(wanted), language),
+      got: render(printDuration(recoveredMs), language),
       ok: recoveredMs <= wanted,
     },
   ];

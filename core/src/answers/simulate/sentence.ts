@@ -4,9 +4,8 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
-import { printBytes, printDuration } from '../../model/results/amounts';
-import { percent } from '../../model/results/percent';
 import type { Service, SimulatedStore } from '../../model/results/results';
 import { togetherMessage } from '../../simulator/pd/together';
 import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulation/pd-leader';
@@ -70,11 +69,11 @@ export function lossMessages(
   stores: readonly SimulatedStore[],
   roomUpTo: number | undefined,
 ): Message[] {
-  const { language, cluster } = ending;
+  const { cluster } = ending;
   const [full] = stores
     .filter(({ fullAtMs }) => fullAtMs !== null)
     .sort((a, b) => (a.fullAtMs ?? 0) - (b.fullAtMs ?? 0));
-  const ratio = percent(cluster.view.config.schedule.lowSpaceRatio, language);
+  const ratio = printShare(cluster.view.config.schedule.lowSpaceRatio);
   return [
     ...quorums(ending),
     ...pdLeaderMessages(ending),
@@ -86,10 +85,10 @@ export function lossMessages(
           message(messages.full, {
             address: full.address,
             ratio,
-            time: printDuration(full.fullAtMs ?? 0, language),
+            time: printDuration(full.fullAtMs ?? 0),
           }),
         ]),
-    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: percent(roomUpTo, language) })]),
+    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
   ];
 }
 
@@ -115,9 +114,9 @@ function failureMessage(ending: Ending): Message | undefined {
 }
 
 function quorums(ending: Ending): Message[] {
-  const { worst, language, stage } = ending;
+  const { worst, stage } = ending;
   const failure = failureMessage(ending);
-  const restart = restartCause(stage, language);
+  const restart = restartCause(stage);
   const ofRestart = new Set(periodsHurtByRestart(stage));
   const noQuorum = stage.periods.reduce(
     (most, period) => (ofRestart.has(period) ? most : Math.max(most, period.noQuorum)),
@@ -127,7 +126,7 @@ function quorums(ending: Ending): Message[] {
   if (noQuorum > 0)
     parts.push(
       message(failure && recoveredOf(ending) === undefined ? messages.outage : messages.meanwhile, {
-        share: percent(noQuorum, language),
+        share: printShare(noQuorum),
       }),
     );
   else if (failure !== undefined && restart === undefined)
@@ -135,19 +134,18 @@ function quorums(ending: Ending): Message[] {
       message(stage.periods.some(({ degraded }) => degraded > 0) ? messages.serves : messages.nothing),
     );
   if (restart !== undefined) parts.push(restart);
-  if (worst.lost > 0) parts.push(message(messages.lost, { share: percent(worst.lost, language) }));
+  if (worst.lost > 0) parts.push(message(messages.lost, { share: printShare(worst.lost) }));
   const rto = rtoOf(ending);
   if (rto === null) return parts;
-  const share = percent(
+  const share = printShare(
     Math.min(1, sum([...new Map(electionsOf(ending).map((gap) => [gap.region, gap.share])).values()])),
-    language,
   );
 
-  return [...parts, message(messages.leads, { share, max: printDuration(rto.max, language) })];
+  return [...parts, message(messages.leads, { share, max: printDuration(rto.max) })];
 }
 
 /** One sentence for each way in which failures hit PD while it keeps its majority. */
-function pdLeaderMessages({ stage, script: { start }, language }: Ending): Message[] {
+function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   const keepsMajority = (fromMs: number) =>
     !stage.periods.some(({ tMs, service }) => tMs === fromMs && service.pd === 'lost');
   const losses = pdLosses(stage).flatMap(({ hit, fault, members, waits }) =>
@@ -155,7 +153,7 @@ function pdLeaderMessages({ stage, script: { start }, language }: Ending): Messa
   );
   return [...new Map(losses)].map(([hit, waits]) =>
     message(pdHits[hit], {
-      time: printDuration((hit === 'follower' ? withoutTimestamps(start, 'leader') : waits).mid, language),
+      time: printDuration((hit === 'follower' ? withoutTimestamps(start, 'leader') : waits).mid),
       leader: start.nodes.find(({ id }) => id === start.requests.pdLeader)?.name ?? '',
     }),
   );
@@ -171,9 +169,7 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
     const at = stage.periods.findLastIndex((period) => isOut(period.service));
     if (at < 0) return;
     const backMs = stage.periods[at + 1]?.tMs;
-    parts.push(
-      backMs === undefined ? message(lasting) : message(over, { time: printDuration(backMs, language) }),
-    );
+    parts.push(backMs === undefined ? message(lasting) : message(over, { time: printDuration(backMs) }));
   };
   outage(({ pd }) => pd === 'lost', messages.pd, messages.pdBack);
   if (service.pd === 'unknown') parts.push(message(messages.pdUnknown, why('pd')));
@@ -186,18 +182,16 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
     parts.push(message(messages.tidbUnknown, why('tidb')));
   const isPlaced = !domains.some(({ perhaps }) => perhaps.some(({ role }) => role === 'tiflash'));
   if (service.tiflash !== undefined && service.tiflash < 1 && isPlaced)
-    parts.push(message(messages.tiflash, { share: percent(service.tiflash, language) }));
+    parts.push(message(messages.tiflash, { share: printShare(service.tiflash) }));
   const computes = (nodes: typeof members) => nodes.some(({ tiflashMode }) => tiflashMode === 'compute');
   if (computes(members) && !computes(serving)) parts.push(message(messages.noCompute));
   const noColumns = stage.periods.reduce((most, period) => Math.max(most, period.noColumns), 0);
-  return noColumns === 0
-    ? parts
-    : [...parts, message(messages.noColumns, { share: percent(noColumns, language) })];
+  return noColumns === 0 ? parts : [...parts, message(messages.noColumns, { share: printShare(noColumns) })];
 }
 
 function healing(ending: Ending): Message[] {
-  const { cluster, stage, obstacles, healsMs, language, last, together } = ending;
-  const time = printDuration(healsMs ?? 0, language);
+  const { cluster, stage, obstacles, healsMs, last, together } = ending;
+  const time = printDuration(healsMs ?? 0);
   const wasAway =
     healsMs !== undefined &&
     ending.failures.some(silences) &&
@@ -210,17 +204,17 @@ function healing(ending: Ending): Message[] {
     ...(wasAway ? [message(wasGivenUp ? messages.backLater : messages.back, { time })] : []),
     ...obstacles.map(({ regions, sentence, isOfTiflash }) =>
       message(isOfTiflash ? messages.tiflashStays : repairWords.stays, {
-        share: percent(regions / regionsAtEnd(ending), language),
+        share: printShare(regions / regionsAtEnd(ending)),
         why: sentence,
       }),
     ),
     ...(hasFailover ? [message(repairWords.failover)] : []),
-    ...togetherMessage(together, language),
+    ...togetherMessage(together),
   ];
 }
 
 function rebuilding(ending: Ending): readonly Message[] {
-  const { cluster, stage, obstacles, language } = ending;
+  const { cluster, stage, obstacles } = ending;
   const { bytes, startsMs, endsMs } = repairSoFar(ending);
   if (startsMs === undefined) return [];
   const isBlocked = obstacles.length > 0;
@@ -228,8 +222,8 @@ function rebuilding(ending: Ending): readonly Message[] {
     endsMs === undefined ? messages.rebuilding : isBlocked ? messages.rebuiltInPart : messages.rebuilt;
   const args = {
     bytes: printBytes(bytes),
-    start: printDuration(startsMs, language),
-    end: printDuration(endsMs ?? 0, language),
+    start: printDuration(startsMs),
+    end: printDuration(endsMs ?? 0),
   };
   const limit =
     isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.made);

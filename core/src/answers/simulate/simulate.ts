@@ -3,8 +3,8 @@
 import { type Language, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview, toEnd } from '../../base/steps';
+import { printDuration } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
-import { printDuration } from '../../model/results/amounts';
 import type { SimulateResult } from '../../model/results/results';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/simulation/invariants';
@@ -70,7 +70,7 @@ export function* simulatingScript(
   if (untilMs > horizonMaxMs) {
     return {
       ok: false,
-      problem: message(messages.tooFar, { until: printDuration(untilMs, language), max: horizonMaxDays }),
+      problem: message(messages.tooFar, { until: printDuration(untilMs), max: horizonMaxDays }),
     };
   }
   const ending = yield* runningScript(script, untilMs, language, most);

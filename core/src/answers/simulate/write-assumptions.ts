@@ -1,8 +1,7 @@
 /** What a simulation with writes assumes. */
 
 import { type Message, message, tr } from '../../base/messages/message';
-import { printNumber } from '../../base/units/print';
-import { printBytes } from '../../model/results/amounts';
+import { printBytes, printNumber } from '../../base/units/print';
 import type { Ending } from './ending';
 
 const messages = {

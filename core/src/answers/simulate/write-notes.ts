@@ -2,7 +2,7 @@
 
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
-import { printBytes, printLongDuration } from '../../model/results/amounts';
+import { printBytes, printDuration } from '../../base/units/print';
 import type { Ending } from './ending';
 
 const messages = {
@@ -22,7 +22,7 @@ export function writeNotes(ending: Ending): Message[] {
   return [...oldVersionNotes(ending), ...(isTextbook ? [message(messages.profile)] : [])];
 }
 
-function oldVersionNotes({ stage: { writing, world }, script, language }: Ending): Message[] {
+function oldVersionNotes({ stage: { writing, world }, script }: Ending): Message[] {
   if (writing === undefined) return [];
   const { garbage, costs, disks } = writing.writes;
   const tikv = disks.filter(({ isTikv }) => isTikv);
@@ -30,7 +30,5 @@ function oldVersionNotes({ stage: { writing, world }, script, language }: Ending
   const { bytes, lifeMs } = garbage.mostOldVersions;
   const onDisks = bytes * costs.diskPerByte * script.start.demand.subject.copies;
   if (!isShort || onDisks < notableShare * sum(tikv.map(({ place }) => world.capacityOf(place)))) return [];
-  return [
-    message(messages.oldVersions, { bytes: printBytes(onDisks), time: printLongDuration(lifeMs, language) }),
-  ];
+  return [message(messages.oldVersions, { bytes: printBytes(onDisks), time: printDuration(lifeMs) })];
 }

@@ -1,10 +1,9 @@
 /** What came of the writes: the keys of the result, and its sentences. */
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
+import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
-import { printBytes, printLongDuration } from '../../model/results/amounts';
 import type { OutcomeStatus } from '../../model/results/outcome';
-import { percent } from '../../model/results/percent';
 import type { SimulatedStore } from '../../model/results/results';
 import type { WritesResult, WrittenResult } from '../../model/results/writes-result';
 import type { Cause } from '../../simulator/writes/flows';
@@ -126,10 +125,10 @@ export function writeMessages(
   written: WrittenResult | undefined,
   stores: readonly SimulatedStore[],
 ): Message[] {
-  const { language, stage } = ending;
+  const { stage } = ending;
   if (written === undefined || stage.writing === undefined) return [];
   const { offeredBytes, acceptedBytes, limit, fullMs, hot } = written.writes;
-  const time = (ms: number) => printLongDuration(ms, language);
+  const time = (ms: number) => printDuration(ms);
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   const { record, garbage } = stage.writing.writes;
   const full = stores.find(({ refusesAtMs }) => refusesAtMs === fullMs);
@@ -171,19 +170,18 @@ export function writesHeadline(
   ending: Ending,
   { writes, series = [] }: Partial<WrittenResult>,
 ): { readonly status: OutcomeStatus; readonly headlines: readonly Message[] } | undefined {
-  const { language, stage } = ending;
+  const { stage } = ending;
   if (writes === undefined || stage.writing === undefined) return undefined;
   const { disks, garbage, record } = stage.writing.writes;
   const { fullMs, lowSpaceMs, limit, hot, offeredBytes, acceptedBytes } = writes;
   const answer = (status: OutcomeStatus, ...all: Message[]) => ({ status, headlines: all });
-  const after = (template: Template, ms: number) =>
-    message(template, { time: printLongDuration(ms, language) });
+  const after = (template: Template, ms: number) => message(template, { time: printDuration(ms) });
   if (fullMs !== null) return answer('failed', after(headlines.full, fullMs));
   if (limit !== null && losesWrites(writes))
     return answer(
       'failed',
       message(headlines.limited, {
-        share: percent(acceptedBytes / offeredBytes, language),
+        share: printShare(acceptedBytes / offeredBytes),
         limit: message(limits[record.limit ?? limit]),
       }),
     );

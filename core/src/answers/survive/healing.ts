@@ -1,10 +1,10 @@
 import { majority } from '../../base/facts/majority';
 import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { printDuration } from '../../base/units/print';
 import type { Rule } from '../../engines/placement/model/rule';
 import { patienceMs } from '../../model/description/patience';
 import { openIsolationMessage } from '../../model/description/unknown-labels';
-import { printDuration } from '../../model/results/amounts';
 import type { Healing, Service } from '../../model/results/results';
 import { type Hit, hitOf, survivorsOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
@@ -116,7 +116,7 @@ const outcomes: readonly Healing['outcome'][] = [
 
 /** Places alone do not do it: PD has to be let, and disks have to have room. */
 function repairByDomains(model: SurvivalModel, hit: Hit, language: Language): Repair {
-  const repair = repairOf(model, hit, language);
+  const repair = repairOf(model, hit);
   if (repair.outcome !== 'blocked') {
     const held = heldUp(model, hit.stores, language);
     if (held === undefined) return repair;
@@ -128,11 +128,11 @@ function repairByDomains(model: SurvivalModel, hit: Hit, language: Language): Re
 }
 
 /** The worst of what becomes of each rule's copies. */
-function repairOf(model: SurvivalModel, hit: Hit, language: Language): Repair {
+function repairOf(model: SurvivalModel, hit: Hit): Repair {
   const parts = model.parts.filter(({ votes }) => votes);
   const gone = noTargets(model, parts, hit);
-  const repairs = parts.map((part) => repairOfRule(model, part, gone, language));
-  const after = printDuration(patienceMs(model.cluster), language);
+  const repairs = parts.map((part) => repairOfRule(model, part, gone));
+  const after = printDuration(patienceMs(model.cluster));
   const copies = repairs.reduce((sum, repair) => sum + repair.copies, 0);
   const rank = ({ outcome }: Repair) => outcomes.indexOf(outcome);
   const worst = repairs.reduce((worse, repair) => (rank(repair) < rank(worse) ? repair : worse), {
@@ -186,12 +186,11 @@ function repairOfRule(
   model: SurvivalModel,
   { tree, spreads, copies: replicas, placed, locations, members, rule }: RulePart,
   gone: ReadonlySet<number>,
-  language: Language,
 ): Repair {
   const hit = hitOf(tree, gone);
   const survivors = survivorsOf(tree, tree.root, hit);
   const copies = Math.min(replicas, survivors.room);
-  const args = { after: printDuration(patienceMs(model.cluster), language), replicas, copies };
+  const args = { after: printDuration(patienceMs(model.cluster)), replicas, copies };
   const level = rule.isolationLevel;
   const isolation = { ...args, level, left: survivors.room };
   if (copies < replicas && survivors.stores >= replicas) {

@@ -1,8 +1,8 @@
 /** What keeps PD from making copies for which there are places: settings that stop it, and disks without room. */
 
 import { type Language, type Message, message } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
-import { percent } from '../../model/results/percent';
 import type { Refill, Shortfall } from '../../simulator/pd/refill';
 import { togetherMessage } from '../../simulator/pd/together';
 import { standing } from '../diagnosis/messages/reasons';
@@ -50,11 +50,11 @@ function played(
   language: Language,
 ): HeldUp | undefined {
   if (lacking.length === 0) {
-    const [why] = togetherMessage(together, language);
+    const [why] = togetherMessage(together);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
   const [first] = obstaclesOf(cluster, world, lacking, language, 1);
-  const share = percent(lacking.length / regions, language);
+  const share = printShare(lacking.length / regions);
   const usedBytes = new Map(world.now.stores.map((store) => [store.id, store.usedBytes]));
   return {
     outcome: 'blocked',

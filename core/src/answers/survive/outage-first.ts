@@ -1,10 +1,11 @@
 /** An outage that is there already comes first in every answer, with its recovery. */
 
+import { unhashed } from '../../base/findings/fingerprint';
 import { type Language, localized, type Message, message, render, tr } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { headlineOf, nowCondition } from '../../model/results/outcome';
-import { percent } from '../../model/results/percent';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { stepsFrom } from '../diagnosis/advice/reached';
@@ -51,7 +52,7 @@ export function outageWords({ unavailable, basis, stores, removed, members }: Ou
   const kind = basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
   const storeNames = [...stores.map(({ id }) => id), ...removed.map((id) => `store ${id}`)];
   const args = {
-    share: localized((language) => percent(unavailable, language)),
+    share: unhashed(printShare(unavailable)),
     stores: localized((language) => listed(storeNames, language)),
     members: localized((language) =>
       listed(

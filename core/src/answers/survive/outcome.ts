@@ -2,6 +2,7 @@
 
 import { spareMembers } from '../../base/facts/majority';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-objective';
 import { mayBeOverloaded, overfullDisks } from '../../model/capacity/serving-load';
@@ -10,7 +11,6 @@ import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelName, levelWord } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { overloadOf } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
 import { failureState, failureStates } from '../../model/results/state';
@@ -156,14 +156,14 @@ function likely(level: string, ...conditions: Message[]): Trouble {
 }
 
 /** The headline of a failure that stops the service or a part of it. */
-function outageHeadline(failure: FailureResult, level: string, language: Language): Message {
+function outageHeadline(failure: FailureResult, level: string): Message {
   const state = failureState(failure);
   const template = state === 'loss' || state === 'partial' ? messages[state] : messages.outage;
-  return message(template, { level, share: percent(failure.lost || failure.unavailable, language) });
+  return message(template, { level, share: printShare(failure.lost || failure.unavailable) });
 }
 
 function quorumCheck(judged: Judged): Check {
-  const { cluster, levels, language } = judged;
+  const { cluster, levels } = judged;
   const doubtOf = ({ name, own }: Level) =>
     placementDoubt(cluster, Math.max(0, ...(own?.domains ?? []).map(({ stores }) => stores.length)), name);
   const isOpen = (level: Level) =>
@@ -171,7 +171,7 @@ function quorumCheck(judged: Judged): Check {
   const harm = harmOf(
     judged,
     (failure, level) => failure.unavailable > 0 && !isOpen(level),
-    (failure, level) => outageHeadline(failure, level, language),
+    (failure, level) => outageHeadline(failure, level),
   );
   const [doubt] = levels.flatMap((level) => {
     const condition = doubtOf(level);
@@ -192,9 +192,9 @@ function quorumCheck(judged: Judged): Check {
 
 /** PD keeps its majority, and a TiDB server is left. */
 function serviceChecks(judged: Judged, { where }: SurvivalModel): Check[] {
-  const { cluster, levels, language, safety } = judged;
+  const { cluster, levels, safety } = judged;
   const harm = (harms: (failure: FailureResult) => boolean) =>
-    harmOf(judged, harms, (failure, level) => outageHeadline(failure, level, language));
+    harmOf(judged, harms, (failure, level) => outageHeadline(failure, level));
   const open = (isOpen: (failure: FailureResult) => boolean) =>
     safety?.answer === 'safe' ? undefined : levels.find(({ failures }) => failures.some(isOpen))?.name;
   const pdLevel = open(({ service }) => service.pd === 'unknown');

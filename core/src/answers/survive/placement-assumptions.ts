@@ -1,7 +1,8 @@
 /** What an answer takes for granted of where the copies are, a sentence each. */
+
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Language, message, render, tr } from '../../base/messages/message';
-import { percent } from '../../model/results/percent';
+import { printShare } from '../../base/units/print';
 import type { RulePart } from './copies/rule-parts';
 import { spreadOf } from './copies/steady';
 import { countedMax } from './matrix';
@@ -78,11 +79,11 @@ export function notePlacement(model: SurvivalModel, note: AddAssumption, languag
       if (domains.length > countedMax) note(messages.sampled, { level, max: countedMax });
     }
   } else if (steady !== undefined) {
-    note(messages.sample, { count: steady.count, spread: percent(spreadOf(steady, 0.5, 1), language) });
+    note(messages.sample, { count: steady.count, spread: printShare(spreadOf(steady, 0.5, 1)) });
     if (model.hasCounts) note(messages.byCounts);
-    if (steady.stuckShare > 0) note(messages.stuck, { share: percent(steady.stuckShare, language) });
+    if (steady.stuckShare > 0) note(messages.stuck, { share: printShare(steady.stuckShare) });
     if (model.disks === 'equal') note(messages.equalDisks);
-    if (model.disks === 'assumed') note(messages.fill, { fill: percent(assumedFill.mid, language) });
+    if (model.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
   } else {
     note(messages.settled);
     const isKnown = ({ spreads, tree, placed }: RulePart) => spreads.areLoadsKnown(tree.root.shape, placed);

@@ -10,12 +10,12 @@ import {
   tr,
 } from '../../base/messages/message';
 import { joinList, joinSentences } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { levelWord, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/state';
 import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement';
@@ -204,7 +204,7 @@ function harmOf(
   if (stopsService(service)) return message(service.pd === 'lost' ? messages.pd : messages.tidb);
   if (unavailable > 0) return ofRegions(model, messages.unavailable, unavailable, language);
   const overload = overloadOf(damage);
-  return overload && overloadMessage(overload, language);
+  return overload && overloadMessage(overload);
 }
 
 function doubtOf(
@@ -222,7 +222,7 @@ function doubtOf(
 }
 
 function ofRegions({ data }: SurvivalModel, template: Template, share: number, language: Language): Message {
-  const why = message(template, { share: percent(share, language) });
+  const why = message(template, { share: printShare(share) });
   return data.names.length === 0
     ? why
     : message(messages.ofClass, { why, names: joinList(data.names, language) });

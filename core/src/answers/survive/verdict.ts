@@ -3,10 +3,10 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelName, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import { recoveryOf, stopsService } from '../../model/results/state';
 import type { JudgedClass } from './matrix';
 import type { SurvivalModel } from './model';
@@ -83,15 +83,13 @@ function harmOf(
   const names = example.map(({ path }) => partName(path, { withLevel: true }));
   const failure = joinList(names, language);
   const isOpen = unavailable === 0 || example.some(({ perhaps }) => perhaps.stores.length > 0);
-  if (range.high > 0 && isOpen)
-    return message(messages.upTo, { failure, share: percent(range.high, language) });
-  if (unavailable > 0)
-    return message(messages.unavailable, { failure, share: percent(unavailable, language) });
+  if (range.high > 0 && isOpen) return message(messages.upTo, { failure, share: printShare(range.high) });
+  if (unavailable > 0) return message(messages.unavailable, { failure, share: printShare(unavailable) });
   if (service.pd === 'lost') return message(messages.pdLost, { failure });
   if (stopsService(service)) return message(messages.tidbLost, { failure });
   const overload = overloadOf(judgement);
   if (overload !== undefined)
-    return message(messages.overloaded, { failure, load: overloadMessage(overload, language) });
+    return message(messages.overloaded, { failure, load: overloadMessage(overload) });
   const unplaced = (['pd', 'tidb'] as const).flatMap((kind) =>
     [gone, ...example].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
   );

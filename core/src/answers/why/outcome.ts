@@ -1,10 +1,10 @@
 /** The conditions of `why`'s verdict. */
 
 import { type Language, message, type Template, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import { areRulesOpen } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import { percent } from '../../model/results/percent';
 import { type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import type { WhyResult } from '../../model/results/why-result';
 import {
@@ -35,7 +35,7 @@ export function whyOutcome(
   language: Language,
 ): AnswerOutcome {
   const { stuck = 0, count = 1 } = overall?.regions ?? {};
-  const share = percent(stuck / count, language);
+  const share = printShare(stuck / count);
   const when = (isTrue: boolean, status: Trouble['status'], template: Template) =>
     isTrue ? trouble(status, message(template, { share })) : undefined;
   const blocked = noQuorum > 0 ? messages.noQuorum : stuck > 0 ? messages.stuck : messages.blocked;

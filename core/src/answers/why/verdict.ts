@@ -2,10 +2,10 @@
 
 import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { partName } from '../../model/results/names';
-import { percent } from '../../model/results/percent';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
 import { togetherMessage } from '../../simulator/pd/together';
 import { repairWords } from '../diagnosis/messages/repair';
@@ -37,7 +37,7 @@ type Verdict = WhyResult['verdict'];
 /** Quorums first, then what is repaired. */
 export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Language): Verdict {
   const { counts, blockedBy } = outcome;
-  const share = (regions: number) => percent(regions / Math.max(1, counts.count), language);
+  const share = (regions: number) => printShare(regions / Math.max(1, counts.count));
   const withReason = (template: Template, isMeant: (reason: string) => boolean): Message[] =>
     blockedBy
       .filter(({ reason }) => isMeant(reason))
@@ -82,7 +82,7 @@ function repaired(
     domains.map(({ path }) => partName(path, { among: whole.nodes })),
     language,
   );
-  const share = percent(counts.helped / Math.max(1, counts.count), language);
+  const share = printShare(counts.helped / Math.max(1, counts.count));
   // Without a store that fails PD may still have other work.
   const isHelped = lost.size > 0 && counts.helped > 0;
   const hasOtherWork = counts.helped > 0 || whole.nodes.some(({ role, isDown }) => role === 'tikv' && isDown);
@@ -91,8 +91,8 @@ function repaired(
   return [
     ...(counts.stuck > 0 ? [] : ifIsolationAllows(open, message(done, { failed, share }))),
     ...(isReplaced ? [message(repairWords.failover)] : []),
-    ...togetherMessage(together, language),
-    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: percent(roomUpTo, language) })]),
+    ...togetherMessage(together),
+    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
   ];
 }
 

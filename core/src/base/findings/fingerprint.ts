@@ -1,4 +1,4 @@
-import type { Arguments } from '../messages/message';
+import { type Arguments, localized, type Message, render } from '../messages/message';
 import type { Finding } from './finding';
 
 /**
@@ -9,12 +9,19 @@ export function fingerprint({ message, upstreamPath = '' }: Finding): string {
   return fnv1a(`${upstreamPath}\n${named(message.args)}`);
 }
 
+/** Returns an argument that fingerprints leave out. It is for an estimate, which may move while the finding stays the same. */
+export function unhashed(estimate: Message): Message {
+  return localized((language) => render(estimate, language));
+}
+
 function named(args: Arguments): string {
   return Object.keys(args)
     .sort()
     .map((hole) => {
       const value = args[hole];
-      return `${hole}=${typeof value === 'object' ? `(${named(value.args)})` : JSON.stringify(value)}`;
+      if (typeof value !== 'object') return `${hole}=${JSON.stringify(value)}`;
+      // A printed number counts as its English text, which is what the stored baselines have hashed.
+      return `${hole}=${'text' in value ? JSON.stringify(value.text) : `(${named(value.args)})`}`;
     })
     .join();
 }

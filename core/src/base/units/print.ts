@@ -1,96 +1,125 @@
-/** Quantities for people: sensible units, three digits, and a size in the family that it was written in. */
+/** Prints all numbers for people: sizes, times, shares and counts. No number ends in zeros after its point. */
+
+import { type Message, type Template, tr, verbatim } from '../messages/message';
 import { type DimensionName, dimensions } from './dimension';
 import { type Interval, isExact, type Quantity } from './quantity';
 import type { ByteFamily } from './unit';
 
-type Step = readonly [symbol: string, size: number];
+/** A number whose unit depends on the language. */
+export interface Printed extends Message {
+  /** The English spelling. With the precision `exact`, `parseQuantity` reads it, so it may be written into a plan. */
+  readonly text: string;
+}
 
-const byteSteps: Readonly<Record<ByteFamily, readonly Step[]>> = {
-  decimal: [
-    ['EB', 1e18],
-    ['PB', 1e15],
-    ['TB', 1e12],
-    ['GB', 1e9],
-    ['MB', 1e6],
-    ['kB', 1e3],
-    ['B', 1],
-  ],
-  binary: [
-    ['EiB', 1024 ** 6],
-    ['PiB', 1024 ** 5],
-    ['TiB', 1024 ** 4],
-    ['GiB', 1024 ** 3],
-    ['MiB', 1024 ** 2],
-    ['KiB', 1024],
-    ['B', 1],
-  ],
+/** `rough` is for the few columns of a lens. `exact` keeps three digits, for a value that a file states or a formula gives. */
+type Precision = 'rough' | 'usual' | 'exact';
+
+const dayMs = 86_400_000;
+
+/** A twelfth of a year of 365 days, as in a plan. */
+export const monthMs = (365 * dayMs) / 12;
+
+const byteUnits: Readonly<Record<ByteFamily, { base: number; symbols: readonly string[] }>> = {
+  decimal: { base: 1000, symbols: ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'] },
+  binary: { base: 1024, symbols: ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'] },
 };
 
-const durationSteps: readonly Step[] = [
-  ['days', 86_400_000],
-  ['h', 3_600_000],
-  ['min', 60_000],
-  ['s', 1000],
-  ['ms', 1],
-  ['us', 1e-3],
+const percent = tr('{value} %');
+const oneMonth = tr('{value} month');
+const months = tr('{value} months');
+const days = { unit: tr('{value} days'), ms: dayMs, below: Number.POSITIVE_INFINITY, wholeFrom: 10 };
+
+/** A time takes the first unit in which it is `below` the limit. From `wholeFrom` on, it is rounded to whole units. */
+const timeUnits = [
+  { unit: verbatim('{value} us'), ms: 1e-3, below: 999.5, wholeFrom: 10 },
+  { unit: verbatim('{value} ms'), ms: 1, below: 999.5, wholeFrom: 10 },
+  { unit: tr('{value} s'), ms: 1000, below: 90, wholeFrom: 10 },
+  { unit: tr('{value} min'), ms: 60_000, below: 120, wholeFrom: 10 },
+  { unit: tr('{value} h'), ms: 3_600_000, below: 72, wholeFrom: 72 },
 ];
 
-/**
- * Three significant digits, or as many as stand before the point; no zeros at the end: `2.7`, `1080`,
- * `0.023`.
- */
+/** Prints three significant digits, or as many as stand before the point: `2.7`, `1,080`, `0.023`. */
 export function printNumber(value: number): string {
   if (!Number.isFinite(value)) return value > 0 ? '∞' : String(value);
-  const size = Math.abs(value);
-  if (size >= 100) return grouped(Math.round(value));
-  if (size === 0) return '0';
-  return String(Number(value.toPrecision(3)));
+  if (Math.abs(value) < 100) return String(Number(value.toPrecision(3)));
+  return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
-/** Thousands apart, as both of our languages write them: `1,080`. */
-function grouped(value: number): string {
-  return String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
+/** Prints `2.7 TB`, or `2.46 TiB` in the binary family. A rough size has two digits: `1.6 TB`, `473 GB`. */
+export function printBytes(bytes: number, family: ByteFamily = 'decimal', precision?: 'rough'): string {
+  const { symbol, size } = byteUnitOf(bytes, family);
+  if (precision === 'rough') return printBytes(size * rounded(bytes / size, 10), family);
+  return `${printNumber(bytes / size)} ${symbol}`;
 }
 
-/** The largest unit in which `value`, once rounded, is at least 1; a thousand of one is one of the next. */
-function inSteps(value: number, steps: readonly Step[]): string {
-  for (const [symbol, size] of steps) {
-    if (Number((Math.abs(value) / size).toPrecision(3)) >= 1) return `${printNumber(value / size)} ${symbol}`;
-  }
-  const [symbol, size] = steps.at(-1) ?? ['', 1];
-  return `${printNumber(value / size)} ${symbol}`;
+/** Prints a rough size beside another, without the unit if that of the other suits it: `1.6` of `3 TB`, but `21 GB` of `2 TB`. */
+export function printPart(bytes: number, totalBytes: number): { part: string; total: string } {
+  const family = roundFamily(totalBytes);
+  const inUnits = bytes / byteUnitOf(totalBytes, family).size;
+  const part =
+    inUnits < 0.1 || inUnits >= 999.5
+      ? printBytes(bytes, family, 'rough')
+      : printNumber(inUnits < 10 ? Number(inUnits.toPrecision(2)) : Math.round(inUnits));
+  return { part, total: printBytes(totalBytes, family) };
 }
 
-/** `2.7 TB`, or `2.46 TiB` for the binary family. */
-export function printBytes(bytes: number, family: ByteFamily = 'decimal'): string {
-  return inSteps(bytes, byteSteps[family]);
+/** Returns the largest unit in which the size, once rounded, is at least 1. */
+function byteUnitOf(bytes: number, family: ByteFamily): { symbol: string; size: number } {
+  const { base, symbols } = byteUnits[family];
+  let power = 0;
+  while (power < symbols.length - 1 && Math.abs(bytes) / base ** (power + 1) >= 0.9995) power++;
+  return { symbol: symbols[power] ?? '', size: base ** power };
 }
 
-/** Up to the three digits that `printBytes` shows in decimal units, so that a printed least size is enough. */
+/** Rounds up to the three digits that `printBytes` shows in decimal units, so that a printed least size is enough. */
 export function roundedUp(bytes: number): number {
   let digit = 1;
   while (bytes > 1000 * digit) digit *= 10;
   return Math.ceil(bytes / digit) * digit;
 }
 
-/** The family in which a size of hardware is round: 64 GiB of memory, a disk of 4 TB. */
+/** Returns the family in which a size of hardware is round: 64 GiB of memory, a disk of 4 TB. */
 export function roundFamily(bytes: number): ByteFamily {
   return bytes % 1e8 === 0 ? 'decimal' : 'binary';
 }
 
-/** `30 s`, `11 h`, `14 days`; of milliseconds. */
-export function printDuration(ms: number): string {
-  // Two days are still told in hours, since TiDB's own times (GC, repair) are.
-  const steps = Math.abs(ms) < 2 * 86_400_000 ? durationSteps.slice(1) : durationSteps;
-  return ms === 0 ? '0 s' : inSteps(ms, steps);
+/** Prints milliseconds in the unit that suits them: `2.5 s`, `42 min`, `11.3 h`, `41 days`, `14.5 months`. */
+export function printDuration(ms: number, precision?: 'exact'): Printed {
+  if (!Number.isFinite(ms)) return printed(verbatim('{value}'), printNumber(ms));
+  const inMonths = ms / monthMs;
+  if (precision !== 'exact' && (ms >= 91 * dayMs || inMonths === 1 || inMonths === 2)) {
+    return printed(inMonths === 1 ? oneMonth : months, printNumber(rounded(inMonths, 100)));
+  }
+  // Nothing is `0 s`. Exactly one minute or hour is not printed as 60 of the smaller unit.
+  const { unit, wholeFrom, ...size } =
+    timeUnits.find((one) => one.ms === (ms || 1000)) ??
+    timeUnits.find((one) => Math.abs(ms) < one.below * one.ms) ??
+    days;
+  const value = ms / size.ms;
+  return printed(unit, printNumber(precision === 'exact' ? value : rounded(value, wholeFrom)));
 }
 
-/** A share of 0..1 as `70 %`. */
-export function printShare(share: number): string {
-  return `${printNumber(share * 100)} %`;
+/** Prints a share of 0..1 as `70 %` or `33.3 %`. Unless it is exact, nearly nothing is `<0.1 %`, and nearly all is `>99.9 %`. */
+export function printShare(share: number, precision: Precision = 'usual'): Printed {
+  if (precision === 'exact') return printed(percent, printNumber(100 * share));
+  const value = rounded(100 * share, precision === 'rough' ? 0 : 100);
+  const step = precision === 'rough' ? 1 : 0.1;
+  if (value === 0 && share > 0) return printed(percent, `<${step}`);
+  if (value === 100 && share < 1) return printed(percent, `>${100 - step}`);
+  // Shares that add up to 1 may exceed it by an error of rounding.
+  return printed(percent, value === 100 && share > 1 + 1e-9 ? '>100' : printNumber(value));
 }
 
-/** One value of a dimension, given in its canonical unit. */
+/** Rounds to one decimal, or from `wholeFrom` on to a whole number. */
+function rounded(value: number, wholeFrom: number): number {
+  return Math.abs(value) < wholeFrom ? Math.round(10 * value) / 10 : Math.round(value);
+}
+
+function printed(template: Template, value: string): Printed {
+  return { template, args: { value }, text: template.en.replace('{value}', value) };
+}
+
+/** Prints a value of a dimension as a plan spells it. The value is in the dimension's canonical unit. */
 export function printValue(value: number, dimension: DimensionName, family?: ByteFamily): string {
   switch (dimension) {
     case 'bytes':
@@ -98,11 +127,11 @@ export function printValue(value: number, dimension: DimensionName, family?: Byt
     case 'byteRate':
       return `${printBytes(value, family)}/s`;
     case 'duration':
-      return printDuration(value);
+      return printDuration(value, 'exact').text;
     case 'share':
-      return printShare(value);
+      return printShare(value, 'exact').text;
     case 'growth':
-      return `${printNumber(value * 100)} %/year`;
+      return `${printShare(value, 'exact').text}/year`;
     case 'cores':
       return `${printNumber(value)} cores`;
     case 'factor':
@@ -118,7 +147,7 @@ export function printValue(value: number, dimension: DimensionName, family?: Byt
   }
 }
 
-/** `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` where it is uncertain. */
+/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` where it is uncertain. */
 export function printInterval(interval: Interval, dimension: DimensionName, family?: ByteFamily): string {
   const mid = printValue(interval.mid, dimension, family);
   if (isExact(interval)) return mid;

@@ -6,7 +6,7 @@ import type { Place, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { parseSystemdSize } from '../../base/units/bytes';
-import { printBytes } from '../../base/units/print';
+import { printBytes, printShare } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { componentOfRole, configMapsOf } from '../../input/config/maps';
@@ -53,7 +53,7 @@ export function shareHints(given: Cluster, plan: Plan | undefined, language: Lan
       bytes,
     );
     const parts = known.map((use) => (setting.isShare ? use.part : use.part / use.whole));
-    const part = range(parts, setting.isShare ? bytes : percent);
+    const part = range(parts, setting.isShare ? bytes : (share) => printShare(share, 'rough').text);
     return [
       { at: setting.at, label: format(setting.isShare ? messages.bytes : messages.share, { part, whole }) },
     ];
@@ -117,10 +117,6 @@ function diskOf({ host, node, resources }: Instance): number | undefined {
   if (host !== undefined) return resources.machineDiskBytes;
   const claims = asSequence(find(asMap(node), 'storageClaims')?.value)?.items ?? [];
   return claims.length > 1 ? undefined : resources.diskBytes?.value;
-}
-
-function percent(share: number): string {
-  return share < 0.005 ? '<1 %' : `${Math.round(share * 100)} %`;
 }
 
 /** `22–44 %`, `32–64 GiB`, `500 GB–2 TB`, or one value. */

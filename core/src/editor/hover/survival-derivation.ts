@@ -6,12 +6,12 @@ import { damageOf } from '../../answers/survive/judge';
 import { type SurvivalModel, survivalModel } from '../../answers/survive/model';
 import { ruleWords } from '../../answers/survive/rule-text';
 import { majority } from '../../base/facts/majority';
-import { type Language, message, render, type Template, tr } from '../../base/messages/message';
+import { type Format, formatIn, type Language, type Message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { partName } from '../../model/results/names';
-import { percent } from '../../model/results/percent';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 
 /** How an answer is calculated, as lines that a hover shows. */
@@ -132,16 +132,19 @@ function stepsOf(
   if (part === undefined || chances.length === 0) return steps;
   placeSteps(part, part.tree.root, part.placed, hitOf(part.tree, hit.stores), format, steps);
   const each = chances.flatMap((chance, gone) =>
-    chance === 0 ? [] : [format(messages.chance, { gone, chance: fraction(chance, language) })],
+    chance === 0 ? [] : [format(messages.chance, { gone, chance: fraction(chance) })],
   );
-  const share = percent(shares.unavailable, language);
+  const share = printShare(shares.unavailable);
   steps.push(
     format(messages.chances, { chances: each.join(punctuation(language).clause) }),
     format(messages.unavailable, { breaks: breaking(model.placed), share }),
   );
   if (range.low < range.high) {
     steps.push(
-      format(messages.range, { low: percent(range.low, language), high: percent(range.high, language) }),
+      format(messages.range, {
+        low: printShare(range.low),
+        high: printShare(range.high),
+      }),
     );
   }
   return steps;
@@ -177,7 +180,7 @@ function placeSteps(
       steps.push(
         format(copies === 1 ? messages.single : messages.chosen, {
           ...args,
-          chance: fraction(more.chance, 'en'),
+          chance: fraction(more.chance),
         }),
       );
     else if (failsWhole && copies > 1) steps.push(format(messages.settled, args));
@@ -186,17 +189,11 @@ function placeSteps(
   }
 }
 
-type Format = (template: Template, args?: Readonly<Record<string, string | number>>) => string;
-
-function formatIn(language: Language): Format {
-  return (template, args = {}) => render(message(template, args), language);
-}
-
 /** `1/9` where a small fraction says it exactly, else a percentage. */
-function fraction(value: number, language: Language): string {
+function fraction(value: number): string | Message {
   for (let below = 2; below <= 200; below++) {
     const above = Math.round(value * below);
     if (above > 0 && above < below && Math.abs(above / below - value) < 1e-12) return `${above}/${below}`;
   }
-  return percent(value, language);
+  return printShare(value);
 }

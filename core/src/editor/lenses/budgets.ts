@@ -4,7 +4,7 @@ import { usualHorizon } from '../../answers/size/count-nodes';
 import { usableBytes } from '../../answers/size/usable';
 import { sum } from '../../base/collections/sum';
 import { type Template, tr } from '../../base/messages/message';
-import { printBytes, roundedUp, roundFamily } from '../../base/units/print';
+import { printBytes, printPart, printShare, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
@@ -16,22 +16,21 @@ import { familiesOf } from '../../model/sizing/families';
 import type { MemoryBudget } from '../../model/sizing/memory/machines';
 import type { OwnBudget } from '../../model/sizing/own-budget';
 import { namedParts, tightestOf } from '../../present/summaries/size-budgets';
-import { printPart, printRoughly } from './amounts';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
   disk: tr('Disk {part} of {total}'),
   diskTight: tr('Disk {part}/{total}'),
-  diskShare: tr('Disk {percent} %'),
+  diskShare: tr('Disk {share}'),
   diskSize: tr('Disk {total}'),
   diskNeeded: tr('Disk: needs {bytes}'),
   diskLeast: tr('Disk ≥ {bytes}'),
   usable: tr('{bytes} usable'),
   memory: tr('Memory {part} of {total}'),
   memoryTight: tr('Memory {part}/{total}'),
-  memoryShare: tr('Memory {percent} %'),
+  memoryShare: tr('Memory {share}'),
   limits: tr('Memory limits {part} of {total}'),
-  limitsShare: tr('Memory limits {percent} %'),
+  limitsShare: tr('Memory limits {share}'),
   memoryNeeded: tr('Memory: needs {bytes}'),
   memoryLeast: tr('Memory ≥ {bytes}'),
   memoryUnknown: tr('Memory unknown'),
@@ -122,7 +121,7 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
   const { capped } = today;
   const total = capped?.capBytes ?? today.totalBytes;
   const family = total === null ? 'binary' : roundFamily(total);
-  const rough = (bytes: number) => printRoughly(bytes, family);
+  const rough = (bytes: number) => printBytes(bytes, family, 'rough');
   const limit = (capped ? capped.needs.limitBytes : today.limitBytes) ?? 0;
   const status = statusOf(today, later);
   const explain = () => [
@@ -172,12 +171,14 @@ function shareTitles(
   bytes: number,
   total: number,
 ): string[] {
-  const args = { ...printPart(bytes, total), percent: Math.round((100 * bytes) / total) };
+  const args = { ...printPart(bytes, total), share: printShare(bytes / total, 'rough') };
   return words.map((one) => format(one, args));
 }
 
 function partsText({ format, language }: LensContext, budget: OwnBudget, family: ByteFamily): string {
   return namedParts({ ...budget, count: 1 }, language)
-    .map(({ label, bytes }) => format(sentences.part, { name: label, bytes: printRoughly(bytes, family) }))
+    .map(({ label, bytes }) =>
+      format(sentences.part, { name: label, bytes: printBytes(bytes, family, 'rough') }),
+    )
     .join(' · ');
 }

@@ -5,6 +5,7 @@ import { countsOf } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
@@ -28,7 +29,7 @@ const messages = {
   fillIn: tr('Give the data and the QPS in the plan to see how many are needed.'),
   changes: tr('Give the changed rows as workload.cdc in the plan to see how many are needed.'),
   assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
-  cpu: tr('CPU {percent} %'),
+  cpu: tr('CPU {share}'),
 };
 
 /** `here` nodes stand in the section. A component whose need is never counted is `undefined`. */
@@ -138,5 +139,5 @@ export function cpuFigures({ described, format }: LensContext, component: Compon
     one.component === component && one.resource === 'cpu';
   const own = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
   if (own.length === 0) return [];
-  return [{ titles: [format(messages.cpu, { percent: Math.round(100 * Math.max(...own)) })] }];
+  return [{ titles: [format(messages.cpu, { share: printShare(Math.max(...own), 'rough') })] }];
 }

@@ -4,11 +4,10 @@ import { hotDataInputs } from '../../answers/size/figures/hot-data';
 import { pricedSheet } from '../../answers/size/listed';
 import { tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printBytes, printNumber, roundFamily } from '../../base/units/print';
+import { printBytes, printNumber, printShare, roundFamily } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { instanceSettings } from '../../input/config/instance-settings';
 import { familiesOf } from '../../model/sizing/families';
-import { printRoughly } from './amounts';
 import { worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';
 
@@ -28,9 +27,9 @@ const messages = {
   each: tr('Cache {bytes} each'),
   all: tr('Cache {bytes} in all'),
   size: tr('Cache {bytes}'),
-  ofHot: tr('{cache}, {percent} % of the hot data'),
-  ofAll: tr('{cache}, {percent} % of the data'),
-  hot: tr('Cache {percent} % of hot data'),
+  ofHot: tr('{cache}, {share} of the hot data'),
+  ofAll: tr('{cache}, {share} of the data'),
+  hot: tr('Cache {share} of hot data'),
   rest: tr('Queries read from S3 what no cache holds.'),
 };
 
@@ -57,7 +56,7 @@ function bucketFigure({ described, format }: LensContext, nodes: readonly Instan
   if (!budget?.neededBytes.mid)
     return { titles: [format(messages.noBytes)], explain: () => [format(messages.noTables)] };
   const { cluster, plan } = described.demand.subject;
-  const bytes = printRoughly(budget.neededBytes.mid, familiesOf(cluster, plan).data);
+  const bytes = printBytes(budget.neededBytes.mid, familiesOf(cluster, plan).data, 'rough');
   const usd = plan?.prices.s3 && pricedSheet(described).value('object_cost')?.mid;
   const words = usd === undefined ? messages.bytes : messages.priced;
   return {
@@ -84,7 +83,7 @@ function cacheFigure({ described, format }: LensContext, nodes: readonly Instanc
   const hot = sheet.with(hotDataInputs(described)).value('tiflash_hot_cache_share');
   const share = hasData ? (hot ?? sheet.value('tiflash_cache_share')) : undefined;
   if (share === undefined) return { titles: [cache, least], explain };
-  const args = { cache, percent: Math.floor(100 * share.mid) };
+  const args = { cache, share: printShare(Math.floor(100 * share.mid) / 100) };
   const longer =
     hot === undefined
       ? [format(messages.ofAll, args), cache]

@@ -1,8 +1,9 @@
 /** What a node went through in a play, in a few words. */
+
 import { type Language, message, render, type Template, tr } from '../../base/messages/message';
+import { printDuration } from '../../base/units/print';
 import type { Absence } from '../../model/results/absences';
 import { conditions } from '../../model/results/absences';
-import { printDuration } from '../../model/results/amounts';
 
 const messages = {
   removed: tr('✕ scaled in after {time}'),
@@ -27,7 +28,7 @@ export function absenceOutcome(
   language: Language,
 ): { readonly state: 'failed' | 'filling' | 'same'; readonly text: string } | undefined {
   const format = (template: Template, ms = 0, what = '') =>
-    render(message(template, { time: printDuration(ms, language), what }), language);
+    render(message(template, { time: printDuration(ms), what }), language);
   const lasting = own.filter(({ toMs }) => toMs === null);
   const removed = lasting.find(({ why }) => why === 'removed');
   if (removed !== undefined) return { state: 'failed', text: format(messages.removed, removed.fromMs) };

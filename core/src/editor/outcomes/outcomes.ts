@@ -1,11 +1,9 @@
 import { majority } from '../../base/facts/majority';
-import { type Language, message, render, type Template, tr } from '../../base/messages/message';
-import { printNumber } from '../../base/units/print';
+import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
-import { printBytes, printDuration } from '../../model/results/amounts';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
-import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { tiflashNodes } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
@@ -70,8 +68,7 @@ export function outcomesOf(
 ): Outcome[] {
   const stores = new Map(result.stores.map((store) => [store.address, store]));
   const failed = idsIn(result.absences, 'failed', endMs);
-  const format = (template: Template, args: Readonly<Record<string, string | number>> = {}) =>
-    render(message(template, args), language);
+  const format = formatIn(language);
   // The simulation may end before PD misses a store.
   const isDown = ({ address, after }: SimulatedStore) =>
     failed.has(address) || after.state === 'Down' || after.state === 'Disconnected';
@@ -86,7 +83,7 @@ export function outcomesOf(
     if (noQuorum === 1) return format(messages.allOffline);
     return format(noQuorum > 0 && mostOffline < 1 ? messages.someOffline : messages.down);
   };
-  const serverOutcome = serverOutcomes(instances, result, format, language);
+  const serverOutcome = serverOutcomes(instances, result, format);
   return instances.map((instance): Outcome => {
     const { id } = instance;
     const store = stores.get(id);
@@ -98,7 +95,7 @@ export function outcomesOf(
       return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined && !isInS3(store);
     const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
-    const args = { ...argumentsOf(store, language), mark: state === 'filling' ? '▲' : '↑' };
+    const args = { ...argumentsOf(store), mark: state === 'filling' ? '▲' : '↑' };
     const detail = isKnown ? format(messages.store, args) : '';
     if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
       const text = state === 'failed' ? `${past.text} · ${store.after.state}` : past.text;
@@ -129,8 +126,7 @@ export function outcomesOf(
 function serverOutcomes(
   instances: readonly Instance[],
   { absences, perhapsFailed }: SimulateResult,
-  format: (template: Template, args?: Readonly<Record<string, string | number>>) => string,
-  language: Language,
+  format: Format,
 ): (instance: Instance) => Outcome {
   const stated = (id: string, state: OutcomeState, text: string): Outcome => {
     return { id, state, text, detail: text === '' ? format(messages.serves) : text };
@@ -165,7 +161,7 @@ function serverOutcomes(
     const before = all.filter((each) => !joining.has(each.id)).length;
     const fewest = Math.min(...counts.map(({ left }) => left));
     if ((role === 'tidb' || role === 'tiproxy') && fewest < before) {
-      const args = { before: percent(1 / before, language), after: percent(1 / fewest, language) };
+      const args = { before: printShare(1 / before), after: printShare(1 / fewest) };
       return stated(id, 'grows', format(messages.connections, args));
     }
     return stated(id, 'same', '');
@@ -212,14 +208,14 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
   }
 }
 
-function argumentsOf(store: SimulatedStore, language: Language) {
+function argumentsOf(store: SimulatedStore) {
   const { before, after, fullAtMs } = store;
   const count = (value: number) => printNumber(Math.round(value));
   return {
     state: after.state,
-    before: percent(diskFill(store, 'before'), language),
-    after: percent(diskFill(store, 'after'), language),
-    time: fullAtMs === null ? '' : printDuration(fullAtMs, language),
+    before: printShare(diskFill(store, 'before')),
+    after: printShare(diskFill(store, 'after')),
+    time: fullAtMs === null ? '' : printDuration(fullAtMs),
     leaders: count(after.leaders - before.leaders),
     peers: count(after.peers - before.peers),
     data: times(before.usedBytes, after.usedBytes),

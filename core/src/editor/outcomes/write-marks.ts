@@ -1,9 +1,8 @@
 /** What writes leave on the line of a store. */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
-import { printLongDuration } from '../../model/results/amounts';
+import { printDuration, printShare } from '../../base/units/print';
 import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/disk-fill';
-import { percent } from '../../model/results/percent';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 
 const messages = {
@@ -29,17 +28,17 @@ export function writeMark(
   const isKnown = hasKnownDisks(result) && !isInS3(store);
   const [before, after] = [diskFill(store, 'before'), diskFill(store, 'after')];
   const when = (template: Template, ms: number | null | undefined) =>
-    isKnown && typeof ms === 'number' ? [format(template, { time: printLongDuration(ms, language) })] : [];
+    isKnown && typeof ms === 'number' ? [format(template, { time: printDuration(ms) })] : [];
   const full = when(messages.full, store.refusesAtMs);
   const space = full.length > 0 ? full : when(messages.low, store.fullAtMs);
   const index = stores.indexOf(store);
-  const share = percent(Math.max(0, ...series.map(({ leads }) => leads[index] ?? 0)), language);
+  const share = printShare(Math.max(0, ...series.map(({ leads }) => leads[index] ?? 0)));
   const isHot = writes.hot?.store === store.address;
   const parts = [
     ...space,
     ...(isHot ? [format(messages.hot), format(messages.leads, { share })] : []),
     ...(isKnown && Math.abs(after - before) >= noticedShare
-      ? [format(messages.disk, { before: percent(before, language), after: percent(after, language) })]
+      ? [format(messages.disk, { before: printShare(before), after: printShare(after) })]
       : []),
   ];
   if (parts.length === 0) return undefined;

@@ -5,13 +5,13 @@ import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { LineIndex, Position } from '../../base/text/tree/lines';
+import { printShare } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { seenNodes } from '../../model/description/seen-nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
-import { percent } from '../../model/results/percent';
 import type { SeenNode } from '../../model/results/report';
 import { type TopologyInstance, type TopologyNode, topologyOf } from '../../model/results/topology';
 
@@ -155,11 +155,11 @@ function contents(instances: readonly TopologyInstance[], { seen, language }: Fa
   const shown = instances.flatMap(({ id }) => seen.get(id) ?? []);
   const states = (['leaving', 'gone'] as const).filter((state) => shown.some((one) => one.state === state));
   const fills = shown.flatMap(({ fill }) => fill ?? []);
-  const fullest = fills.length === 0 ? [] : [Math.round(Math.max(...fills) * 100) / 100];
+  const fullest = fills.length === 0 ? [] : [Math.max(...fills)];
   return [
     ...roleCounts(instances).map((text) => text.replace(/^1 /, '')),
     ...states.map((state) => translate(messages[state], language)),
-    ...fullest.map((fill) => formatIn(language)(messages.disk, { share: percent(fill, language) })),
+    ...fullest.map((fill) => formatIn(language)(messages.disk, { share: printShare(fill, 'rough') })),
   ];
 }
 

@@ -25,9 +25,9 @@ export function printFigure(value: number, unit: string, family: ByteFamily = 'd
     case 'B/s':
       return `${printBytes(value, family)}/s`;
     case 's':
-      return printDuration(value * 1000);
+      return printDuration(value * 1000, 'exact').text;
     case 'share':
-      return printShare(value);
+      return printShare(value, 'exact').text;
     case 'count':
     case 'factor':
       return printNumber(value);

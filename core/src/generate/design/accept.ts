@@ -19,7 +19,6 @@ import { analyse } from '../../check/analyse';
 import type { SurviveLevel } from '../../input/cluster/survive-objective';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import { printDuration as printTime } from '../../model/results/amounts';
 import type { Design } from '../../model/results/design-result';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
@@ -112,7 +111,10 @@ export function tooSlow(cluster: Description): Message | undefined {
   if (wanted === undefined) return undefined;
   const { p99, use } = modelledLatency(cluster);
   if (p99 !== undefined && use !== undefined && p99.mid > wanted)
-    return message(messages.slow, { got: printDuration(p99.mid), wanted: printDuration(wanted) });
+    return message(messages.slow, {
+      got: printDuration(p99.mid, 'exact'),
+      wanted: printDuration(wanted, 'exact'),
+    });
   const judged = judgeLatency(cluster);
   return judged?.status === 'missed' ? judged.message : undefined;
 }
@@ -156,7 +158,7 @@ function* simulateWorst(cluster: Description, wish: Wish): Steps<Design['simulat
   const usualMs = client.recoveredMs?.mid;
   if (isLate) {
     if (usualMs === undefined) return { cause: 'rto', reason: rto.message };
-    const usual = localized((own) => printTime(usualMs, own));
+    const usual = printDuration(usualMs);
     return { cause: 'rto', reason: message(messages.late, { late: rto.message, usual }) };
   }
   return verdict.ok && client.longestMs !== null

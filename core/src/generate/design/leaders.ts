@@ -118,13 +118,20 @@ export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Descr
     message(messages.kept, { script: names.script, zone }),
     ...(p99Ms === null || spreadP99Ms === null
       ? []
-      : [message(messages.gain, { near: printDuration(p99Ms), spread: printDuration(spreadP99Ms) })]),
+      : [
+          message(messages.gain, {
+            near: printDuration(p99Ms, 'exact'),
+            spread: printDuration(spreadP99Ms, 'exact'),
+          }),
+        ]),
   ];
 }
 
 function farNote(cluster: Description): Message {
   const p99 = p99Of(cluster);
   return p99 === null
-    ? message(messages.trip, { trip: printDuration(cluster.demand.sheet.value('widest_trip')?.mid ?? 0) })
-    : message(messages.far, { p99: printDuration(p99) });
+    ? message(messages.trip, {
+        trip: printDuration(cluster.demand.sheet.value('widest_trip')?.mid ?? 0, 'exact'),
+      })
+    : message(messages.far, { p99: printDuration(p99, 'exact') });
 }

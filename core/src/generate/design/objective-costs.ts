@@ -1,7 +1,7 @@
 /** What each objective costs: the cheapest design against the cheapest without it. */
 
 import { sum } from '../../base/collections/sum';
-import { formatIn, tr } from '../../base/messages/message';
+import { formatIn, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { printDuration, printShare } from '../../base/units/print';
@@ -65,11 +65,12 @@ function costOf(
     ),
     ...(design.nodes.every(({ component }) => isAlike(component)) ? [] : [format(messages.larger)]),
     ...(costIn(design, 'traffic') > costIn(without, 'traffic') + 0.5 ? [format(messages.traffic)] : []),
-    `+${printShare(Math.max(0.01, Math.round(100 * share) / 100))}`,
+    `+${render(printShare(Math.max(0.01, share), 'rough'), wish.options.language)}`,
   ];
   const text = format(messages[objective], {
     level: levelOf(wish),
-    time: objective === 'survive' ? '' : printDuration(wish.plan.objectives[objective]?.value.mid ?? 0),
+    time:
+      objective === 'survive' ? '' : printDuration(wish.plan.objectives[objective]?.value.mid ?? 0, 'exact'),
     price: costPerMonth === 0 ? format(messages.free) : parts.join(punctuation(language).clause),
   });
   return { objective, nodes, costPerMonth, share, text };

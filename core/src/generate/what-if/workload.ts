@@ -115,7 +115,7 @@ export function growthKnob({ cluster, plan }: Draft): Knob {
   const daily = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
   const firstYear = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
   const printDaily = (rate: number) => printBytes(rate * secondsOfDay, daily?.family);
-  const shares = rangeOf(growth?.value, printShare);
+  const shares = rangeOf(growth?.value, (share) => printShare(share, 'exact'));
   return {
     key: 'growth',
     label: labels.growth,
@@ -156,10 +156,13 @@ function around(present: number | undefined, least: number, most: number): numbe
   return present ? roundNumbers(present / 10, present * 10) : roundNumbers(least, most);
 }
 
-function rangeOf(known: Interval | undefined, print: (value: number) => string): Message | undefined {
+function rangeOf(
+  known: Interval | undefined,
+  print: (value: number) => string | Message,
+): Message | undefined {
   return known === undefined || isExact(known)
     ? undefined
-    : message(verbatim(`${print(known.low)}–${print(known.high)}`));
+    : message(verbatim('{low}–{high}'), { low: print(known.low), high: print(known.high) });
 }
 
 function rangeNote(key: string, known: Interval | undefined): Message[] {

@@ -1,6 +1,6 @@
 /** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
 
-import { printShare } from '../../base/units/print';
+import { type Printed, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Resource } from './resource';
 import type { Warned } from './results';
@@ -165,8 +165,8 @@ export interface DesignNodes {
   readonly costPerMonth: number;
 }
 
-/** `holds` for people. It is rounded down, so that 79.7 % does not look like enough. */
-export function printLikelihood(holds: number): string {
+/** Prints `holds` rounded down, so that 79.7 % does not look like enough. */
+export function printLikelihood(holds: number): Printed {
   return printShare(Math.floor(100 * holds) / 100);
 }
 

@@ -1,7 +1,8 @@
 /** When a resource counts as busy or overloaded, and how to say it. */
+
 import { roleName } from '../../base/facts/roles';
-import { type Language, type Message, message, tr } from '../../base/messages/message';
-import { percent } from './percent';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import { type Resource, resourceNames } from './resource';
 
 export interface Overload {
@@ -27,10 +28,10 @@ export function overloadOf({
 }
 
 /** `TiDB needs 112.5 % of its CPU`. */
-export function overloadMessage({ scope, resource, at }: Overload, language: Language): Message {
+export function overloadMessage({ scope, resource, at }: Overload): Message {
   return message(needs, {
     scope: roleName(scope),
     resource: message(resourceNames[resource]),
-    at: percent(at, language),
+    at: printShare(at),
   });
 }

@@ -1,8 +1,8 @@
 /** The summary of `change`: what differs, and one row for each step. The steps in full follow it. */
 
-import { formatIn, type Language, tr, trAs, translate } from '../../base/messages/message';
+import { formatIn, type Language, render, tr, trAs, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printMinutes } from '../../model/results/amounts';
+import { printDuration } from '../../base/units/print';
 import {
   type ChangeResult,
   type ChangeStep,
@@ -39,7 +39,7 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
   });
   const rows = steps.map((step) => [
     `${step.n}. ${step.title}`,
-    printMinutes(step.minutes.mid, language),
+    render(printDuration(step.minutes.mid * 60_000), language),
     impactOf(step, language),
   ]);
   const columns = [left(format(messages.step)), right(format(messages.time)), left(format(messages.impact))];

@@ -1,6 +1,6 @@
 /** The designs of `design` side by side. */
 
-import { type Format, type Template, tr } from '../../base/messages/message';
+import { type Format, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import {
   type Design,
@@ -66,7 +66,8 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
   const costOf = (design: Design) => {
     const more = Math.round(100 * (design.costPerMonth / (first?.costPerMonth ?? 0) - 1) || 0) / 100;
     const cost = printNumber(design.costPerMonth);
-    return more === 0 ? cost : `${cost} (${more < 0 ? '−' : '+'}${printShare(Math.abs(more))})`;
+    const args = { cost, sign: more < 0 ? '−' : '+', share: printShare(Math.abs(more)) };
+    return more === 0 ? cost : format(verbatim('{cost} ({sign}{share})'), args);
   };
   const titles = [messages.design, messages[first?.costUnit ?? 'relative'], messages.holds, messages.risk];
   const { horizon } = result;

@@ -4,8 +4,7 @@ import { shellWord } from '../../answers/actions/shell';
 import { sum } from '../../base/collections/sum';
 import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printBytes, printNumber } from '../../base/units/print';
-import { printDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printNumber } from '../../base/units/print';
 import {
   type Design,
   type DesignNodes,
@@ -221,7 +220,7 @@ export function machineSize({ machines, each, node = each }: DesignNodes, format
 function simulatedRemark({ simulated }: Design, language: Language): string[] {
   if (simulated === null) return [];
   const { failure, usualMs, downtimeMs } = simulated;
-  const [usual, time] = [printDuration(usualMs, language), printDuration(downtimeMs, language)];
+  const [usual, time] = [printDuration(usualMs), printDuration(downtimeMs)];
   return [
     formatIn(language)(messages.simulated, { failure: partName(failure, { withLevel: true }), usual, time }),
   ];

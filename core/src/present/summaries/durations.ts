@@ -1,7 +1,7 @@
 /** How long the first import, a backup and a restore take, for `size` and `design`. */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
-import { printDuration } from '../../model/results/amounts';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { printDuration } from '../../base/units/print';
 import type { Duration } from '../../model/results/size-result';
 
 const messages = {
@@ -15,7 +15,7 @@ export function durationRemark(durations: readonly Duration[], language: Languag
   const format = formatIn(language);
   const times = durations.map(({ what, ms }) => {
     const [low = '', mid = '', high = ''] = [ms.low, ms.mid, ms.high].map((end) =>
-      printDuration(end, language),
+      render(printDuration(end), language),
     );
     // The ends leave out the unit of the middle.
     const unit = mid.slice(mid.indexOf(' '));

@@ -2,8 +2,8 @@
 
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import { overloadOf } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { FailureResult } from '../../model/results/results';
 import { recoveryOf, stopsService } from '../../model/results/state';
@@ -39,7 +39,7 @@ export function serviceCell(
 ): Value {
   const format = formatIn(language);
   const { lost, unavailable, range, service } = failure;
-  const share = (value: number) => ({ share: percent(value, language), names: under.join(', ') });
+  const share = (value: number) => ({ share: printShare(value), names: under.join(', ') });
   const [gone, down] =
     under.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
   if (lost > 0) return marked('failed', format(gone, share(lost)));

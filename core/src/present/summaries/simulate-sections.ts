@@ -1,10 +1,9 @@
 /** The folded part of `simulate`: events, stores, load and expectations. */
 
-import { formatIn, type Language, tr, translate } from '../../base/messages/message';
+import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
-import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
@@ -78,9 +77,9 @@ export function simulateSections(result: SimulateResult, language: Language): Se
   );
   const time = (ms: number) =>
     result.writes !== undefined && ms >= clockMostMs
-      ? printLongDuration(ms, language)
+      ? printDuration(ms)
       : scenario === undefined
-        ? printDuration(ms, language)
+        ? printDuration(ms)
         : clockTime(ms);
   const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
   return [
@@ -134,8 +133,8 @@ export function simulateSections(result: SimulateResult, language: Language): Se
         ],
         rows: load.map(({ scope, resource, before, peak }) => [
           `${scopeName(scope)} ${translate(resourceNames[resource], language)}`,
-          percent(before, language),
-          { text: percent(peak, language), status: peak > 1 ? 'failed' : undefined },
+          render(printShare(before), language),
+          { text: render(printShare(peak), language), status: peak > 1 ? 'failed' : undefined },
         ]),
       },
     },
@@ -155,7 +154,7 @@ function operationSection({ operations }: SimulateResult, language: Language): S
         `${what} ${subject}`,
         startsMs === null || endsMs === null
           ? { text: format(startsMs === null ? messages.refused : messages.open), status: 'failed' }
-          : printDuration(endsMs - startsMs, language),
+          : render(printDuration(endsMs - startsMs), language),
         bytes > 0
           ? printBytes(bytes)
           : leaders > 0
@@ -187,8 +186,10 @@ function storeRow(store: SimulatedStore, language: Language): Cell[] {
       ? 'S3'
       : store.isCapacityAssumed
         ? '?'
-        : change((moment) => percent(diskFill(store, moment), language)),
-    store.fullAtMs === null ? '' : { text: printLongDuration(store.fullAtMs, language), status: 'warning' },
+        : change((moment) => render(printShare(diskFill(store, moment)), language)),
+    store.fullAtMs === null
+      ? ''
+      : { text: render(printDuration(store.fullAtMs), language), status: 'warning' },
   ];
 }
 
@@ -198,7 +199,7 @@ function repairRange({ repair }: SimulateResult, language: Language): string[] {
   return (['low', 'high'] as const).map((end) =>
     formatIn(language)(endsMs[end] === null ? messages.rebuilding : messages.rebuilt, {
       bytes: printBytes(bytes[end]),
-      time: printDuration(endsMs[end] ?? 0, language),
+      time: printDuration(endsMs[end] ?? 0),
     }),
   );
 }

@@ -1,11 +1,17 @@
 /** The figures of a simulation in which data is written. */
 
-import { formatIn, type Language, type Template, tr, trAs, translate } from '../../base/messages/message';
+import {
+  formatIn,
+  type Language,
+  render,
+  type Template,
+  tr,
+  trAs,
+  translate,
+} from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printNumber } from '../../base/units/print';
-import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import { hasKnownDisks } from '../../model/results/disk-fill';
-import { percent } from '../../model/results/percent';
 import type { SimulateResult } from '../../model/results/results';
 import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/writes-result';
 import type { SummaryFigure, Value } from '../summary';
@@ -71,10 +77,10 @@ function acceptedValue({ series = [] }: SimulateResult, writes: WritesResult, la
     const rate = printBytes(Math.max(0, ...series.map(({ written }) => written)));
     // Most writes of a year replace rows, so their sum would pass for a growth that is far too large.
     const note = format(writes.growth ? messages.rate : messages.all, { ...bytes, rate });
-    return { text: percent(1, language), note };
+    return { text: render(printShare(1), language), note };
   }
   return {
-    text: percent(acceptedBytes / offeredBytes, language),
+    text: render(printShare(acceptedBytes / offeredBytes), language),
     // The downtime has its own figure and its own goal.
     status: limit === 'unavailable' ? undefined : limit === 'disk-space' ? 'failed' : 'warning',
     note: format(messages.part, bytes) + punctuation(language).semicolon + format(limits[limit]),
@@ -95,12 +101,12 @@ function hottestValue(
     all += amount;
   }
   if (all === 0) return undefined;
-  const text = format(messages.leads, { share: percent(led / all, language) });
+  const text = format(messages.leads, { share: printShare(led / all) });
   if (hot !== null) return { text, status: 'warning', note: format(messages.hotTable, hot) };
   const count = stores.filter(({ role, after }) => role === 'tikv' && after.state === 'Up').length;
   return {
     text,
-    note: count === 0 ? undefined : format(messages.even, { share: percent(1 / count, language) }),
+    note: count === 0 ? undefined : format(messages.even, { share: printShare(1 / count) }),
   };
 }
 
@@ -111,8 +117,8 @@ function diskValue(
 ): Value {
   const format = formatIn(language);
   if (!hasKnownDisks(result)) return { text: format(messages.unknown), note: format(messages.noDisks) };
-  const time = (ms: number) => ({ time: printLongDuration(ms, language) });
-  const fill = change(result, ({ fullest }) => percent(fullest, language));
+  const time = (ms: number) => ({ time: printDuration(ms) });
+  const fill = change(result, ({ fullest }) => render(printShare(fullest), language));
   const low =
     lowSpaceMs === null
       ? undefined
@@ -139,7 +145,7 @@ function catchUpValue({ stores }: SimulateResult, language: Language): Value | u
   const sum = (key: 'byLog' | 'bySnapshot') => Math.round(all.reduce((total, one) => total + one[key], 0));
   const counts = { byLog: sum('byLog'), bySnapshot: sum('bySnapshot') };
   if (counts.byLog + counts.bySnapshot === 0) return undefined;
-  const time = printDuration(Math.max(...all.map(({ endsMs }) => endsMs)), language);
+  const time = printDuration(Math.max(...all.map(({ endsMs }) => endsMs)));
   return { text: format(messages.doneAfter, { time }), note: format(messages.caughtUp, counts) };
 }
 

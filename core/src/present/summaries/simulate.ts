@@ -1,10 +1,9 @@
 /** The summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
 
-import { formatIn, type Language, type Template, tr, translate } from '../../base/messages/message';
+import { formatIn, type Language, render, type Template, tr, translate } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printBytes, printDuration, printLongDuration } from '../../model/results/amounts';
+import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { busyShare } from '../../model/results/overload';
-import { percent } from '../../model/results/percent';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../model/results/results';
 import { lastingErrors } from '../../model/results/simulation/lasting';
@@ -84,12 +83,12 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
   const repair = repairValue(result, language);
   const showsOperations = result.operations.length > 0 && (repair === undefined || failure === '');
-  const time = printDuration(healsMs ?? 0, language);
+  const time = printDuration(healsMs ?? 0);
   const [lasting, ending] =
     result.failedNames.length > 1 ? [messages.fail, messages.failFor] : [messages.fails, messages.failsFor];
   const title =
     writes !== undefined && failure === ''
-      ? format(messages.writesFor, { time: printLongDuration(horizonMs, language) })
+      ? format(messages.writesFor, { time: printDuration(horizonMs) })
       : format(healsMs === undefined ? lasting : ending, {
           failure: joinList(result.failedNames, language),
           time,
@@ -180,9 +179,8 @@ function downtimeValue(
 ): Value {
   const format = formatIn(language);
   const { recoveredMs, longestMs, errors } = client;
-  const time = (ms: number) => ({ time: printDuration(ms, language) });
-  const requests = (template: Template, share: number) =>
-    format(template, { share: percent(share, language) });
+  const time = (ms: number) => ({ time: printDuration(ms) });
+  const requests = (template: Template, share: number) => format(template, { share: printShare(share) });
   if (recoveredMs === null || longestMs === null)
     return {
       text: format(messages.endless),
@@ -192,11 +190,15 @@ function downtimeValue(
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   // In a scenario, the recovery counts from the first of several events. Only the longest interruption is a downtime.
   const isOne = (scenario === undefined || recoveredMs.high === longestMs) && outage === undefined;
-  const usual = time(recoveredMs.mid).time;
+  const usual = printDuration(recoveredMs.mid);
   // The headline of a missed goal names the longest time, and the curve shows the usual one.
   const isUsual = isOne && goal?.ok !== false;
   const text =
-    longestMs === 0 ? format(messages.none) : isUsual ? usual : format(messages.upTo, time(longestMs));
+    longestMs === 0
+      ? format(messages.none)
+      : isUsual
+        ? render(usual, language)
+        : format(messages.upTo, time(longestMs));
   if (unplaced.length > 0) {
     const roles = joinList(unplaced, language);
     return {
@@ -213,7 +215,7 @@ function downtimeValue(
       : [messages.waiting, messages.disturbed];
   const notes = [
     ...(longestMs > 0 ? [requests(client.isWaiting ? waiting : disturbed, peak)] : []),
-    ...(isOne && usual !== time(longestMs).time && longestMs > 0
+    ...(isOne && usual.text !== printDuration(longestMs).text && longestMs > 0
       ? [isUsual ? format(messages.atMost, time(longestMs)) : format(messages.usually, { time: usual })]
       : []),
     ...(goal === undefined ? [] : [format(messages.goal, { time: goal.wanted })]),
@@ -224,7 +226,7 @@ function downtimeValue(
 
 function lossValue(result: SimulateResult, language: Language): Value {
   const format = formatIn(language);
-  const share = (value: number) => ({ share: percent(value, language) });
+  const share = (value: number) => ({ share: printShare(value) });
   if (result.lost > 0)
     return {
       text: format(messages.regions, share(result.lost)),
@@ -250,7 +252,7 @@ function lossValue(result: SimulateResult, language: Language): Value {
 function repairValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;
-  const time = (ms: number) => ({ time: printDuration(ms, language) });
+  const time = (ms: number) => ({ time: printDuration(ms) });
   const block = repairBlock(result);
   if (block !== undefined) return { ...blockedRepair(language, block.isOfTiflash), note: format(block.why) };
   if (repair === null) return undefined;
@@ -278,7 +280,7 @@ function operationsValue({ operations }: SimulateResult, language: Language): Va
   const endsMs = operations.reduce((last, one) => Math.max(last, one.endsMs ?? 0), 0);
   const bytes = operations.reduce((sum, one) => sum + one.bytes, 0);
   return {
-    text: format(messages.doneAfter, { time: printDuration(endsMs, language) }),
+    text: format(messages.doneAfter, { time: printDuration(endsMs) }),
     note: bytes > 0 ? format(messages.moved, { bytes: printBytes(bytes) }) : undefined,
   };
 }
@@ -296,7 +298,7 @@ function fullestDiskNote({ load, stores, operations, writes }: SimulateResult, l
   if (disk === undefined || disk === busiestOf(load) || writes !== undefined) return [];
   const text = formatIn(language)(messages.fullest, {
     address: disk.scope,
-    share: percent(disk.peak, language),
+    share: printShare(disk.peak),
   });
   if (disk.peak > busyShare) return [{ text, status: 'warning' }];
   return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
@@ -309,9 +311,9 @@ function loadValue({ load }: SimulateResult, language: Language): Value {
   const { scope, resource, before, peak } = busiest;
   const name = format(resourceNames[resource]).trim();
   return {
-    text: format(messages.used, { resource: name, share: percent(peak, language) }),
+    text: format(messages.used, { resource: name, share: printShare(peak) }),
     status: peak > 1 ? 'failed' : peak > busyShare ? 'warning' : undefined,
-    note: format(messages.loadOf, { scope: scopeName(scope), share: percent(before, language) }),
+    note: format(messages.loadOf, { scope: scopeName(scope), share: printShare(before) }),
   };
 }
 

@@ -97,7 +97,8 @@ function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFi
     label: format(messages.memory),
     text: texts.join(punctuation(language).comma),
     note:
-      share && format(share === usual ? messages.sameCache : messages.usualCache, { usual, bytes, share }),
+      share &&
+      format(share?.text === usual.text ? messages.sameCache : messages.usualCache, { usual, bytes, share }),
   };
 }
 

@@ -3,11 +3,10 @@
 import { newDomains } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, type Template, tr, trAs } from '../../base/messages/message';
+import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printBytes, printNumber } from '../../base/units/print';
+import { printBytes, printNumber, printShare } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
-import { percent } from '../../model/results/percent';
 import { type Component, resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
@@ -131,7 +130,7 @@ function needsTable(result: SizeResult, language: Language): Table {
     return [
       cpu === undefined
         ? ''
-        : { text: percent(cpu.use, language), status: cpu.month === 0 ? 'failed' : undefined },
+        : { text: render(printShare(cpu.use), language), status: cpu.month === 0 ? 'failed' : undefined },
       useCell(result, 'memory', component, language),
       useCell(result, 'disk', component, language),
     ];

@@ -1,10 +1,10 @@
 /** The folded part of `survive`: every failure of every level, and the smallest sets that do harm. */
 
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
 import { levelWord, partName } from '../../model/results/names';
 import { overloadMessage } from '../../model/results/overload';
-import { percent, percentRange } from '../../model/results/percent';
 import type { CutResult, FailureResult, LevelResult, SurviveResult } from '../../model/results/results';
 import { recoveryOf } from '../../model/results/state';
 import type { Cell, Section } from '../summary';
@@ -82,9 +82,9 @@ function levelSection({ level, count, failures }: LevelResult, language: Languag
 
 function failureRow(failure: FailureResult, language: Language): Cell[] {
   const { domains, count, unavailable, degraded, range, overloaded, healing } = failure;
-  const share = percent(unavailable, language);
-  const bounds = percentRange(range.low, range.high, language);
-  const load = overloaded.map((one) => render(overloadMessage(one, language), language));
+  const share = printShare(unavailable);
+  const bounds = shareRange(range.low, range.high);
+  const load = overloaded.map((one) => render(overloadMessage(one), language));
   const service = serviceCell(failure, language);
   // Where Regions or servers are gone, the load is not what matters.
   const showsLoad = load.length > 0 && (service.status !== 'failed' || service.note !== undefined);
@@ -94,8 +94,10 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
     together(domains),
     String(count),
     { ...service, note: showsLoad ? load.join(punctuation(language).comma) : undefined },
-    range.low === range.high ? share : formatIn(language)(messages.range, { share, range: bounds }),
-    percent(degraded, language),
+    range.low === range.high
+      ? render(share, language)
+      : formatIn(language)(messages.range, { share, range: bounds }),
+    render(printShare(degraded), language),
     tidbLeft(failure, language),
     { ...repairCell(failure, language), note: repairNote(failure, isPlain, language) },
   ];
@@ -107,7 +109,14 @@ function together(domains: readonly string[]): string {
 
 /** A range where some servers may or may not be in what fails. */
 function tidbLeft({ service: { tidb, tidbUnknown = 0 } }: CutResult, language: Language): string {
-  return percentRange(tidb, tidb + tidbUnknown, language);
+  return render(shareRange(tidb, tidb + tidbUnknown), language);
+}
+
+/** Returns the bounds of a share, or one figure where they are equal. */
+function shareRange(low: number, high: number): Message {
+  return low === high
+    ? printShare(low)
+    : message(tr('{low} to {high}'), { low: printShare(low), high: printShare(high) });
 }
 
 function cutSection(cuts: readonly CutResult[], language: Language): Section {
@@ -125,8 +134,8 @@ function cutSection(cuts: readonly CutResult[], language: Language): Section {
       rows: cuts.map((cut) => [
         together(cut.domains),
         String(cut.count),
-        percent(cut.unavailable, language),
-        percent(cut.lost, language),
+        render(printShare(cut.unavailable), language),
+        render(printShare(cut.lost), language),
         format(pdStates[cut.service.pd]),
         tidbLeft(cut, language),
       ]),

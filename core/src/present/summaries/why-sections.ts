@@ -1,9 +1,8 @@
 /** The folded part of `why`: obstacles, rules, schedulers, and what PD tried. */
 
-import { formatIn, type Language, tr, translate } from '../../base/messages/message';
+import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printNumber } from '../../base/units/print';
-import { percent } from '../../model/results/percent';
+import { printNumber, printShare } from '../../base/units/print';
 import type {
   OverallWhy,
   RegionCounts,
@@ -50,7 +49,7 @@ const messages = {
 
 /** A share where no dump lists the Regions, because then their number may be assumed too. */
 export function regionAmount({ source, count }: RegionCounts, regions: number, language: Language): string {
-  return source === 'made' ? percent(regions / Math.max(1, count), language) : String(regions);
+  return source === 'made' ? render(printShare(regions / Math.max(1, count)), language) : String(regions);
 }
 
 export function whySections({ overall, store, region }: WhyResult, language: Language): Section[] {
@@ -140,7 +139,7 @@ function storeSections(store: StoreWhy, language: Language): Section[] {
           printNumber(row.leaderScore),
           String(row.peers),
           String(row.leaders),
-          row.usedShare === null ? '?' : percent(row.usedShare, language),
+          row.usedShare === null ? '?' : render(printShare(row.usedShare), language),
           row.refusedBy.join(', '),
         ]),
       },

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printBytes } from '../../model/results/amounts';
+import { printBytes } from '../../base/units/print';
 import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table } from '../summary';

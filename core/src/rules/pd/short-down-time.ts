@@ -17,7 +17,7 @@ export const shortDownTime: Rule = {
       template: tr(
         'After {time} of silence PD rebuilds a whole store elsewhere: a reboot is enough. Take 10 minutes or more.',
       ),
-      args: { time: printDuration(time.value) },
+      args: { time: printDuration(time.value, 'exact') },
     };
   },
 };

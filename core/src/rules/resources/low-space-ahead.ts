@@ -1,7 +1,7 @@
-import { localized, tr } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
+import { unhashed } from '../../base/findings/fingerprint';
+import { tr } from '../../base/messages/message';
+import { monthMs, printDuration, printShare } from '../../base/units/print';
 import { isFilled, monthFilled } from '../../model/capacity/disk-fill';
-import { monthMs, printMonths } from '../../model/results/amounts';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -26,7 +26,7 @@ export const lowSpaceAhead: Rule = {
       at: sectionKey(cluster, 'tikv'),
       template: tr('The disks reach {share} in about {time}. PD then puts no more copies on them.'),
       args: {
-        time: localized((language) => printMonths(month * monthMs, language)),
+        time: unhashed(printDuration(month * monthMs)),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
       related: [related(growth, tr('The planned growth.'))],

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { printBytes } from '../../model/results/amounts';
+import { printBytes } from '../../base/units/print';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 

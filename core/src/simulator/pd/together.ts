@@ -1,9 +1,9 @@
 /** Copies of a Region that a repair leaves on one machine: the next failure takes them together. */
 
-import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import { percent } from '../../model/results/percent';
 
 const messages = tr('After that, {share} of the Regions have two copies on one machine.');
 
@@ -27,6 +27,6 @@ export function togetherShare(
 }
 
 /** Nothing where it is none. */
-export function togetherMessage(share: number, language: Language): readonly Message[] {
-  return share > 0 ? [message(messages, { share: percent(share, language) })] : [];
+export function togetherMessage(share: number): readonly Message[] {
+  return share > 0 ? [message(messages, { share: printShare(share) })] : [];
 }

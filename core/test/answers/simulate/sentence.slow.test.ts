@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { printDuration } from '#core/base/units/print';
 import { simulate } from '#core/index';
-import { printDuration } from '#core/model/results/amounts';
 import type { SimulateResult } from '#core/model/results/results';
 import { zoned } from '../../cluster-of';
 
@@ -55,7 +55,7 @@ describe('the times in the verdict', () => {
       '40 min, do: restart',
     ]);
     assert.match(verdict.sentence, /The stores are back after 20 min\./);
-    const done = `is done after ${printDuration(operations[1]?.endsMs ?? 0)}. It starts after 40 min.`;
+    const done = `is done after ${printDuration(operations[1]?.endsMs ?? 0).text}. It starts after 40 min.`;
     assert.ok(verdict.sentence.includes(done), verdict.sentence);
   });
 });

@@ -1,5 +1,5 @@
 import { surviveCluster } from '#core/answers/survive/survive';
-import { percent } from '#core/model/results/percent';
+import { printShare } from '#core/base/units/print';
 import type { FailureResult, SurviveResult } from '#core/model/results/results';
 import { describedBy } from '../../cluster-of';
 
@@ -13,14 +13,16 @@ export function survive(text: string, options: { all?: boolean; top?: number } =
  */
 export function line({ domains, count, ...found }: FailureResult): string {
   const { unavailable, lost, degraded, range, service, heals, healing } = found;
-  const bounds = range.low === range.high ? '' : ` (${percent(range.low)} … ${percent(range.high)})`;
-  const tidb = service.tidbUnknown === undefined ? '' : ` to ${percent(service.tidb + service.tidbUnknown)}`;
+  const bounds =
+    range.low === range.high ? '' : ` (${printShare(range.low).text} … ${printShare(range.high).text})`;
+  const tidb =
+    service.tidbUnknown === undefined ? '' : ` to ${printShare(service.tidb + service.tidbUnknown).text}`;
   return [
     `${domains.join(' + ')}${count === 1 ? '' : ` ×${count}`}`,
-    `unavailable ${percent(unavailable)}${bounds}`,
-    `lost ${percent(lost)}`,
-    `degraded ${percent(degraded)}`,
-    `PD ${service.pd}, TiDB ${percent(service.tidb)}${tidb}`,
+    `unavailable ${printShare(unavailable).text}${bounds}`,
+    `lost ${printShare(lost).text}`,
+    `degraded ${printShare(degraded).text}`,
+    `PD ${service.pd}, TiDB ${printShare(service.tidb).text}${tidb}`,
     service.ok ? 'serves' : 'does not serve',
     `${heals ? 'heals' : 'does not heal'}: ${healing.outcome}, ${healing.copies} copies`,
   ].join(' | ');

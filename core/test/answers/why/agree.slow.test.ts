@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { render } from '#core/base/messages/message';
+import { printShare } from '#core/base/units/print';
 import { simulate } from '#core/commands/simulate';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
-import { percent } from '#core/model/results/percent';
 import type { WhyResult } from '#core/model/results/why-result';
 import type { InputFile } from '#core/workspace/files';
 import { withDumps } from '../../dumps';
@@ -38,7 +38,7 @@ function survived(files: readonly InputFile[], fail: string): string {
   const failures = answer.ok ? answer.result.levels.flatMap((level) => level.failures) : [];
   const found = failures.find(({ domains }) => domains.join() === fail);
   if (found === undefined) return '–';
-  return `${percent(found.unavailable)} out, ${found.heals ? 'heals' : found.healing.outcome}`;
+  return `${printShare(found.unavailable).text} out, ${found.heals ? 'heals' : found.healing.outcome}`;
 }
 
 function simulated(files: readonly InputFile[], fail: string): string {
@@ -57,7 +57,7 @@ function answered({ overall }: WhyResult): string {
 }
 
 function shares(out: number, short: number): string {
-  return `${percent(Math.round(out * 100) / 100)} out, ${percent(Math.round(short * 100) / 100)} short`;
+  return `${printShare(Math.round(out * 100) / 100).text} out, ${printShare(Math.round(short * 100) / 100).text} short`;
 }
 
 /** `next fail=…`: what `simulate` and `why` say to do, once where both say it. */

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
+import { printDuration } from '#core/base/units/print';
 import { writeMark } from '#core/editor/outcomes/write-marks';
-import { printLongDuration } from '#core/model/results/amounts';
 import type { SimulatedStore, SimulateResult } from '#core/model/results/results';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { dayMs, failedResult, hourMs, writtenResult } from './written';
@@ -98,5 +98,5 @@ describe('a long time', () => {
     [365, '12 months'],
     [440, '14.5 months'],
   ] as const)
-    it(`${days} days are ${text}`, () => assert.equal(printLongDuration(days * dayMs), text));
+    it(`${days} days are ${text}`, () => assert.equal(printDuration(days * dayMs), text));
 });

@@ -1,5 +1,5 @@
 /** The lenses of a plan without a topology: *Design…*, and above each objective what it costs. */
-import { asMap, find, translate } from '#core/base';
+import { asMap, find, printShare, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
@@ -18,7 +18,7 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
   const own = asMap(objectives?.value);
   const costs = (lastAnswer(document, 'costs', {}) ?? []).flatMap(({ objective, text, share }) => {
     const key = own && find(own, objective)?.key;
-    const short = `${objective}: +${Math.max(0, Math.round(100 * share))} %`;
+    const short = `${objective}: +${printShare(Math.max(0, share), 'rough').text}`;
     return key === undefined
       ? []
       : [{ range: toRange(key, reading.lines), titles: [text, short, ''], command }];

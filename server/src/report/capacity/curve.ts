@@ -1,8 +1,8 @@
 /** The use of the resource that decides, against its limit. */
 
 import { monthName } from '#core/answers';
-import { formatIn, type Language, render, tr, translate } from '#core/base';
-import { componentNames, type LimitCurve, percent, type SizeGlance } from '#core/model';
+import { formatIn, type Language, printShare, render, tr, translate } from '#core/base';
+import { componentNames, type LimitCurve, type SizeGlance } from '#core/model';
 import { type Chart, lineChart, type Point, type Series } from '../chart';
 import { html, type Markup } from '../markup';
 
@@ -48,7 +48,7 @@ export function comparedPicture(
   const old = before?.curve;
   const oldKey =
     old && (old.title !== curve.title || old.limit !== curve.limit)
-      ? format(messages.beforeOther, { title: old.title, share: percent(old.limit, language) })
+      ? format(messages.beforeOther, { title: old.title, share: printShare(old.limit) })
       : format(messages.before, { nodes: before ? nodesOf(before, 'present', language) : '' });
   return picture(curve, limitChart(curve, language, { before: old ?? undefined }), [
     [looks.present, format(messages.after, { nodes: nodesOf(after, 'present', language) })],
@@ -131,11 +131,11 @@ export function limitChart(
     ),
     isCut: true,
     heightPx: 100,
-    yLabel: (share) => percent(share, language),
+    yLabel: (share) => render(printShare(share), language),
     limits: [
       {
         y: limit,
-        label: format(messages.limit, { share: percent(limit, language) }),
+        label: format(messages.limit, { share: printShare(limit) }),
         look: 'failed',
         isLeft: true,
       },

@@ -1,7 +1,7 @@
 /** The flaws that are left in the chosen order: each is a risk with its duration, or refuses the change. */
 
-import { type Language, type Message, message, tr } from '../../../base/messages/message';
-import { printMinutes } from '../../../model/results/amounts';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printDuration } from '../../../base/units/print';
 import type { ClusterState } from '../../actions/action';
 import type { RefusalKind } from '../runbook';
 import type { PassingFlaw } from './flaw';
@@ -32,11 +32,7 @@ export function passingFlaws(states: readonly ClusterState[], judge: StateJudge)
 }
 
 /** `minutes`: of each step of the plan. */
-export function passingRisk(
-  { from, to, why }: PassingFlaw,
-  minutes: readonly number[],
-  language: Language,
-): Message {
+export function passingRisk({ from, to, why }: PassingFlaw, minutes: readonly number[]): Message {
   const time = minutes.slice(from - 1, to).reduce((sum, one) => sum + one, 0);
-  return message(risk, { from, to, why, time: printMinutes(time, language) });
+  return message(risk, { from, to, why, time: printDuration(time * 60_000) });
 }

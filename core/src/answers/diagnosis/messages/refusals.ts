@@ -1,8 +1,15 @@
 /** A sentence for everything that keeps a store, or a Region, out of a decision of PD; figures stand in it where they decide. */
-import { type Language, type Message, message, type Template, tr } from '../../../base/messages/message';
+
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+} from '../../../base/messages/message';
+import { printBytes, printDuration, printShare } from '../../../base/units/print';
 import type { Figures, RefusalCode } from '../../../engines/placement/trace';
-import { printBytes, printDuration } from '../../../model/results/amounts';
-import { percent } from '../../../model/results/percent';
 
 const templates: Readonly<Record<RefusalCode, Template>> = {
   removed: tr('it has left the cluster (Tombstone)'),
@@ -72,8 +79,8 @@ function templateOf(code: RefusalCode, { exclusive, coStores, pausedBy }: Figure
 function shownFigure(name: string, value: Figures[string], language: Language): string {
   if (value === null || value === '') return '–';
   if (typeof value !== 'number') return String(value);
-  if (name.endsWith('Ms')) return printDuration(value, language);
+  if (name.endsWith('Ms')) return render(printDuration(value), language);
   if (name.endsWith('Bytes')) return printBytes(value);
-  if (name.endsWith('Share') || name.endsWith('Ratio')) return percent(value, language);
+  if (name.endsWith('Share') || name.endsWith('Ratio')) return render(printShare(value), language);
   return String(value);
 }

@@ -21,7 +21,7 @@ interface Range {
   readonly key: string;
   /** The formulas or inputs that go to their high ends. The sentence has the figures of the first. */
   readonly names: readonly [string, ...string[]];
-  readonly print: (value: number) => string;
+  readonly print: (value: number) => string | Message;
   readonly applies?: (workload: Workload) => boolean;
   readonly template: Template;
 }

@@ -37,7 +37,7 @@ const texts = {
 
 export function printAmount(value: number, unit: Unit): string {
   if (unit === 'size') return printBytes(Math.round(value), 'binary');
-  return unit === 'duration' ? printDuration(value) : printNumber(value);
+  return unit === 'duration' ? printDuration(value, 'exact').text : printNumber(value);
 }
 
 export function unitOf({ config }: InForce, key: string): Unit {

@@ -60,7 +60,7 @@ function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolea
   // One sample covers no time, however long the step is.
   const covered = (samples.length - 1) * step + Math.min(step, 3600);
   if (covered < 7 * daySeconds) {
-    survey.warn(messages.shortGrowth, { duration: printDuration(covered * 1000) });
+    survey.warn(messages.shortGrowth, { duration: printDuration(covered * 1000, 'exact') });
     return;
   }
   const { slope, last } = fitLine(samples);

@@ -37,7 +37,8 @@ export function* measureLoad(survey: Survey, { cores, counts }: Machines): Askin
   const at = { time: timeOf(time) };
   survey.add('workload.qps', String(Math.round(qps)), messages.peak, { since, ...at });
   const mix = valuesBy('type', yield { query: `sum by (type) (${rates})`, time });
-  if (mix.size > 0) survey.add('workload.reads', printShare(readShare(mix)), messages.atPeak, at);
+  if (mix.size > 0)
+    survey.add('workload.reads', printShare(readShare(mix), 'exact').text, messages.atPeak, at);
   const [open] = yield { query: `sum(${survey.once(survey.select('tidb_server_connections'))})`, time };
   const connections = Math.round(lastValue(open) ?? 0);
   if (connections > 0) survey.add('workload.connections', String(connections), messages.atPeak, at);
@@ -52,7 +53,8 @@ export function* measureLoad(survey: Survey, { cores, counts }: Machines): Askin
       survey.warn(messages.fewerNodes, { name: roleName(role), before: byInstance.size, count, key });
     // The plan's share is of today's machines, also where the cluster was resized since the peak.
     const args = { used: printNumber(used), cores: all };
-    if (used > 0) survey.add(key, printShare(Math.min(1, used / all)), messages.cpuAtPeak, args);
+    if (used > 0)
+      survey.add(key, printShare(Math.min(1, used / all), 'exact').text, messages.cpuAtPeak, args);
     else survey.warn(messages.noMetric, { metric, key });
   }
 }
@@ -75,10 +77,10 @@ function warnOfGaps(survey: Survey, history: readonly Sample[]): void {
   const missing = gaps.reduce((all, { seconds }) => all + seconds, 0);
   if (gaps[0] !== undefined)
     survey.warn(messages.gaps, {
-      duration: printDuration(missing * 1000),
+      duration: printDuration(missing * 1000, 'exact'),
       time: timeOf(gaps[0].time + step),
     });
   const covered = history.length * step;
   if (covered + missing < 7 * daySeconds - step)
-    survey.warn(messages.shortPeak, { duration: printDuration(covered * 1000) });
+    survey.warn(messages.shortPeak, { duration: printDuration(covered * 1000, 'exact') });
 }

@@ -1,9 +1,9 @@
 /** The last Region of a table whose keys rise takes all its inserts. No number of stores shares them out. */
 
 import { sum } from '../../../base/collections/sum';
+import { monthMs } from '../../../base/units/print';
 import type { Values } from '../../../engines/formula/sheet';
 import type { Plan } from '../../../input/formats/plan/plan';
-import { monthMs } from '../../results/amounts';
 import type { Demand } from '../../sizing/demand';
 import type { End } from '../../sizing/growing';
 import { indexCount, indexEntryBytes } from '../../sizing/tables/bytes';

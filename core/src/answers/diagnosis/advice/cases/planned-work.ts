@@ -1,5 +1,5 @@
 import { message, tr } from '../../../../base/messages/message';
-import { printDuration } from '../../../../model/results/amounts';
+import { printDuration } from '../../../../base/units/print';
 import { setPdSetting } from '../../../actions/pd-settings';
 import type { Case } from '../advice';
 
@@ -13,7 +13,7 @@ const margin = 1.5;
 const tenMinutesMs = 600_000;
 
 /** Source: docs.pingcap.com, pd-configuration-file, max-store-down-time: PD replaces the copies of a store after it. */
-export const plannedWork: Case = ({ trouble, language }) => {
+export const plannedWork: Case = ({ trouble }) => {
   const { away } = trouble;
   if (away === undefined) return [];
   const minutes = Math.ceil((away.forMs * margin) / tenMinutesMs) * 10;
@@ -21,7 +21,7 @@ export const plannedWork: Case = ({ trouble, language }) => {
     {
       title: message(messages.wait),
       commands: [setPdSetting('schedule.max-store-down-time', `${minutes}m`)],
-      unless: message(messages.setBack, { down: printDuration(away.downMs, language) }),
+      unless: message(messages.setBack, { down: printDuration(away.downMs) }),
     },
   ];
 };
