@@ -102,7 +102,7 @@ describe('the capacity in the report', () => {
 
   it('has the objectives on the overview, also a missed one', () => {
     const page = textOf(reportPage(dataOf('data: 100 GB', 'objectives: { survive: zone, rto: 5 s }\n')));
-    assert.match(page, /Objectives of the plan ✓ survive .+ ✕ rto .+5\.0 s/);
+    assert.match(page, /Objectives of the plan ✓ survive .+ ✕ rto .+5 s/);
   });
 
   it('gives no tick to an objective that has a warning on its line', () => {

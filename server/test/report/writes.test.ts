@@ -7,8 +7,8 @@ import { textOf } from './fixture';
 
 describe('the pictures of writes', () => {
   for (const [endMs, labels] of [
-    [hourMs / 12, '0 s, 60 s, 2 min, 3 min, 4 min, 5 min'],
-    [hourMs, '0 s, 10 min, 20 min, 30 min, 40 min, 50 min, 60 min'],
+    [hourMs / 12, '0 s, 1 min, 2 min, 3 min, 4 min, 5 min'],
+    [hourMs, '0 s, 10 min, 20 min, 30 min, 40 min, 50 min, 1 h'],
     [30 * dayMs, '0 s, 5 days, 10 days, 15 days, 20 days, 25 days, 30 days'],
     [365 * dayMs, '0 s, 2 months, 4 months, 6 months, 8 months, 10 months, 12 months'],
     [3 * 365 * dayMs, '0 s, 6 months, 12 months, 18 months, 24 months, 30 months, 36 months'],

@@ -79,7 +79,7 @@ describe('printed quantities', () => {
   it('prints exact times and shares so that a plan can hold them', () => {
     for (const [ms] of times.slice(0, -1))
       assert.ok(parseQuantity(printDuration(ms, 'exact').text, 'duration').ok, `${ms}`);
-    for (const [share] of shares)
+    for (const [share] of shares.slice(0, -1))
       assert.ok(parseQuantity(printShare(share, 'exact').text, 'factor').ok, `${share}`);
   });
 

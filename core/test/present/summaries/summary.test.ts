@@ -123,7 +123,7 @@ describe('a missed goal for the recovery', () => {
     const { outcome, figures } = simulateSummary(resultOf(simulate(files, { fail: 'zone=z3' })), {
       language,
     });
-    assert.equal(outcome.headline, `Recovery takes ${figures[0]?.text} (goal 5.0 s)`);
+    assert.equal(outcome.headline, `Recovery takes ${figures[0]?.text} (goal 5 s)`);
   });
 });
 

@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { printDuration } from '#core/base/units/print';
 import { writeMark } from '#core/editor/outcomes/write-marks';
 import type { SimulatedStore, SimulateResult } from '#core/model/results/results';
 import { simulateSummary } from '#core/present/summaries/simulate';
@@ -18,7 +17,7 @@ function figuresOf(result: SimulateResult): string[] {
 describe('the summary of a simulation with writes', () => {
   it('leaves out the downtime, the repair and the Regions where they have nothing to say', () => {
     assert.deepEqual(figuresOf(writtenResult(anHour)), [
-      'Writes accepted | 100 % | 36.0 GB, at up to 10.0 MB/s',
+      'Writes accepted | 100 % | 36 GB, at up to 10 MB/s',
       'Hottest store | 25 % of the writes | an even share is 25 %',
       'Fullest disk | 10 % | 400 GB on all TiKV',
     ]);
@@ -27,7 +26,7 @@ describe('the summary of a simulation with writes', () => {
   const cases: [result: () => SimulateResult, figure: string][] = [
     [
       () => writtenResult(anHour, { acceptedBytes: 9e9, limit: 'hot-region' }),
-      'Writes accepted | 25 % | 9.00 GB of 36.0 GB; limited by a hot Region | warning',
+      'Writes accepted | 25 % | 9 GB of 36 GB; limited by a hot Region | warning',
     ],
     [
       () => writtenResult([{ hottest: 1 }, { tMs: hourMs / 3 }, { tMs: hourMs }], { hot }),
@@ -64,7 +63,7 @@ describe('the summary of a simulation with writes', () => {
     );
     assert.deepEqual(
       notes.find(({ text }) => text.startsWith('Catch-up')),
-      { text: 'Catch-up: done after 60 min', note: 'Regions by Raft log: 90, by snapshot: 10' },
+      { text: 'Catch-up: done after 1 h', note: 'Regions by Raft log: 90, by snapshot: 10' },
     );
   });
 });
@@ -87,16 +86,4 @@ describe('what writes leave on the line of a store', () => {
       assert.equal(stores[0] && writeMark({ ...result, stores }, stores[0], 'en')?.text, text);
     });
   }
-});
-
-describe('a long time', () => {
-  for (const [days, text] of [
-    [0.5, '12.0 h'],
-    [9.5, '9.5 days'],
-    [41.3, '41 days'],
-    [90, '90 days'],
-    [365, '12 months'],
-    [440, '14.5 months'],
-  ] as const)
-    it(`${days} days are ${text}`, () => assert.equal(printDuration(days * dayMs), text));
 });

@@ -47,7 +47,7 @@ describe('language server: the lenses of a plan', () => {
     const survives = '  survive: ✓ Survives the loss of any one zone';
     assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✓ Recovers within 37 s']);
     client.edit(uri, 'rto: 1 min', 'rto: 5 s');
-    assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✕ Recovery takes up to 37 s (goal 5.0 s)']);
+    assert.deepEqual(await lenses(uri), [needs, survives, '  rto: ✕ Recovery takes up to 37 s (goal 5 s)']);
   });
 
   it('say what is missing', async () => {
