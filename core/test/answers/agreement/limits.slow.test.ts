@@ -134,7 +134,7 @@ describe('the limits under load', () => {
     );
     assert.match(
       writes?.notes?.join() ?? '',
-      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7.0 days.*profile textbook/,
+      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7 days.*profile textbook/,
     );
   });
 });
