@@ -1,5 +1,6 @@
 /** The encryption of the Pods of TiKV and TiFlash, in the objects of TiDB Operator. */
 
+import { withTomlTable } from '../../../base/text/edit/toml-edit';
 import { parseTomlText } from '../../../base/text/toml/toml';
 import { configValues } from '../../../input/formats/operator/config/values';
 import { asObject } from '../../../input/formats/operator/json';
@@ -75,21 +76,5 @@ function withTable(config: Json | undefined, table: string, key: MasterKey): Jso
       (all, [field, value]) => withValue(all, `${table}.${field}`.split('.'), value),
       mergePatch(config, withValue({}, table.split('.'), null)),
     );
-  const text = [
-    ...linesOutside(typeof config === 'string' ? config : '', table),
-    `[${table}]`,
-    ...[...key].map(([field, value]) => `${field} = ${JSON.stringify(value)}`),
-    '',
-  ].join('\n');
-  return parseTomlText(text).problems.length === 0 ? text : undefined;
-}
-
-/** The lines of a TOML text that set nothing in a table. */
-function linesOutside(text: string, table: string): string[] {
-  let above = '';
-  return (text.trim() === '' ? [] : text.trimEnd().split('\n')).filter((line) => {
-    const [, header, key] = /^(?:\[+([\w.-]+)\]|([\w.-]+)=)/.exec(line.replace(/[\s"']/g, '')) ?? [];
-    if (header !== undefined) above = `${header}.`;
-    return !`${above}${key ?? ''}.`.startsWith(`${table}.`);
-  });
+  return withTomlTable(typeof config === 'string' ? config : '', table, key);
 }

@@ -91,6 +91,32 @@ export function renameTomlKey(
     : edits;
 }
 
+/**
+ * Returns a TOML text without the keys at or below the dotted name `table`, and with a new table of these values at its end.
+ * Returns undefined if that is no valid TOML, as when the old table stands inside an inline one.
+ */
+export function withTomlTable(
+  text: string,
+  table: string,
+  values: ReadonlyMap<string, string>,
+): string | undefined {
+  const pairsInside = ({ pairs }: MapNode, above: string): Pair[] =>
+    pairs.flatMap((pair) => {
+      const name = `${above}${pair.key.text}.`;
+      if (name.startsWith(`${table}.`)) return pair;
+      return pair.value?.kind === 'map' && !pair.value.flow ? pairsInside(pair.value, name) : [];
+    });
+  const { root, problems } = parseTomlText(text);
+  const kept = pairsInside(root, '').reduceRight(
+    (rest, { from, to }) =>
+      rest.slice(0, lineStart(rest, from)) + rest.slice(lineEnd(rest, to)).replace(/^\s*\n/, ''),
+    text.trimEnd(),
+  );
+  const lines = [...values].map(([key, value]) => `${bareKey(key)} = ${tomlText(value)}\n`);
+  const result = `${kept.replace(/[^\n]$/, '$&\n')}[${table}]\n${lines.join('')}`;
+  return problems.length + parseTomlText(result).problems.length === 0 ? result : undefined;
+}
+
 interface Found {
   readonly pair: Pair;
   readonly map: MapNode;

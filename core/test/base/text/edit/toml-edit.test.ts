@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { Document, Scalar } from 'yaml';
 import type { Edit } from '#core/base/findings/finding';
 import { applyEdits } from '#core/base/text/edit/edit';
-import { removeTomlKey, renameTomlKey, setTomlValue } from '#core/base/text/edit/toml-edit';
+import { removeTomlKey, renameTomlKey, setTomlValue, withTomlTable } from '#core/base/text/edit/toml-edit';
 import { parseFile } from '#core/base/text/parse';
 import { parseTomlText } from '#core/base/text/toml/toml';
 import type { MapNode, ScalarNode, YamlNode } from '#core/base/text/tree/node';
@@ -206,4 +206,22 @@ describe('text/toml-edit', () => {
       runs(500),
     );
   });
+});
+
+describe('a new table in place of a.b', () => {
+  const table = '[a.b]\nk = "v"\n';
+  const rows: readonly (readonly [name: string, before: string, after: string | undefined])[] = [
+    ['an empty text', '', table],
+    ['no such table', '[a.bc]\nx = 1', `[a.bc]\nx = 1\n${table}`],
+    ['a table and one below it', '[a.b]\nx = 1\n\n[c]\ny = 2\n[a.b.d]\nz = 3\n', `[c]\ny = 2\n${table}`],
+    ['a quoted name', '[ "a".b ] # old\nx = 1 # one\n', table],
+    ['dotted keys', '[a]\nb.x = 1\n  b.y = 2\nz = 3\n', `[a]\nz = 3\n${table}`],
+    ['an inline table', '[a]\nb = { x = 1 }\n', `[a]\n${table}`],
+    ['a value of several lines', '[a]\nb.x = [\n  1,\n]\nz = 3\n', `[a]\nz = 3\n${table}`],
+    ['a header inside a string', 'x = """\n[a.b]\n"""\n', `x = """\n[a.b]\n"""\n${table}`],
+    ['a place inside an inline table', 'a = { b = { x = 1 } }\n', undefined],
+    ['broken TOML', 'x = \n', undefined],
+  ];
+  for (const [name, before, after] of rows)
+    it(name, () => assert.equal(withTomlTable(before, 'a.b', new Map([['k', 'v']])), after));
 });
