@@ -2,7 +2,7 @@
 
 import { type Secret, secretsIn } from '../../base/secrets/in-tree';
 import type { Span } from '../../base/secrets/patterns/span';
-import { flowText } from '../../base/text/edit/flow';
+import { quotedInFlow } from '../../base/text/edit/copy-yaml';
 import { parseFile } from '../../base/text/parse';
 import type { YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
@@ -12,7 +12,7 @@ import { shellWord, variableName, withInput } from './shell';
 /** Secrets by the names of their variables. */
 export type Secrets = ReadonlyMap<string, string>;
 
-/** Stands before and after the name of a variable. JSON and `flowText` never write this character as it is. */
+/** Stands before and after the name of a variable. JSON and `quotedInFlow` never write this character as it is. */
 const mark = '\0';
 
 /** The variables of one command. Each is named after the place of its secret: `ORDERS_TIKV_ENV_DB_PASSWORD`. */
@@ -46,7 +46,7 @@ export class SecretVariables {
         .toReversed()
         .map((secret) => [secret.scalar, secret]),
     );
-    return flowText(node, (scalar) => {
+    return quotedInFlow(node, (scalar) => {
       const secret = secrets.get(scalar);
       return secret && this.quoted(owner, secret);
     });

@@ -1,7 +1,7 @@
 /** The topology that TiUP keeps for a deployed cluster, in the terms of an edit. Values are YAML on one line. */
 
 import { groupBy } from '../../base/collections/maps';
-import { flowText } from '../../base/text/edit/flow';
+import { quotedInFlow } from '../../base/text/edit/copy-yaml';
 import { stringText } from '../../base/text/edit/render';
 import type { Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
@@ -61,7 +61,7 @@ function pairsIn(node: YamlNode | undefined): readonly Pair[] {
 function fieldsOf(node: YamlNode | undefined): Values {
   return new Map(
     pairsIn(node).flatMap(({ key, value }) =>
-      configMaps.includes(key.text) || plain(value) === null ? [] : [[key.text, flowText(value)]],
+      configMaps.includes(key.text) || plain(value) === null ? [] : [[key.text, quotedInFlow(value)]],
     ),
   );
 }
@@ -72,8 +72,8 @@ function settingsOf(node: YamlNode | undefined): Values {
   const labels = new Map<string, string>();
   for (const { key, value } of map === undefined ? [] : configEntries(map)) {
     if (value === undefined || value.kind === 'map') continue;
-    if (key.startsWith(`${labelsKey}.`)) labels.set(key.slice(labelsKey.length + 1), flowText(value));
-    else settings.set(key, flowText(value));
+    if (key.startsWith(`${labelsKey}.`)) labels.set(key.slice(labelsKey.length + 1), quotedInFlow(value));
+    else settings.set(key, quotedInFlow(value));
   }
   return labels.size === 0 ? settings : settings.set(labelsKey, mapText(labels));
 }

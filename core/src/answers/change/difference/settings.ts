@@ -1,6 +1,6 @@
 /** Settings of the servers that differ between two states of a cluster, however the files spell and nest them. */
 
-import { flowText } from '../../../base/text/edit/flow';
+import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
 import type { Place, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asSequence } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
@@ -96,7 +96,7 @@ function changesIn(
         way: component && classOfChange(component, key, texts, judgedBy(before, component).version),
         ...texts,
         isInForce: isSame(texts, known, config),
-        written: wanted && flowText(wanted.value),
+        written: wanted && quotedInFlow(wanted.value),
         isOwn: entry.isOwn || was.get(key)?.isOwn === true,
         instances: [],
         at: wanted?.pair,
@@ -115,7 +115,9 @@ function entriesOf(cluster: Cluster, section: string, own: YamlNode | undefined)
 }
 
 function textOf(node: YamlNode | undefined): string | undefined {
-  return asSequence(node)?.items.some((item) => asMap(item) !== undefined) ? flowText(node) : valueText(node);
+  return asSequence(node)?.items.some((item) => asMap(item) !== undefined)
+    ? quotedInFlow(node)
+    : valueText(node);
 }
 
 /** `1h` is `60m`, and a default that is written out is still the default. */

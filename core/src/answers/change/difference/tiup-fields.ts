@@ -2,7 +2,7 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
-import { flowText } from '../../../base/text/edit/flow';
+import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asMap, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
@@ -136,7 +136,7 @@ function changesOf(
     return [
       {
         name,
-        written: now && flowText(now.value),
+        written: now && quotedInFlow(now.value),
         isEditable: isEditable(field, before, after),
         way: fieldClass(section.name, field),
         isDoubtful: isDoubtfulField(section.name, name, {

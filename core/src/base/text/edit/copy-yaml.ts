@@ -1,27 +1,49 @@
 /** A node as new YAML text, with aliases written out and without comments. */
 
-import type { YamlNode } from '../tree/node';
+import type { ScalarNode, YamlNode } from '../tree/node';
 import { entries, resolve } from '../tree/walk';
 import { doubleQuoted, stringText } from './render';
 
 /** The new text of the scalar at a dotted path; undefined keeps it. */
 export type Replace = (path: string, text: string) => string | undefined;
 
-/** The copy on one line. Plain scalars stay plain, because quotes would change their type. */
+/** Returns the copy on one line. Plain scalars stay plain, because quotes would change their type. */
 export function copyInFlow(source: YamlNode | undefined, replace?: Replace, path: string[] = []): string {
+  return inFlow(source, path, (node, at) => {
+    const text = (at && replace?.(at.join('.'), node.text)) ?? node.text;
+    if (node.style !== 'plain' || node.tag !== undefined || /[,[\]{}\n]/.test(text))
+      return doubleQuoted(text);
+    return text === node.text ? text : stringText(text);
+  });
+}
+
+/** Returns the copy on one line, with quotes around all but single words and numbers. `replace` may give other YAML for a scalar. */
+export function quotedInFlow(
+  source: YamlNode | undefined,
+  replace?: (scalar: ScalarNode) => string | undefined,
+): string {
+  const isWord = ({ style, text }: ScalarNode) => style === 'plain' && /^[\w./+~-]+$/.test(text);
+  return inFlow(
+    source,
+    [],
+    (node) => replace?.(node) ?? (isWord(node) ? node.text : doubleQuoted(node.text)),
+  );
+}
+
+/** `write` gets each value with its path, and each key without one. */
+function inFlow(
+  source: YamlNode | undefined,
+  path: string[],
+  write: (scalar: ScalarNode, path?: string[]) => string,
+): string {
   const node = resolve(source);
   if (node === undefined) return 'null';
-  if (node.kind === 'sequence')
-    return `[${node.items.map((item) => copyInFlow(item, replace, path)).join(', ')}]`;
-  if (node.kind === 'map') {
-    const pairs = entries(node).map(
-      ({ key, value }) => `${copyInFlow(key)}: ${copyInFlow(value, replace, [...path, key.text])}`,
-    );
-    return `{ ${pairs.join(', ')} }`;
-  }
-  const text = replace?.(path.join('.'), node.text) ?? node.text;
-  if (node.style !== 'plain' || node.tag !== undefined || /[,[\]{}\n]/.test(text)) return doubleQuoted(text);
-  return text === node.text ? text : stringText(text);
+  if (node.kind === 'scalar') return write(node, path);
+  if (node.kind === 'sequence') return `[${node.items.map((item) => inFlow(item, path, write)).join(', ')}]`;
+  const pairs = entries(node).map(
+    ({ key, value }) => `${write(key)}: ${inFlow(value, [...path, key.text], write)}`,
+  );
+  return `{ ${pairs.join(', ')} }`;
 }
 
 /** The lines of the copy. Each map keeps its style. */
