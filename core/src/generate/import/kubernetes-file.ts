@@ -5,6 +5,7 @@ import { type Language, tr, translate } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
 import { podNames, podsAnnotation } from '../../input/formats/operator/pod-names';
 import type { ImportedNode, PodOwner } from '../../input/import/inventory';
+import { componentHead, objectHead } from '../new/sections';
 import { commentLine } from './comment';
 import { type Found, isGone } from './merge';
 import { ownerName } from './pods';
@@ -61,9 +62,7 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
     return replicas === 0 && !isNeeded
       ? []
       : [
-          `  ${component}:`,
-          `    baseImage: pingcap/${component === 'pump' ? 'tidb-binlog' : component}`,
-          `    replicas: ${replicas}`,
+          ...componentHead(component, replicas),
           ...pods
             .flatMap((pod) => (pod.component === component ? stateComments(pod, pod.address) : []))
             .map((comment) => `    ${comment}`),
@@ -73,11 +72,7 @@ function documentLines(found: Found, cluster: TidbCluster, joins?: PodOwner): st
   });
   const annotations = components.flatMap((component) => namingLines(cluster, component));
   return [
-    'apiVersion: pingcap.com/v1alpha1',
-    'kind: TidbCluster',
-    'metadata:',
-    `  name: ${stringText(name)}`,
-    ...(namespace ? [`  namespace: ${stringText(namespace)}`] : []),
+    ...objectHead('TidbCluster', name, namespace),
     ...(annotations.length === 0 ? [] : ['  annotations:', ...annotations]),
     'spec:',
     ...(joins === undefined

@@ -3,9 +3,10 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import { type Language, tr, translate } from '../../base/messages/message';
-import { type EditValue, flowText, pairLines, stringText } from '../../base/text/edit/render';
+import { type EditValue, flowText, pairLines } from '../../base/text/edit/render';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
-import { serverSections } from '../../input/schemas/tiup/topology';
+import { sectionOfRole } from '../../input/schemas/tiup/topology';
+import { hostLine, serverSection } from '../new/sections';
 import { commentLine } from './comment';
 import { type Found, hostAndPort, isGone } from './merge';
 import { replicationOf } from './replication';
@@ -18,20 +19,10 @@ const about = tr(
   'Imported by Regionwise, to ask about the cluster. It lacks most settings, and some ports may be guessed: do not deploy it.',
 );
 
-const sectionNames: readonly (readonly [Role, string])[] = [
-  ['pd', 'pd_servers'],
-  ['tso', 'tso_servers'],
-  ['scheduling', 'scheduling_servers'],
-  ['tidb', 'tidb_servers'],
-  ['tiproxy', 'tiproxy_servers'],
-  ['tikv', 'tikv_servers'],
-  ['tiflash', 'tiflash_servers'],
-  ['ticdc', 'cdc_servers'],
-  ['pump', 'pump_servers'],
-  ['drainer', 'drainer_servers'],
-  ['monitoring', 'monitoring_servers'],
-  ['grafana', 'grafana_servers'],
-  ['alertmanager', 'alertmanager_servers'],
+/** In the order of their sections. */
+const roles: readonly Role[] = [
+  ...(['pd', 'tso', 'scheduling', 'tidb', 'tiproxy', 'tikv', 'tiflash', 'ticdc'] as const),
+  ...(['pump', 'drainer', 'monitoring', 'grafana', 'alertmanager'] as const),
 ];
 
 export function tiupFile(found: Found, language: Language): string {
@@ -46,14 +37,12 @@ export function tiupFile(found: Found, language: Language): string {
   const settings = Object.entries(replicationOf(found)).map(
     ([key, value]) => `    replication.${key}: ${flowText(value)}`,
   );
-  const sections = sectionNames.flatMap(([role, name]) => {
-    const nodes = byRole.get(role) ?? [];
+  const sections = roles.flatMap((role) => {
+    const lines = (byRole.get(role) ?? []).flatMap((node) =>
+      nodeLines(node, ofNode.get(node) ?? {}, shareOn(node)),
+    );
     // With both sections, the file is a whole cluster and not a scale-out.
-    if (nodes.length === 0) return role === 'tidb' || role === 'tikv' ? [`${name}: []`] : [];
-    return [
-      `${name}:`,
-      ...nodes.flatMap((node) => nodeLines(node, name, ofNode.get(node) ?? {}, shareOn(node))),
-    ];
+    return lines.length > 0 || role === 'tidb' || role === 'tikv' ? serverSection(role, lines) : [];
   });
   return [
     commentLine(translate(about, language)),
@@ -70,9 +59,9 @@ export function tiupFile(found: Found, language: Language): string {
   ].join('\n');
 }
 
-function nodeLines(node: ImportedNode, section: string, ports: Ports, share: Amounts): string[] {
+function nodeLines(node: ImportedNode, ports: Ports, share: Amounts): string[] {
   const { component, name, dataDir, deployDir, labels = {}, tiflashMode } = node;
-  const hasField = (key: string) => fieldsOf(section).some((field) => field.name === key);
+  const hasField = (key: string) => sectionOfRole(component)?.fields.some((field) => field.name === key);
   const hasLabels = Object.keys(labels).length > 0;
   const limits = {
     ...(share.cores !== undefined && { cpu_quota: `${Math.round(100 * share.cores)}%` }),
@@ -90,13 +79,9 @@ function nodeLines(node: ImportedNode, section: string, ports: Ports, share: Amo
     ...(component === 'tiflash' && hasLabels && { learner_config: { 'server.labels': labels } }),
   };
   return [
-    [`  - host: ${stringText(hostAndPort(node.address).host)}`, ...stateComments(node)].join(' '),
+    [hostLine(hostAndPort(node.address).host), ...stateComments(node)].join(' '),
     ...Object.entries(fields).map(([key, value]) =>
       typeof value === 'object' ? `    ${key}: ${flowText(value)}` : `    ${pairLines(key, value, 4, '\n')}`,
     ),
   ];
-}
-
-function fieldsOf(section: string) {
-  return serverSections.find(({ name }) => name === section)?.fields ?? [];
 }

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
 import type { Field } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
-import { serverSections } from '../../input/schemas/tiup/topology';
+import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostAndPort, tiflashPorts } from './merge';
 
 /** By TiUP's keys, and without those that are its defaults. */
@@ -31,10 +31,6 @@ export function writtenPorts(nodes: readonly ImportedNode[], exporterPorts: Port
   return { exporters: withoutDefaults(exporters, monitored.fields), ofNode: new Map(ofNode) };
 }
 
-function sectionOf({ component }: ImportedNode) {
-  return serverSections.find(({ role }) => role === component);
-}
-
 /** The port of the node's address comes first. */
 function knownPorts(node: ImportedNode): Ports {
   const { component, address, ports = {} } = node;
@@ -42,7 +38,7 @@ function knownPorts(node: ImportedNode): Ports {
   const service = ports.flash_service_port;
   const isService =
     component === 'tiflash' && (service === undefined ? port !== tiflashPorts.tcp : port === service);
-  const key = isService ? 'flash_service_port' : (sectionOf(node)?.mainPort ?? 'port');
+  const key = isService ? 'flash_service_port' : (sectionOfRole(node.component)?.mainPort ?? 'port');
   return { ...(port !== undefined && { [key]: port }), ...ports };
 }
 
@@ -54,7 +50,7 @@ function portsInUse(node: ImportedNode): number[] {
 
 /** An unknown port is taken to be as far from its default as the known one, or else the next free one. */
 function portsOf(node: ImportedNode, taken: Set<number>): Ports {
-  const { mainPort = 'port', ports: keys = [], fields = [] } = sectionOf(node) ?? {};
+  const { mainPort = 'port', ports: keys = [], fields = [] } = sectionOfRole(node.component) ?? {};
   const known = knownPorts(node);
   const [[named, port] = [mainPort, defaultOf(fields, mainPort)]] = Object.entries(known);
   const offset = port - defaultOf(fields, named);

@@ -7,6 +7,7 @@ import { stringText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import { gracefulSeconds, type Layout } from './layout';
 import { comment, survivalWords } from './messages';
+import { componentHead, objectHead } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { levelsOf } from './tiup-file';
 import { type Purpose, replicas } from './wishes';
@@ -48,11 +49,7 @@ export function kubernetesFile(
   const levels = hasZones ? [zoneKey, hostKey] : [hostKey];
   const labels = levelsOf(layout).map((level) => storeLabel(layout, level));
   const header = (clusterName: string) => [
-    'apiVersion: pingcap.com/v1alpha1',
-    'kind: TidbCluster',
-    'metadata:',
-    `  name: ${clusterName}`,
-    '  namespace: tidb',
+    ...objectHead('TidbCluster', clusterName, 'tidb'),
     'spec:',
     `  version: ${version}`,
     '  timezone: UTC',
@@ -86,10 +83,11 @@ export function kubernetesFile(
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
     ...header('tidb'),
-    '  pd:',
-    '    baseImage: pingcap/pd',
-    ...(stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 4)),
-    `    replicas: ${count('pd')}`,
+    ...componentHead(
+      'pd',
+      count('pd'),
+      stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 4),
+    ),
     ...format('failover', 4),
     '    maxFailoverCount: 0',
     ...resources(pods.pd),
@@ -106,16 +104,12 @@ export function kubernetesFile(
           ...format('wideIsolation', 6, { level: isolation }),
           `      isolation-level = "${storeLabel(layout, isolation)}"`,
         ]),
-    '  tikv:',
-    '    baseImage: pingcap/tikv',
-    `    replicas: ${stores}`,
+    ...componentHead('tikv', stores),
     '    maxFailoverCount: 0',
     ...format('memoryLimit', 4),
     ...resources(pods.tikv),
     '    config: {}',
-    '  tidb:',
-    '    baseImage: pingcap/tidb',
-    `    replicas: ${count('tidb')}`,
+    ...componentHead('tidb', count('tidb')),
     '    maxFailoverCount: 0',
     '    service:',
     '      type: ClusterIP',
@@ -155,10 +149,7 @@ function tiflashLines(
   ];
   const cache = { dir: '/data0/cache', capacity: cacheCapacity(layout) };
   return [
-    '  tiflash:',
-    '    baseImage: pingcap/tiflash',
-    ...about,
-    `    replicas: ${layout.machines.filter(({ tiflash }) => tiflash === mode).length}`,
+    ...componentHead('tiflash', layout.machines.filter(({ tiflash }) => tiflash === mode).length, about),
     '    maxFailoverCount: 0',
     ...resources({ cpu: pod.cpu, memory: pod.memory }),
     '    storageClaims:',
@@ -180,14 +171,7 @@ function tiflashLines(
 
 /** TiProxy has releases of its own, so it cannot take the cluster's version. */
 function tiproxyLines(count: number, pod: Resources): readonly string[] {
-  return [
-    '  tiproxy:',
-    '    baseImage: pingcap/tiproxy',
-    '    version: v1.3.2',
-    `    replicas: ${count}`,
-    ...resources(pod),
-    '    config: {}',
-  ];
+  return [...componentHead('tiproxy', count, ['    version: v1.3.2']), ...resources(pod), '    config: {}'];
 }
 
 function ticdcLines(
@@ -197,10 +181,7 @@ function ticdcLines(
 ): readonly string[] {
   const directory = '/var/lib/ticdc-data';
   return [
-    '  ticdc:',
-    '    baseImage: pingcap/ticdc',
-    ...about,
-    `    replicas: ${count}`,
+    ...componentHead('ticdc', count, about),
     ...resources(pod),
     '    storageVolumes:',
     `      - { name: data, storageSize: ${storage}, mountPath: ${directory} }`,
@@ -222,11 +203,7 @@ function monitorLines(
   ];
   return [
     '---',
-    'apiVersion: pingcap.com/v1alpha1',
-    'kind: TidbMonitor',
-    'metadata:',
-    '  name: tidb',
-    '  namespace: tidb',
+    ...objectHead('TidbMonitor', 'tidb', 'tidb'),
     'spec:',
     '  clusters:',
     '    - name: tidb',

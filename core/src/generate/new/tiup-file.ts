@@ -2,11 +2,13 @@
 
 import { shellWord } from '../../answers/actions/shell';
 import type { SizedRole } from '../../base/facts/hardware';
+import type { Role } from '../../base/facts/roles';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
 import { gracefulSeconds, type Layout, type Machine } from './layout';
 import { comment, survivalWords } from './messages';
+import { hostLine, serverSection } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { type Purpose, replicas } from './wishes';
 
@@ -16,12 +18,13 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
   const hasProxy = machines.some(({ tiproxy }) => tiproxy);
   const format = (word: Parameters<typeof comment>[0], column: number, args = {}) =>
     comment(word, language, column, args);
-  const section = (key: string, role: SizedRole, more: Lines = () => []) => [
-    `${key}:`,
-    ...machines
-      .filter((machine) => machine[role])
-      .flatMap((machine, index) => [`  - host: ${stringText(machine.address)}`, ...more(machine, index)]),
-  ];
+  const section = (role: SizedRole, more: Lines = () => [], as: Role = role) =>
+    serverSection(
+      as,
+      machines
+        .filter((machine) => machine[role])
+        .flatMap((machine, index) => [hostLine(machine.address), ...more(machine, index)]),
+    );
   const labels = (machine: Machine, host: string) =>
     `      server.labels: { ${hasZones || machine.rack ? `${placeLabels(machine)}, ` : ''}host: ${host} }`;
   const tidbLimit = ({ tikv, pd }: Machine) =>
@@ -61,21 +64,21 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
       : []),
     '',
     ...(layout.stores < replicas ? [] : format(copies > replicas ? 'fiveMembers' : 'members', 0)),
-    ...section('pd_servers', 'pd'),
+    ...section('pd'),
     '',
     ...format(layout.stores < replicas ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
     ...(tidbMemoryBytes === undefined ? [] : format('besidePd', 0)),
-    ...section('tidb_servers', 'tidb', (machine) => [
+    ...section('tidb', (machine) => [
       ...(hasZones ? ['    config:', `      labels: { ${placeLabels(machine)} }`] : []),
       ...(tidbLimit(machine) ? ['    resource_control:', `      memory_limit: ${tidbLimit(machine)}`] : []),
     ]),
     '',
     ...format(hasAllInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores', 0),
-    ...section('tikv_servers', 'tikv', (machine, index) =>
+    ...section('tikv', (machine, index) =>
       layout.stores < replicas
         ? []
         : Array.from({ length: split?.stores ?? 1 }, (_, at) => [
-            ...(at === 0 ? [] : [`  - host: ${stringText(machine.address)}`]),
+            ...(at === 0 ? [] : [hostLine(machine.address)]),
             // TiUP names the directories of a store after its port.
             ...(split === undefined ? [] : [`    port: ${20160 + at}`, `    status_port: ${20180 + at}`]),
             '    config:',
@@ -90,7 +93,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
               .map((level) => `"${level}"`)
               .join(', '),
           }),
-          ...section('tiflash_servers', 'tiflash', (machine, index) => [
+          ...section('tiflash', (machine, index) => [
             ...modeLines(machine, layout),
             '    learner_config:',
             labels(machine, `f${index + 1}`),
@@ -98,13 +101,11 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
           '',
         ]
       : []),
-    ...(hasProxy ? [...format('tiproxy', 0), ...section('tiproxy_servers', 'tiproxy'), ''] : []),
-    ...(machines.some(({ ticdc }) => ticdc)
-      ? [...format('ticdc', 0), ...section('cdc_servers', 'ticdc'), '']
-      : []),
-    ...section('monitoring_servers', 'monitoring'),
-    ...section('grafana_servers', 'monitoring'),
-    ...section('alertmanager_servers', 'monitoring'),
+    ...(hasProxy ? [...format('tiproxy', 0), ...section('tiproxy'), ''] : []),
+    ...(machines.some(({ ticdc }) => ticdc) ? [...format('ticdc', 0), ...section('ticdc'), ''] : []),
+    ...section('monitoring'),
+    ...section('monitoring', undefined, 'grafana'),
+    ...section('monitoring', undefined, 'alertmanager'),
   ]);
 }
 

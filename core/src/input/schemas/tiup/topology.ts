@@ -2,6 +2,7 @@
  * What a TiUP topology may hold, as TiUP 1.16.5 decodes it (pkg/cluster/spec, strict mode). Source:
  * github.com/pingcap/tiup at 842f05cc (2026-06-11), docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference.
  */
+import type { Role } from '../../../base/facts/roles';
 import type { Field, MapSection, ServerSection } from './field';
 import {
   componentSources,
@@ -50,6 +51,11 @@ export const serverSections: readonly ServerSection[] = [
   grafanaServers,
   alertmanagerServers,
 ];
+
+/** Returns the section that lists the servers of a role. */
+export function sectionOfRole(role: Role): ServerSection | undefined {
+  return serverSections.find((section) => section.role === role);
+}
 
 export const mapSections: readonly MapSection[] = [
   global,
