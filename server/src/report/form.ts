@@ -49,7 +49,15 @@ export function liveParts({ title, fields, busy, status, result }: LiveParts): M
 <div><p id="status" role="status" data-part="status">${status}</p><div id="result" data-part="result"${isStale ? html` inert` : undefined}>${result}</div></div></div>`;
 }
 
-function field({ id: name, label, kind, value, choices, hint, problem }: AnswerField): Markup {
+function field({
+  id: name,
+  title: label,
+  kind,
+  suggested: value,
+  choices,
+  hint,
+  problem,
+}: AnswerField): Markup {
   const id = `input-${name}`;
   const own = html`id="${id}" name="${name}" aria-invalid="${String(problem !== undefined)}" aria-describedby="${id}-note"`;
   const text =

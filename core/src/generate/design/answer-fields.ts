@@ -1,60 +1,38 @@
 /** The answers that stand beside the designs in an editor, and what they change in the plan. */
 
 import { syntaxFindings } from '../../base/findings/syntax';
-import {
-  formatIn,
-  type Language,
-  type Message,
-  message,
-  render,
-  type Template,
-  tr,
-  verbatim,
-} from '../../base/messages/message';
-import type { Result } from '../../base/result';
+import { type Language, message, type Template, tr } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { parseFile } from '../../base/text/parse';
 import { asMap, asScalar, asSequence, entries, find } from '../../base/text/tree/walk';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { quantityText } from '../../input/formats/plan/edit';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 import { firstPlanError } from '../../input/formats/plan/first-error';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import type { InputFile } from '../../workspace/files';
 import { readData, readPlatform } from '../new/answers';
-import type { Platform } from '../new/wishes';
-import { growthText } from '../plan/workload';
+import { choice, type Question, toQuestion } from '../new/question';
+import { type Platform, platforms } from '../new/wishes';
+import { type KeyQuestion, writes, writesKey } from '../plan/question';
+import { dataQuestion, growthText, platformQuestion } from '../plan/workload';
 import { type PlanChanges, planLines } from './plan-lines';
 
-/** One answer as a form shows it. A switch has the value `on` or is empty. */
-export interface AnswerField {
-  readonly id: string;
-  readonly label: string;
+/**
+ * A question as a form shows it. `suggested` is what the plan says, whatever was answered. A switch has the value `on` or is
+ * empty.
+ */
+export interface AnswerField extends Question {
   readonly kind: 'text' | 'choice' | 'switch';
-  /** What the plan says, whatever was answered. */
-  readonly value: string;
-  readonly choices: readonly { readonly value: string; readonly label: string }[];
-  readonly hint?: string;
-  /** Why the answer is refused. */
-  readonly problem?: string;
 }
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
   /** The options of `designing` that the answers come to. Absent where one is refused. */
   readonly options?: { readonly platform: Platform; readonly changes: PlanChanges };
-}
-
-interface Row {
-  readonly id: string;
-  readonly label: Template;
-  readonly value: string;
-  readonly hint?: Template | undefined;
-  readonly choices?: Readonly<Record<string, Template>>;
-  readonly isSwitch?: boolean;
-  readonly changes: (answer: string) => Result<PlanChanges>;
 }
 
 const messages = {
@@ -105,23 +83,17 @@ export function answerPlan(
   const { plan, findings } = readPlan(parsed);
   if ([...syntaxFindings(parsed, false), ...findings].some(({ severity }) => severity === 'error'))
     return undefined;
-  const format = formatIn(language);
+  const rows = rowsOf(plan, platform, answers);
+  const ids = rows.map(({ id }) => id);
   let changes: PlanChanges = {};
-  const fields = rowsOf(plan, platform, answers).map((row): AnswerField => {
-    const answer = answers[row.id]?.trim() ?? row.value;
-    const read = row.changes(answer);
-    const own = read.ok && answer !== row.value ? read.result : {};
-    const problem = read.ok ? problemOf(own) : read.problem;
+  const fields = rows.map((row): AnswerField => {
+    const answer = answers[row.id]?.trim() ?? row.suggested;
+    const read = row.entries(answer);
+    const own = changesOf(read.ok && answer !== row.suggested ? read.result : []);
+    const problem = read.ok ? firstPlanError(`${planLines(undefined, own).join('\n')}\n`) : read.problem;
     changes = { ...changes, ...own };
-    return {
-      id: row.id,
-      label: format(row.label),
-      kind: row.isSwitch ? 'switch' : row.choices ? 'choice' : 'text',
-      value: row.value,
-      choices: Object.entries(row.choices ?? {}).map(([value, label]) => ({ value, label: format(label) })),
-      ...(row.hint && { hint: format(row.hint) }),
-      ...(problem && { problem: render(problem, language) }),
-    };
+    const kind = row.id === 'prices' ? 'switch' : row.choices.length > 0 ? 'choice' : 'text';
+    return { ...toQuestion(row, ids, problem, language), kind };
   });
   const chosen = readPlatform(answers.platform ?? platform);
   return chosen.ok && fields.every(({ problem }) => problem === undefined)
@@ -129,41 +101,38 @@ export function answerPlan(
     : { fields };
 }
 
-function problemOf(changes: PlanChanges): Message | undefined {
-  return firstPlanError(`${planLines(undefined, changes).join('\n')}\n`);
+/** An entry without a value removes its key. */
+function changesOf(written: readonly PlanEntry[]): PlanChanges {
+  return Object.fromEntries(written.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
 }
 
-function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string, string>>): Row[] {
-  const quantity = (key: string, label: Template, toYaml = quantityText): Row => ({
+function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string, string>>): KeyQuestion[] {
+  const quantity = (key: string, title: Template, toYaml = quantityText): KeyQuestion => ({
     id: `workload.${key}`,
-    label,
-    value: asScalar(inWorkload(plan, key))?.text ?? '',
-    changes: (answer) => sets({ [`workload.${key}`]: answer === '' ? undefined : toYaml(answer) }),
+    title,
+    choices: [],
+    suggested: asScalar(inWorkload(plan, key))?.text ?? '',
+    entries: (answer) => writesKey(`workload.${key}`, answer && toYaml(answer)),
   });
   const data = dataRow(plan);
   const level = (plan.objectives.survive ?? unstatedSurvival.machines).value;
-  const { none, host, zone, region } = messages;
-  const levels = { none, host, zone, region };
-  const prices: Row = {
+  const levels = (['none', 'host', 'zone', 'region'] as const).map((one) => choice(one, messages[one]));
+  const prices: KeyQuestion = {
     id: 'prices',
-    label: messages.prices,
+    title: messages.prices,
     hint: messages.pricesHint,
-    isSwitch: true,
-    value: plan.catalogueName?.value === 'aws' ? 'on' : '',
-    changes: (answer) => sets({ catalogue: answer === '' ? undefined : 'aws' }),
+    choices: [],
+    suggested: plan.catalogueName?.value === 'aws' ? 'on' : '',
+    entries: (answer) => writesKey('catalogue', answer && 'aws'),
   };
   return [
     // A list of the user's own machines has its own prices, or none.
     ...(plan.catalogue.length > 0 ? [] : [prices]),
     {
-      id: 'platform',
-      label: messages.platform,
-      value: platform,
-      choices: { tiup: messages.tiup, kubernetes: messages.kubernetes },
-      changes: (answer) => {
-        const read = readPlatform(answer);
-        return read.ok ? sets({}) : read;
-      },
+      ...platformQuestion,
+      title: messages.platform,
+      choices: platforms.map((one) => choice(one, messages[one])),
+      suggested: platform,
     },
     data,
     quantity('qps', messages.qps),
@@ -171,61 +140,61 @@ function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string,
     quantity('qpsGrowth', messages.qpsGrowth, growthText),
     {
       id: 'objectives.survive',
-      label: messages.survive,
-      value: level,
-      choices: {
-        ...levels,
-        ...(!Object.hasOwn(levels, level) && { [level]: verbatim(level) }),
-      },
-      changes: (answer) => sets({ 'objectives.survive': quantityText(answer) }),
+      title: messages.survive,
+      choices: levels.some(({ value }) => value === level) ? levels : [...levels, choice(level)],
+      suggested: level,
+      entries: (answer) => writesKey('objectives.survive', quantityText(answer)),
     },
-    plan.workload.tables.length > 0 ? tablesRow(plan) : amountRow(answers[data.id] ?? data.value),
+    plan.workload.tables.length > 0 ? tablesRow(plan) : amountRow(answers[data.id] ?? data.suggested),
   ];
 }
 
-function dataRow(plan: Plan): Row {
+function dataRow(plan: Plan): KeyQuestion {
   const { dataFrom, tables } = plan.workload;
   const hasOtherSize = dataFrom !== undefined || tables.some(({ rows, row }) => rows && row);
-  const others = Object.fromEntries(otherSizeKeys.map((key) => [`workload.${key}`, undefined]));
+  const others = otherSizeKeys.map((key) => ({ path: ['workload', key], yaml: '' }));
   return {
-    id: 'workload.data',
-    label: messages.data,
+    id: dataQuestion.id,
+    title: messages.data,
     hint: hasOtherSize ? messages.otherSize : messages.oneCopy,
-    value: asScalar(inWorkload(plan, 'data'))?.text ?? '',
-    changes: (answer) => {
+    choices: [],
+    suggested: asScalar(inWorkload(plan, 'data'))?.text ?? '',
+    entries: (answer) => {
       if (answer === '')
         return hasOtherSize
-          ? sets({ 'workload.data': undefined })
+          ? writesKey(dataQuestion.id, '')
           : { ok: false, problem: message(messages.noData) };
-      const read = readData(answer);
-      return read.ok ? sets({ ...others, 'workload.data': quantityText(answer) }) : read;
+      const read = dataQuestion.entries(answer);
+      return read.ok ? writes(...others, ...read.result) : read;
     },
   };
 }
 
 /** TiFlash for a plan without tables: how much of the `data` it copies. */
-function amountRow(data: string): Row {
+function amountRow(data: string): KeyQuestion {
   return {
     id: 'tiflash',
-    label: messages.flashData,
+    title: messages.flashData,
     hint: messages.flashHint,
-    value: '',
-    changes: (answer) => {
-      if (/^0?$/.test(answer)) return sets({});
+    choices: [],
+    suggested: '',
+    entries: (answer) => {
+      if (/^0?$/.test(answer)) return writes();
       const read = readData(answer);
       if (!read.ok) return read;
       const [bytes = 0, all = bytes] = [answer, data].map(bytesOf);
       if (bytes > all) return { ok: false, problem: message(messages.tooMuch, { data }) };
       const rows = Math.max(1, Math.floor(bytes / rowBytes));
-      return sets({
-        'workload.tables': `[{ name: analytics, rows: ${rows}, row: ${rowBytes} B, tiflash: ${tiflashReplicas} }]`,
-      });
+      return writesKey(
+        'workload.tables',
+        `[{ name: analytics, rows: ${rows}, row: ${rowBytes} B, tiflash: ${tiflashReplicas} }]`,
+      );
     },
   };
 }
 
 /** TiFlash for a plan with tables: which of them it copies. A table that has replicas keeps their number. */
-function tablesRow(plan: Plan): Row {
+function tablesRow(plan: Plan): KeyQuestion {
   const tables = (asSequence(inWorkload(plan, 'tables'))?.items ?? []).flatMap((item, at) => {
     const [map, table] = [asMap(item), plan.workload.tables[at]];
     const keys = (map ? entries(map) : []).filter(({ key }) => key.text !== 'tiflash');
@@ -238,10 +207,11 @@ function tablesRow(plan: Plan): Row {
   const names = tables.map(({ name }) => name);
   return {
     id: 'tiflash',
-    label: messages.flashTables,
+    title: messages.flashTables,
     hint: messages.tablesHint,
-    value: tables.flatMap(({ name, replicas }) => (replicas > 0 ? name : [])).join(', '),
-    changes: (answer) => {
+    choices: [],
+    suggested: tables.flatMap(({ name, replicas }) => (replicas > 0 ? name : [])).join(', '),
+    entries: (answer) => {
       const wanted = answer.split(/[,，]/).flatMap((name) => name.trim() || []);
       const name = wanted.find((one) => !names.includes(one));
       if (name !== undefined)
@@ -255,7 +225,7 @@ function tablesRow(plan: Plan): Row {
       const items = tables.map(({ name: own, replicas, pairs }) =>
         wanted.includes(own) ? [...pairs, `tiflash: ${replicas || tiflashReplicas}`] : pairs,
       );
-      return sets({ 'workload.tables': `[${items.map((pairs) => `{ ${pairs.join(', ')} }`).join(', ')}]` });
+      return writesKey('workload.tables', `[${items.map((pairs) => `{ ${pairs.join(', ')} }`).join(', ')}]`);
     },
   };
 }
@@ -268,8 +238,4 @@ function inWorkload({ root }: Plan, key: string) {
 function bytesOf(text: string): number | undefined {
   const read = parseQuantity(text, 'bytes');
   return read.ok ? read.value.mid : undefined;
-}
-
-function sets(result: PlanChanges): Result<PlanChanges> {
-  return { ok: true, result };
 }

@@ -3,14 +3,21 @@
 import { type Language, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { planPath } from '../../input/formats/plan/edit';
-import { withPlanEntries } from '../../input/formats/plan/entries';
+import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { firstPlanError } from '../../input/formats/plan/first-error';
 import { describeCluster } from '../../model/description/describe';
 import { type Question, toQuestion } from '../new/question';
 import { diskSpeedQuestions } from './disk-speed';
 import { estimateQuestions } from './estimates';
 import { hardwareQuestions } from './hardware';
-import { type Answers, type PlannedCluster, type PlanQuestion, unknown } from './question';
+import {
+  type Answers,
+  type KeyQuestion,
+  type PlannedCluster,
+  type PlanQuestion,
+  unknown,
+  writes,
+} from './question';
 import { tableQuestions } from './tables';
 import { workloadQuestions } from './workload';
 import { zoneQuestions } from './zones';
@@ -63,24 +70,36 @@ export function askPlan(
       ? isOpen && !isOptional
       : keys.some((key) => id === key || (isOpen && id.startsWith(`${key}.`))),
   );
-  const ids = asked.map(({ id }) => id);
   const path = planned.plan?.path ?? planPath(planned.cluster.path);
+  const rows = asked.map((row) => ({ ...row, entries: (answer: string) => chosenEntries(row, answer) }));
+  return askInTurn(rows, path, { text, answers, language });
+}
+
+function chosenEntries(row: KeyQuestion, answer: string): Result<readonly PlanEntry[]> {
+  if (answer === unknown) return writes();
+  if (answer === '') return { ok: false, problem: message(messages.empty) };
+  const isOffered = row.hint !== undefined || row.choices.some(({ value }) => value === answer);
+  return isOffered ? row.entries(answer) : { ok: false, problem: message(messages.noChoice) };
+}
+
+/** Writes the answers into the plan at `path`, up to the first question whose answer is missing or refused. */
+export function askInTurn(
+  rows: readonly KeyQuestion[],
+  path: string,
+  { text, answers, language }: Omit<AskOptions, 'keys'>,
+): { readonly question: Question } | { readonly text: string } {
+  const ids = rows.map(({ id }) => id);
   let written = text;
-  for (const row of asked) {
+  for (const row of rows) {
     const answer = answers[row.id]?.trim();
-    const next = answer === undefined ? undefined : withAnswer(path, written, row, answer);
+    const next = answer === undefined ? undefined : withEntries(path, written, row.entries(answer));
     if (!next?.ok) return { question: toQuestion(row, ids, next?.problem, language) };
     if (!row.isDraft) written = next.result;
   }
   return { text: written };
 }
 
-function withAnswer(path: string, text: string, row: PlanQuestion, answer: string): Result<string> {
-  if (answer === unknown) return { ok: true, result: text };
-  if (answer === '') return { ok: false, problem: message(messages.empty) };
-  if (row.hint === undefined && !row.choices.some(({ value }) => value === answer))
-    return { ok: false, problem: message(messages.noChoice) };
-  const entries = row.entries(answer);
+function withEntries(path: string, text: string, entries: Result<readonly PlanEntry[]>): Result<string> {
   if (!entries.ok) return entries;
   // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
   const alone = withPlanEntries(

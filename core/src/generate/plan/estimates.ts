@@ -10,7 +10,7 @@ import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { ChipTopic } from '../../model/results/report';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
-import { orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+import { orType, type PlanQuestion, unknown, unknownChoice, writes, writesKey } from './question';
 
 const messages = {
   reads: tr('Which share of the queries are reads?'),
@@ -79,7 +79,7 @@ export function estimateQuestions(cluster: Description): PlanQuestion[] {
       isOpen,
       isOptional: true,
       chip: { label, topics, settles },
-      entries: entries ?? ((answer) => writes({ path: id.split('.'), yaml: quantityText(answer) })),
+      entries: entries ?? ((answer) => writesKey(id, quantityText(answer))),
     }),
   );
 }

@@ -17,14 +17,20 @@ export interface PlannedCluster {
 /** By the ids of the questions. */
 export type Answers = Readonly<Record<string, string>>;
 
-/** Its `id` is the key of the plan that it asks for. */
-export interface PlanQuestion extends QuestionRow {
+/** Its `id` is the key of the plan that it asks for. The wizard and the form of `design` ask such questions too. */
+export interface KeyQuestion extends QuestionRow {
+  /** Its answer is checked but not written, because it would mislead without the answers after it. */
+  readonly isDraft?: boolean;
+  /** What an answer writes. The plan's reader checks the entries afterwards. */
+  readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
+}
+
+/** A question about a cluster that has files already. */
+export interface PlanQuestion extends KeyQuestion {
   /** No file has the answer. */
   readonly isOpen: boolean;
   /** It is asked only by its key, not among all that are open. */
   readonly isOptional?: boolean;
-  /** Its answer is checked but not written, because it would mislead without the answers after it. */
-  readonly isDraft?: boolean;
   /** How a report offers it while it is open. `settles` has the sources of `rests` that it gives besides its own key. */
   readonly chip?:
     | {
@@ -33,8 +39,6 @@ export interface PlanQuestion extends QuestionRow {
         readonly settles?: readonly string[];
       }
     | undefined;
-  /** What an answer writes. The plan's reader checks the entries afterwards. */
-  readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
 }
 
 /** The answer that writes nothing. */
@@ -48,6 +52,11 @@ export function unknownChoice(consequence?: Template): Choice {
 /** An answer that is taken. */
 export function writes(...entries: readonly PlanEntry[]): Result<readonly PlanEntry[]> {
   return { ok: true, result: entries };
+}
+
+/** An answer that sets one key, such as `workload.qps`. */
+export function writesKey(key: string, yaml: string): Result<readonly PlanEntry[]> {
+  return writes({ path: key.split('.'), yaml });
 }
 
 /** The hint of a question whose answer may be typed. */

@@ -1,20 +1,39 @@
-/** The questions about the data and the queries. *New Topology…* asks them too. */
+/** The questions about the platform, the data and the queries. *New Topology…* asks them too. */
 
 import { tr } from '../../base/messages/message';
 import { quantityText } from '../../input/formats/plan/edit';
-import { readData } from '../new/answers';
-import { choice, type QuestionRow } from '../new/question';
+import { readData, readPlatform } from '../new/answers';
+import { choice } from '../new/question';
 import { questions } from '../new/questions';
 import {
   type Answers,
+  type KeyQuestion,
   type PlannedCluster,
   type PlanQuestion,
   unknown,
   unknownChoice,
-  writes,
+  writesKey,
 } from './question';
 
-export const qpsQuestion: QuestionRow = {
+export const platformQuestion: KeyQuestion = {
+  id: 'platform',
+  ...questions.platform({}),
+  entries: (answer) => {
+    const read = readPlatform(answer);
+    return read.ok ? { ok: true, result: [] } : read;
+  },
+};
+
+export const dataQuestion: KeyQuestion = {
+  id: 'workload.data',
+  ...questions.data({}),
+  entries: (answer) => {
+    const read = readData(answer);
+    return read.ok ? writesKey('workload.data', quantityText(answer)) : read;
+  },
+};
+
+export const qpsQuestion: KeyQuestion = {
   id: 'workload.qps',
   title: tr('How many QPS at the peak?'),
   choices: [
@@ -23,9 +42,10 @@ export const qpsQuestion: QuestionRow = {
   ],
   suggested: '10k',
   hint: tr('Choose, or type another number: 25k'),
+  entries: (answer) => writesKey('workload.qps', quantityText(answer)),
 };
 
-export const growthQuestion: QuestionRow = {
+export const growthQuestion: KeyQuestion = {
   id: 'workload.growth',
   title: tr('How fast does the data grow?'),
   choices: [
@@ -34,6 +54,7 @@ export const growthQuestion: QuestionRow = {
   ],
   suggested: '20 %/year',
   hint: tr('Choose, or type another share a year: 30 %'),
+  entries: (answer) => writesKey('workload.growth', growthText(answer)),
 };
 
 /** A growth as YAML. A number or a share alone is that of a year. */
@@ -47,22 +68,16 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
   const knowsData =
     (workload?.data ?? workload?.tables[0] ?? observed?.storeUsed ?? cluster.running) !== undefined;
   const hasData = knowsData || answers['workload.data'] !== unknown;
-  const data = questions.data({});
   return [
     {
-      ...data,
-      id: 'workload.data',
+      ...dataQuestion,
       title: tr('How much data does the cluster hold?'),
-      choices: [...data.choices, unknownChoice()],
+      choices: [...dataQuestion.choices, unknownChoice()],
       isOpen: !knowsData,
       chip: {
         label: tr('data ?'),
         topics: ['capacity', 'failures'],
         settles: ['workload'],
-      },
-      entries: (answer) => {
-        const read = readData(answer);
-        return read.ok ? writes({ path: ['workload', 'data'], yaml: quantityText(answer) }) : read;
       },
     },
     {
@@ -73,7 +88,6 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
         topics: ['capacity', 'failures'],
         settles: ['workload'],
       },
-      entries: (answer) => writes({ path: ['workload', 'qps'], yaml: quantityText(answer) }),
     },
     {
       ...growthQuestion,
@@ -82,7 +96,6 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       isOpen: hasData && workload?.growth === undefined,
       isOptional: observed?.ingest !== undefined,
       chip: knowsData ? { label: tr('growth ?'), topics: ['capacity', 'writes'] } : undefined,
-      entries: (answer) => writes({ path: ['workload', 'growth'], yaml: growthText(answer) }),
     },
   ];
 }

@@ -13,7 +13,7 @@ describe('the answers beside the designs', () => {
   it('show what the plan says, and change nothing until one is given', () => {
     const { fields = [], options } = answer(plain) ?? {};
     assert.deepEqual(
-      fields.map(({ id, value }) => `${id}=${value}`),
+      fields.map(({ id, suggested: value }) => `${id}=${value}`),
       [
         'prices=',
         'platform=tiup',
@@ -25,7 +25,7 @@ describe('the answers beside the designs', () => {
         'tiflash=',
       ],
     );
-    for (const { kind, value, choices } of fields)
+    for (const { kind, suggested: value, choices } of fields)
       assert.ok(kind !== 'choice' || choices.some((one) => one.value === value), value);
     assert.deepEqual(options, { platform: 'tiup', changes: {} });
   });

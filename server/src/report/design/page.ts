@@ -91,7 +91,7 @@ export function liveDesignPage(
   const refused = fields.find(({ problem }) => problem !== undefined);
   const isWhole = designed !== undefined && designed.files.length === designed.result.designs.length;
   const status = refused
-    ? format(messages.refused, { label: refused.label })
+    ? format(messages.refused, { label: refused.title })
     : isWhole
       ? designed.result.outcome.headline
       : format(designed ? messages.searchingMore : messages.searching);
