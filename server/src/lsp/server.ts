@@ -30,6 +30,7 @@ import {
   type ScenariosAnswer,
   type SimulateAnswer,
   scenariosRequest,
+  settingsSection,
   simulateRequest,
   trustNotification,
 } from '../protocol/requests';
@@ -66,8 +67,11 @@ import { references } from './methods/references';
 import { prepareRename, rename } from './methods/rename';
 import { selectionRanges } from './methods/selection-range';
 import { workspaceSymbols } from './methods/workspace-symbol';
-import type { ResponseError } from './protocol-values';
-import { registerForNews } from './registrations';
+import {
+  DidChangeConfigurationNotification,
+  DidChangeWatchedFilesNotification,
+  type ResponseError,
+} from './protocol-values';
 import { reportAction } from './requests/actions/report-action';
 import { changePlan } from './requests/change-plan';
 import { clusters, noClusters } from './requests/clusters';
@@ -251,4 +255,16 @@ function nothing(): null {
 
 function same<T>(asked: T): T {
   return asked;
+}
+
+/** Asks to be told of what happens besides the open documents, where the client tells only those who ask. */
+function registerForNews({ client, connection }: Session): void {
+  if (client.registersSettings) {
+    const section = { section: settingsSection };
+    void connection.client.register(DidChangeConfigurationNotification.type, section);
+  }
+  if (client.watchesFiles) {
+    const watchers = [{ globPattern: '**/*.{yaml,yml,json,sql}' }];
+    void connection.client.register(DidChangeWatchedFilesNotification.type, { watchers });
+  }
 }

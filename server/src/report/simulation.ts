@@ -9,13 +9,18 @@ import {
   tr,
   translate,
 } from '#core/base';
-import { type ClusterReport, componentNames, hasKnownDisks, type SimulateResult } from '#core/model';
+import {
+  type ClusterReport,
+  componentNames,
+  hasKnownDisks,
+  type SimulateResult,
+  type TopologyNode,
+} from '#core/model';
 import { simulateSummary } from '#core/present';
 import { lineChart, type Tick } from './chart';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
-import { downList } from './down-list';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';
-import { askButton, type View } from './links';
+import { askButton, type DownPart, type View } from './links';
 import { html, type Markup } from './markup';
 import { momentAt } from './moments';
 import { bucketOf } from './present-look';
@@ -33,6 +38,8 @@ const messages = {
   play: tr('Play'),
   pause: tr('Pause'),
   cluster: tr('The cluster at {time}'),
+  down: tr('Down:'),
+  back: tr('Bring back {domain}'),
 };
 
 /** A simulated failure or scenario: its summary around the curves and the drawing, which follow one slider. */
@@ -156,4 +163,15 @@ function timeline(
   // A drawing that is clicked in must share the screen with the verdict.
   const parts = view.down === undefined ? [course, picture] : [picture, course];
   return html`<div class="timeline" data-moments="${JSON.stringify(moments)}">${parts}</div>`;
+}
+
+/** The parts that are down. An editor enables the buttons, which bring them back. */
+function downList(parts: readonly DownPart[], topology: TopologyNode, language: Language): Markup {
+  const format = formatIn(language);
+  const numbers = new Map(instancesIn(topology).map(({ id }, at) => [id, at]));
+  const chips = parts.map(({ path, name: domain, ids }) => {
+    const nodes = ids.flatMap((id) => numbers.get(id) ?? []).join(' ');
+    return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${domain}</button>`;
+  });
+  return html`<p class="down">${format(messages.down)}${chips}</p>`;
 }

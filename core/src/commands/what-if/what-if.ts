@@ -1,10 +1,13 @@
 /** *What if*: other values for a cluster, tried on copies of its files. */
 
-import { once } from '../../base/collections/remembered';
+import { groupBy } from '../../base/collections/maps';
+import { once, remembered } from '../../base/collections/remembered';
+import type { Finding, Severity } from '../../base/findings/finding';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import { composeChanges, type FileChange } from '../../base/text/edit/checked-edits';
+import { clusterTroubles } from '../../check/analyse';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
 import { hasOldPrice } from '../../generate/what-if/hardware';
@@ -14,7 +17,6 @@ import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
-import { newFindings, type WhatIfFinding } from './findings';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { tilesOf, type WhatIfTile } from './tiles';
 
@@ -107,4 +109,29 @@ export class WhatIf {
     this.trail = trail;
     return { ok: true, result: { start, draft } };
   }
+}
+
+interface WhatIfFinding {
+  readonly severity: Severity;
+  readonly code: string;
+  readonly message: string;
+}
+
+const troublesOf = remembered(({ cluster, workspace }: Draft, today: string) =>
+  clusterTroubles(cluster, workspace, today || undefined),
+);
+
+/** One for each rule that finds something only afterwards, or something worse. The figures in a message may differ. */
+function newFindings(before: Draft, after: Draft, { language, today }: ProspectOptions): WhatIfFinding[] {
+  const kindOf = ({ code, severity }: Finding) => `${severity} ${code}`;
+  const known = new Set(
+    troublesOf(before, today).flatMap((finding) => [
+      kindOf(finding),
+      kindOf({ ...finding, severity: 'warning' }),
+    ]),
+  );
+  const added = troublesOf(after, today).filter((finding) => !known.has(kindOf(finding)));
+  return [...groupBy(added, kindOf).values()]
+    .map(([{ severity, code, message }]) => ({ severity, code, message: render(message, language) }))
+    .sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));
 }

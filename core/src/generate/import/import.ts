@@ -12,19 +12,21 @@ import {
 } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import type { Result } from '../../base/result';
+import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
+import { insteadOf } from '../../input/import/instead';
 import type { ImportedDump, Inventory } from '../../input/import/inventory';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { schemaOf } from '../../input/import/schema/schema';
 import type { ImportResult } from '../../model/results/import-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
+import { analyseFile } from '../../workspace/workspace';
 import { type Dumped, dumpPath, fromDump } from './from-dumps';
 import { kubernetesFile } from './kubernetes-file';
 import { type Found, isGone, merge } from './merge';
 import { unmergedKinds } from './merged-dumps';
 import { missingIn } from './missing';
-import { whyNotImported } from './other-kinds';
 import { planFile } from './plan';
 import { namePods } from './pods';
 import { policiesFiles } from './policies-file';
@@ -49,6 +51,12 @@ const messages = {
   found: tr('Imported {what}'),
   nodes: tr('Imported {count} nodes'),
   measured: tr('Imported {count} measured values'),
+  topology: tr(
+    '{path} describes a cluster already, and needs no import. Run `regionwise check {path}` or `regionwise survive {path}`.',
+  ),
+  plan: tr(
+    '{path} is a plan, and needs no import. Put it beside its topology, or run `regionwise design {path}`.',
+  ),
 };
 
 export interface ImportOptions {
@@ -210,4 +218,15 @@ function resultOf(
     })),
     warnings: warnings.map((one) => render(one, language)),
   };
+}
+
+/** Enough to tell a topology by. */
+const headLength = 65_536;
+
+/** Undefined where the file is nothing that Regionwise knows. */
+function whyNotImported({ path, text }: InputFile): Message | undefined {
+  const head = text.slice(0, headLength);
+  const { kind } = analyseFile(path, head).read;
+  if (holdsClusters(kind)) return message(messages.topology, { path });
+  return kind === 'plan' ? message(messages.plan, { path }) : insteadOf(path, head);
 }

@@ -2,6 +2,7 @@
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { planPath } from '../../workspace/plans';
 import {
   type Answers,
   machinesMost,
@@ -12,7 +13,6 @@ import {
   readZones,
 } from './answers';
 import { type StarterFile, starterFiles, usualNames } from './files';
-import { freeName } from './free-name';
 import { type Question, toQuestion } from './question';
 import { questions } from './questions';
 import type { Wishes } from './wishes';
@@ -75,4 +75,14 @@ function read<T>(
   reader: (text: string) => Result<T>,
 ): Result<T> | ({ ok: false } & Unread) {
   return text === undefined ? { ok: false } : reader(text);
+}
+
+/** `topology.yaml`, or `topology-2.yaml` and so on: the first that is free together with its plan. */
+function freeName(usual: string, taken: readonly string[]): string {
+  const names = new Set(taken.map((name) => name.toLowerCase()));
+  const isFree = (name: string) => !names.has(name) && !names.has(planPath(name));
+  for (let number = 1; ; number += 1) {
+    const name = number === 1 ? usual : usual.replace('.yaml', `-${number}.yaml`);
+    if (isFree(name)) return name;
+  }
 }

@@ -1,24 +1,28 @@
 /** The number of nodes of a component. New ones go where `size` would order them. */
 
-import { addNodes } from '../../answers/size/add-nodes';
+import { addNodes, morePods } from '../../answers/size/add-nodes';
 import { newMachinesOf } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
+import { rescaleObserved } from '../../answers/size/observed';
 import { type Counts, sitesOf } from '../../answers/size/sites';
+import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import { editsOverlap } from '../../base/text/edit/edit';
+import { removeEntries } from '../../base/text/edit/remove-entries';
 import { flowText } from '../../base/text/edit/render';
-import { find } from '../../base/text/tree/walk';
+import type { Edit } from '../../base/text/tree/node';
+import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
 import { printShare } from '../../base/units/print';
+import type { Instance } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { componentNames, instancesOf } from '../../model/sizing/components';
-import type { Draft } from './draft';
+import { type Draft, textIn } from './draft';
 import { type Knob, type nodeKeys, refused, type Writing, written } from './knob';
 import { leaving, type NodeStep, nodeSteps } from './node-steps';
 import { overruled, ownedByTiUP, storesDump } from './refusals';
-import { removeNodes } from './remove-nodes';
 
 const messages = {
   noCount: tr('Whole machines cannot make {count} {name}. Choose another number.'),
@@ -129,4 +133,41 @@ const namedMost = 6;
 function someOf(all: readonly string[]): Message | string {
   const names = all.slice(0, namedMost).join(', ');
   return all.length > namedMost ? message(messages.more, { names, count: all.length - namedMost }) : names;
+}
+
+/** `ids` are nodes of one component. Undefined where the files do not list each of them by itself. */
+function removeNodes(draft: Draft, ids: ReadonlySet<string>): Edit[] | undefined {
+  const { cluster, plan } = draft;
+  const gone = cluster.instances.filter(({ id }) => ids.has(id));
+  const edits = cluster.kubernetes === undefined ? removeServers(draft, gone) : removePods(draft, ids);
+  if (edits.length === 0) return undefined;
+  return [
+    ...edits,
+    ...removeHosts(draft, ids),
+    ...rescaleObserved(describeCluster(cluster, plan), [gone], -1),
+  ];
+}
+
+function removeServers({ cluster, files }: Draft, gone: readonly Instance[]): Edit[] {
+  const list = asSequence(find(asMap(cluster.root), gone[0]?.section ?? '')?.value);
+  const nodes = new Set(gone.map(({ node }) => resolve(node)));
+  const items = list?.items.filter((item) => nodes.has(resolve(item))) ?? [];
+  if (list === undefined || items.length !== gone.length) return [];
+  return removeEntries(textIn(files, list.block.path), list, new Set(items));
+}
+
+function removePods({ cluster }: Draft, ids: ReadonlySet<string>): Edit[] {
+  return (cluster.kubernetes?.podSets ?? []).flatMap((set) => {
+    const fewer = set.instances.filter((id) => ids.has(id)).length;
+    return fewer === 0 ? [] : morePods(cluster, set, -fewer);
+  });
+}
+
+/** An entry for a machine on which nothing runs is an error of the plan. */
+function removeHosts({ cluster, plan, files }: Draft, ids: ReadonlySet<string>): Edit[] {
+  const hosts = asMap(find(plan?.root, 'hosts')?.value);
+  if (hosts === undefined) return [];
+  const machines = groupBy(cluster.instances, ({ host }) => host?.value);
+  const empty = hosts.pairs.filter(({ key }) => machines.get(key.text)?.every(({ id }) => ids.has(id)));
+  return removeEntries(textIn(files, hosts.block.path), hosts, new Set(empty));
 }

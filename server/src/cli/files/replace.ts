@@ -3,7 +3,6 @@ import { type Message, message } from '#core/base';
 import { decode } from '../../files/decode';
 import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
-import { encodeLike } from './encode';
 import { putFile } from './put';
 
 /** A file to be given a new text; `path` is its name in messages. */
@@ -32,4 +31,21 @@ export async function replaceFile(replacement: Replacement): Promise<Message | u
   } catch (error) {
     return message(words.cannotWrite, { path, reason: reasonOf(error) });
   }
+}
+
+/**
+ * Text as bytes in the encoding of `original`, with its byte order mark where it had one. Nothing where the
+ * original does not come through unharmed (bytes that are no text): writing it would lose them.
+ */
+function encodeLike(text: string, original: Uint8Array): Uint8Array | undefined {
+  const encode = encoderOf(original);
+  const same = Buffer.compare(encode(decode(original)), original) === 0;
+  return same ? encode(text) : undefined;
+}
+
+function encoderOf([first, second, third]: Uint8Array): (text: string) => Buffer {
+  if (first === 0xff && second === 0xfe) return (text) => Buffer.from(`\ufeff${text}`, 'utf16le');
+  if (first === 0xfe && second === 0xff) return (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16();
+  const mark = first === 0xef && second === 0xbb && third === 0xbf ? '\ufeff' : '';
+  return (text) => Buffer.from(mark + text, 'utf8');
 }

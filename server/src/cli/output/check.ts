@@ -1,12 +1,12 @@
-import { type Language, translate } from '#core/base';
-import { type CheckResult, toJson } from '#core/model';
+import { escapeMarkdown, type Language, type Severity, translate } from '#core/base';
+import { type CheckResult, severities, toJson } from '#core/model';
 import { sarif } from '#core/present';
 import { documented } from '#core/rules';
 import { pageOf } from '../../rule-pages/page-of';
 import { version } from '../../version';
-import { checkGithub } from './check-github';
-import { checkMarkdown } from './check-markdown';
-import { checkText, type Print } from './check-text';
+import { checkedCount, checkText, countOf, notUnderstoodLines, type Print } from './check-text';
+import { countFiles, countSeverity, words } from './messages';
+import { repeatsLine } from './repeats';
 
 /** The formats of `check`, the default first. */
 export const checkFormats = ['text', 'json', 'sarif', 'github', 'markdown'] as const;
@@ -51,4 +51,68 @@ function sarifTool(language: Language) {
       why: pageOf(rule, language).why,
     })),
   };
+}
+
+const level: Readonly<Record<Severity, string>> = {
+  error: 'error',
+  warning: 'warning',
+  information: 'notice',
+  hint: 'notice',
+};
+
+/** Workflow commands that GitHub shows on the lines of a pull request; one line a finding. */
+function checkGithub(result: CheckResult): string {
+  return result.files
+    .flatMap(({ path, findings }) =>
+      findings.map(({ severity, code, message, range: { start, end } }) => {
+        // GitHub takes columns only where start and end share a line.
+        const columns =
+          start.line === end.line
+            ? `,col=${start.character + 1},endColumn=${Math.max(end.character, start.character + 1)}`
+            : '';
+        const properties =
+          `file=${property(path)},line=${start.line + 1},endLine=${end.line + 1}` +
+          `${columns},title=${property(code)}`;
+        return `::${level[severity]} ${properties}::${data(message)}\n`;
+      }),
+    )
+    .join('');
+}
+
+/** As GitHub's toolkit escapes the text behind `::`. */
+function data(text: string): string {
+  return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
+}
+
+function property(text: string): string {
+  return data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+}
+
+/** A summary and one table a file, for a comment below a pull request. */
+function checkMarkdown(result: CheckResult, language: Language): string {
+  const counts = severities
+    .map((severity) => [severity, countOf(result.summary, severity)] as const)
+    .filter(([, count]) => count > 0)
+    .map(([severity, count]) => countSeverity(count, severity, language));
+  const head = counts.length === 0 ? translate(words.clean, language) : counts.join(' · ');
+  const notes = notUnderstoodLines(result, language);
+  const count = checkedCount(result);
+  const summary =
+    notes.length > 0 && count === 0
+      ? translate(words.nothingChecked, language)
+      : `${head} · ${countFiles(count, language)}`;
+  const lines = [`**Regionwise**: ${summary}`];
+  if (notes.length > 0) lines.push('', ...notes.map((note) => escapeMarkdown(note)));
+  for (const { path, findings } of result.files) {
+    if (findings.length === 0) continue;
+    lines.push('', `### ${escapeMarkdown(path)}`, '', '| | | |', '|---|---|---|');
+    for (const finding of findings) {
+      const { severity, code, message, range } = finding;
+      const at = `${range.start.line + 1}:${range.start.character + 1}`;
+      const repeats = repeatsLine(finding, language);
+      const more = repeats === undefined ? '' : `<br>${escapeMarkdown(repeats)}`;
+      lines.push(`| ${at} | **${severity}** \`${code}\` | ${escapeMarkdown(message)}${more} |`);
+    }
+  }
+  return `${lines.join('\n')}\n`;
 }

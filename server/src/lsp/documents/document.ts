@@ -1,11 +1,18 @@
 import type { CodeLens, Diagnostic, Position, TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { type FileChange, type Finding, LineIndex } from '#core/base';
+import { type FileChange, type Finding, LineIndex, message } from '#core/base';
 import { type Analysis, analyse, fixAll } from '#core/check';
-import { type Cluster, type DocumentKind, isDescribedIn, mayBeOurs } from '#core/input';
-import { type AnalysedFile, type Governed, type InputFile, isDumpName } from '#core/workspace';
+import { type Cluster, type DocumentKind, isDescribedIn, mayBeOurs, scriptCodes } from '#core/input';
+import {
+  type AnalysedFile,
+  type Governed,
+  type InputFile,
+  isDumpName,
+  isLocalYaml,
+  resolvePath,
+} from '#core/workspace';
 import type { Deployed } from '../../protocol/requests';
-import { baseNotOpen } from './base-not-open';
+import { messages } from '../messages';
 import type { Beside } from './companions';
 
 /** What a document says at one version, with what was already made of it. */
@@ -233,4 +240,26 @@ export function toReading(
 /** Whether the grammar of a file is hurt. */
 export function isBroken({ parsed }: AnalysedFile): boolean {
   return parsed.problems.some(({ code }) => code === 'yaml/syntax' || code === 'json/syntax');
+}
+
+/**
+ * Where nobody reads files for the server, it sees open documents alone. That the base of a scale-out file, or the topology
+ * of a scenario, is none of them does not say that it is missing: then the reader is asked to open it, and not told of a mistake.
+ */
+function baseNotOpen(
+  finding: Finding,
+  path: string,
+  analysis: Analysis,
+  absent: ReadonlySet<string>,
+): Finding {
+  const { args } = finding.message;
+  const isOfScenario = finding.code === scriptCodes.noFile.code && isLocalYaml(String(args.file));
+  if (!isOfScenario && finding.code !== 'regionwise/base-not-found') return finding;
+  const base = resolvePath(path, String(isOfScenario ? args.file : args.base));
+  if (absent.has(base) || analysis.files.some((file) => file.path === base)) return finding;
+  return {
+    ...finding,
+    severity: 'information',
+    message: message(isOfScenario ? messages.topologyNotOpen : messages.baseNotOpen, args),
+  };
 }

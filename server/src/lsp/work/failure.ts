@@ -2,11 +2,11 @@ import { simulatingScript } from '#core/answers';
 import { type Language, message, type Result, render } from '#core/base';
 import { type Analysis, runnableScenario } from '#core/check';
 import { simulatingOn, withObjectives } from '#core/commands';
-import { missingKey } from '#core/generate';
+import { bulkLoad, bulkLoadLines, growthLines, missingKey } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import { type Description, describeCluster, type SimulateResult, toJson } from '#core/model';
-import { failureScript, failureWords, operationScript, type Script } from '#core/simulator';
-import { unanswerable } from '#core/workspace';
+import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
+import { analyseFile, unanswerable } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
 import { messages } from '../messages';
 import type { Asked } from './asked';
@@ -14,7 +14,6 @@ import { basisOf } from './basis';
 import { Lately } from './lately';
 import { partOnly } from './part-only';
 import { subjectsOf } from './subjects';
-import { writesScript } from './writes-script';
 
 /** With `scenario`, the document is that file. */
 export interface FailureAsked extends Asked, Run {}
@@ -109,4 +108,18 @@ function toAnswer(simulated: Result<SimulateResult>, language: Language): Failur
 /** Whether a run is meant for a cluster, by the `cluster` of the run. */
 export function isWanted(cluster: Cluster, wanted: string | undefined): boolean {
   return wanted === undefined || wanted === clusterId(cluster) || wanted === cluster.name;
+}
+
+/** It is read as a scenario, so that a table, a rate or a duration is refused with the same words as in a file. */
+function writesScript(cluster: Description, run: Run): Result<Script> {
+  const { operation, table, rate = bulkLoad.rate, duration = bulkLoad.duration, seed = 1 } = run;
+  const lines = operation === 'growth' ? growthLines : bulkLoadLines({ table, rate, duration });
+  const { read } = analyseFile('run.scenario.yaml', ['topology: topology.yaml', ...lines, ''].join('\n'));
+  const made =
+    read.scenario && scenarioScript(read.scenario, cluster, { targets: new Map(), lineOf: () => 0 });
+  const error = [...read.findings, ...(made?.findings ?? [])].find(({ severity }) => severity === 'error');
+  if (error !== undefined || made === undefined)
+    return { ok: false, problem: error?.message ?? message(messages.notFound, { name: operation ?? '' }) };
+  const { file: _, steps, ...script } = made.script;
+  return { ok: true, result: { ...script, seed, steps: steps.map(({ line: _, ...step }) => step) } };
 }

@@ -7,11 +7,10 @@ import { matchesConstraints } from '../label-constraint';
 import { type LocationCode, locationCodes } from '../location-codes';
 import { type ClusterView, regionStores } from '../model/cluster-view';
 import { isDown, isLeader, isLearner, isPending, type Peer, type Region } from '../model/region';
-import type { Rule } from '../model/rule';
+import type { Rule, RuleRole } from '../model/rule';
 import type { Store } from '../model/store';
 import { FitSearch } from './fit-search';
 import type { RegionFit, RuleFit } from './region-fit';
-import { differs } from './role';
 
 /** The fit to the rules that apply to the Region; without a rule all peers are orphans. */
 export function fitRegion(view: ClusterView, region: Region): RegionFit {
@@ -156,4 +155,29 @@ function ruleFitOf(at: number, rule: Rule, peers: readonly Peer[], stores: reado
     isolationScore: search.scores[at] ?? 0,
     witnessScore: search.witnessScores[at] ?? 0,
   };
+}
+
+/** Whether a peer is another than the rule asks for, by its role or by being a witness or none. */
+function differs(
+  rule: Pick<Rule, 'role' | 'isWitness'>,
+  isLearner: boolean,
+  isWitness: boolean,
+  leads: boolean,
+  supportsWitness: boolean,
+): boolean {
+  const wantsWitness = supportsWitness && rule.isWitness;
+  return isWitness !== wantsWitness || !hasRole(isLearner, leads, rule.role);
+}
+
+function hasRole(isLearner: boolean, leads: boolean, role: RuleRole): boolean {
+  switch (role) {
+    case 'voter':
+      return !isLearner;
+    case 'leader':
+      return leads;
+    case 'follower':
+      return !isLearner && !leads;
+    case 'learner':
+      return isLearner;
+  }
 }

@@ -4,8 +4,12 @@
  * the sample stands for its part of the data.
  */
 import { toEnd } from '../../../base/steps';
+import { specialUseFilter } from '../filter/simple';
+import { passes } from '../filter/store-filter';
+import { storeStateFilter } from '../filter/store-state';
 import type { ClusterView } from '../model/cluster-view';
 import type { Rule } from '../model/rule';
+import type { Store } from '../model/store';
 import type { Dice } from './dice';
 import { lead } from './lead';
 import { level } from './level';
@@ -13,7 +17,6 @@ import { Load } from './load';
 import { mix } from './mix';
 import { improveRow, Placer, scoreOf } from './place';
 import { noStore, Rows } from './rows';
-import { takesCopies } from './takes-copies';
 
 export interface SampleSpec {
   /** Stores with what they hold besides. Of a store without capacity no fill is known, and its Regions alone count. */
@@ -103,4 +106,11 @@ function stuckShareOf(rows: Rows): number {
   const scores = Float64Array.from({ length: rows.count }, (_, row) => scoreOf(rows, row));
   const best = scores.reduce((most, score) => Math.max(most, score), 0);
   return scores.filter((score) => score < best).length / Math.max(1, rows.count);
+}
+
+const filters = [specialUseFilter(), storeStateFilter({ moveRegion: true, allowTemporaryStates: true })];
+
+/** Whether PD puts copies on the store at all, whatever the rules say. */
+export function takesCopies(view: ClusterView, store: Store): boolean {
+  return passes(view, filters, 'target', store, 'settle');
 }

@@ -17,8 +17,6 @@ import { LeaseKeeper } from './lease-keeper';
 import { type LogGc, logGc } from './log-gc';
 import { downPeers, type RegionEvent, RegionHeartbeat } from './pd-heartbeat';
 import { peerDownMs, type RaftstoreSettings } from './settings';
-import { checkStale, type Staleness } from './stale-peer';
-import { refusesVoteAfterStart } from './vote-refusal';
 
 /**
  * What peers say to one another beside Raft's messages. `awaken` is what PD has a store tell its peers while another
@@ -250,4 +248,52 @@ export class TikvPeer {
   private sendExtra(kind: ExtraKind, to: number): void {
     this.extras.push({ kind, from: this.node.id, to });
   }
+}
+
+/**
+ * A store that has started does not remember which leader it heard of last, and must not break that leader's lease:
+ * for one election timeout it drops every request for a vote or a pre-vote, also one after a transfer. They wake its
+ * Region all the same. Source: tikv/tikv components/raftstore/src/store/peer.rs, step, and fsm/store.rs,
+ * maybe_in_unsafe_vote_period; `allow-unsafe-vote-after-start`, false. Not known: in which version it came.
+ */
+export function refusesVoteAfterStart(
+  { type }: Message,
+  sinceStart: number,
+  electionTimeout: number,
+): boolean {
+  const isVote = type === MessageType.Vote || type === MessageType.PreVote;
+  return isVote && sinceStart < electionTimeout;
+}
+
+/**
+ * - `valid`: nothing is done.
+ * - `leader missing`: the others are asked whether this peer is still one of them, and the log warns.
+ * - `perhaps missing`: they are asked, but the log does not warn.
+ * - `to validate`: they are asked, and PD, too; the peer is destroyed where PD does not know it.
+ */
+export type Staleness = 'valid' | 'leader missing' | 'perhaps missing' | 'to validate';
+
+/** What `checkStale` says, and since when the leader is taken to be missing from now on. */
+interface StaleCheck {
+  readonly staleness: Staleness;
+  readonly missingSinceMs: number | null;
+}
+
+/**
+ * Every `peer-stale-state-check-interval`. The clock starts with the first check that finds no leader, not with the
+ * leader's last word; of `naive` peers (learners, and those without data yet) a leader may not know, so that nothing is
+ * strange about them. Source: tikv/tikv components/raftstore/src/store/peer.rs, check_stale_state.
+ */
+export function checkStale(
+  nowMs: number,
+  missingSinceMs: number | null,
+  peer: { readonly isLeader: boolean; readonly naive: boolean },
+  settings: RaftstoreSettings,
+): StaleCheck {
+  if (peer.isLeader) return { staleness: 'valid', missingSinceMs: null };
+  if (missingSinceMs === null) return { staleness: 'valid', missingSinceMs: nowMs };
+  const missingMs = nowMs - missingSinceMs;
+  if (missingMs >= settings.maxLeaderMissingMs) return { staleness: 'to validate', missingSinceMs: nowMs };
+  if (missingMs < settings.abnormalLeaderMissingMs) return { staleness: 'valid', missingSinceMs };
+  return { staleness: peer.naive ? 'perhaps missing' : 'leader missing', missingSinceMs };
 }

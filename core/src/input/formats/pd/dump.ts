@@ -7,14 +7,13 @@ import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
 import { parseJson } from '../../../base/text/json/json';
 import { type LongText, wholeText } from '../../../base/text/tree/long-text';
 import type { Block, MapNode, Place, YamlNode } from '../../../base/text/tree/node';
-import { asMap } from '../../../base/text/tree/walk';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
 import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
 import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
-import { readMembers } from './members';
 import { dumpCode, dumpFinding, messages } from './messages';
 import { readRegions } from './regions';
-import { readSchedulerDump, type SchedulerDump } from './schedulers';
 import { readStores } from './stores';
 
 /** What one dump gives. `rules` are read by whoever knows placement rules. */
@@ -186,5 +185,64 @@ function contentsOf(
     }
     case 'config':
       return { contents: { kind, config: readConfig(map) }, fault, findings: [] };
+  }
+}
+
+interface ReadMembers {
+  readonly members: readonly RunningMember[];
+  readonly findings: readonly Finding[];
+}
+
+/** `pd-ctl member` and `pd-ctl health`: the PD members as they know one another. */
+function readMembers(root: YamlNode): ReadMembers {
+  const pair = find(asMap(root), 'members');
+  const items = asSequence(pair?.value ?? root)?.items ?? [];
+  const leader = asScalar(find(asMap(find(asMap(root), 'leader')?.value), 'name')?.value)?.text;
+  const members = items.flatMap((item): RunningMember[] => {
+    const map = asMap(item);
+    const name = asScalar(find(map, 'name')?.value);
+    const url = asScalar(asSequence(find(map, 'client_urls')?.value)?.items[0]);
+    if (name === undefined || url === undefined) return [];
+    const isHealthy = booleanOf(asScalar(find(map, 'health')?.value)?.text);
+    return [
+      {
+        name: name.text,
+        address: url.text.replace(/^\w+:\/\//, '').replace(/\/.*$/, ''),
+        at: name,
+        ...(isHealthy === undefined ? {} : { isHealthy }),
+        ...(name.text === leader ? { isLeader: true } : {}),
+      },
+    ];
+  });
+  const findings =
+    members.length > 0
+      ? []
+      : [dumpFinding([dumpCode.empty, 'warning'], pair?.key ?? root, messages.emptyList)];
+  return { members, findings };
+}
+
+type SchedulerDump =
+  | { readonly kind: 'paused'; readonly names: readonly string[] }
+  | { readonly kind: 'evict-leader' | 'grant-leader'; readonly storeIds: readonly number[] };
+
+/** Returns undefined if the text is not such a dump. */
+function readSchedulerDump(kind: SchedulerDump['kind'], text: string): SchedulerDump | undefined {
+  const value = parsed(text);
+  if (kind === 'paused') {
+    if (value === null) return { kind, names: [] };
+    const isList = Array.isArray(value) && value.every((name) => typeof name === 'string');
+    return isList ? { kind, names: value } : undefined;
+  }
+  // PD answers 404 for a scheduler that does not run.
+  if (/^\[?404\b/.test(text)) return { kind, storeIds: [] };
+  if (typeof value !== 'object' || value === null || !('store-id-ranges' in value)) return undefined;
+  return { kind, storeIds: Object.keys(value['store-id-ranges'] ?? {}).map(Number) };
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
   }
 }

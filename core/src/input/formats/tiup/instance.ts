@@ -1,14 +1,15 @@
 /** One item of a server section as an instance of the model. */
 
+import { remembered } from '../../../base/collections/remembered';
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
-import type { Instance, Label, TiFlashMode } from '../../cluster/cluster';
-import { byDefault, fromFile, type Sourced } from '../../cluster/source';
+import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
+import type { Instance, Label, Resources, TiFlashMode } from '../../cluster/cluster';
+import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/source';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
 import { isNull, meantInt } from './decode';
 import { mergeLabels, readLabels } from './labels';
-import { readResources } from './resources';
 import { labelPath, type Shared } from './shared';
 import { tiflashDataDir } from './tiflash-dirs';
 
@@ -137,4 +138,44 @@ function sharedMode(shared: Shared): TiFlashMode {
 /** The key of the first pair: small enough to underline where an item has no host. */
 function firstToken(item: MapNode): YamlNode {
   return item.pairs[0]?.key ?? item;
+}
+
+/** `own` is merged over `global` key by key, as TiUP does; so is `config` over what all instances share. */
+function readResources(
+  own: MapNode | undefined,
+  global: MapNode | undefined,
+  config: MapNode | undefined,
+  sharedConfig: MapNode | undefined,
+): Resources {
+  const limit = (key: string, parse: (text: string) => number | undefined) =>
+    limitOf(own, key, parse, 'file') ?? limitOf(global, key, parse, 'global');
+  const cpuCores = limit('cpu_quota', parseCpuQuota);
+  const memoryBytes = limit('memory_limit', parseSystemdSize);
+  const diskBytes = capacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig));
+  return {
+    ...(cpuCores === undefined ? {} : { cpuCores }),
+    ...(memoryBytes === undefined ? {} : { memoryBytes }),
+    ...(diskBytes === undefined ? {} : { diskBytes }),
+  };
+}
+
+/** All stores ask for it. */
+const sharedCapacity = remembered((config: MapNode) => capacity(config));
+
+function limitOf(
+  map: MapNode | undefined,
+  key: string,
+  parse: (text: string) => number | undefined,
+  origin: Origin,
+): Sourced<number> | undefined {
+  const scalar = asScalar(find(map, key)?.value);
+  const value = scalar === undefined ? undefined : parse(scalar.text);
+  return scalar === undefined || value === undefined ? undefined : { value, origin, at: scalar };
+}
+
+/** `raftstore.capacity`: what TiKV tells PD as the size of its disk; 0 means the whole disk. */
+function capacity(config: MapNode | undefined): Sourced<number> | undefined {
+  const scalar = asScalar(findPath(config, 'raftstore.capacity')?.value);
+  const value = scalar === undefined ? undefined : parseReadableSize(scalar.text);
+  return scalar === undefined || !value ? undefined : { value, origin: 'file', at: scalar };
 }

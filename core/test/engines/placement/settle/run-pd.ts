@@ -23,7 +23,7 @@ import {
   searchSome,
 } from '#core/engines/placement/schedulers/scheduling';
 import { DrawnRegions } from '#core/engines/placement/settle/drawn-regions';
-import { takesCopies } from '#core/engines/placement/settle/takes-copies';
+import { takesCopies } from '#core/engines/placement/settle/sample';
 import { Tally } from './tally';
 
 /** Regions that lie in one range, and so under the same rules. */

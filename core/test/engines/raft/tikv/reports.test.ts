@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { downPeers, RegionHeartbeat } from '#core/engines/raft/tikv/pd-heartbeat';
+import { checkStale, type Staleness } from '#core/engines/raft/tikv/peer';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
-import { checkStale, type Staleness } from '#core/engines/raft/tikv/stale-peer';
 
 const minute = 60_000;
 const settings = raftstoreDefaults('v8.5.0');

@@ -1,11 +1,19 @@
-import { tr, translate } from '#core/base';
+import { render, tr, translate } from '#core/base';
+import { checkFixes, toFindingResult, withFindingsOf } from '#core/check';
+import { orderFix } from '#core/commands';
 import { clusterId } from '#core/input';
-import type { ReportActionAnswer, ReportActionParams } from '../../../protocol/report-action';
+import type {
+  AskAction,
+  FixAction,
+  OrderAction,
+  ReportActionAnswer,
+  ReportActionParams,
+} from '../../../protocol/report-action';
+import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
 import { languageOf, type Session } from '../../session';
-import { askAction } from './ask';
-import { fixAction } from './fix';
-import { orderAction } from './order';
-import { outdated, type Target } from './target';
+import { planFileOf } from '../new-plan';
+import { nextPlanStep } from '../plan-questions';
+import { editAnswer, outdated, type Target } from './target';
 import { whatIfAction } from './what-if';
 
 const unknownAction = tr('This button belongs to another version of Regionwise. Open the report again.');
@@ -35,4 +43,48 @@ export function reportAction(
     default:
       return { message: translate(unknownAction, language) };
   }
+}
+
+const words = {
+  done: tr('Your answers are in {files}.'),
+  open: tr('Open the Plan'),
+};
+
+/** The next question for keys of the plan, or the edit that writes the answers. */
+function askAction(
+  target: Target,
+  { keys }: AskAction,
+  answers: Readonly<Record<string, string>>,
+): ReportActionAnswer {
+  const { session, document, reading, cluster, language } = target;
+  if (cluster === undefined) return { message: translate(outdated, language) };
+  const about = { ...reading, clusters: [cluster, ...reading.clusters] };
+  const file = planFileOf(session, document, about);
+  const next = nextPlanStep(file, about, { answers, keys, language });
+  return 'change' in next ? editAnswer(target, [next.change], words) : next;
+}
+
+/** The edit of a quick fix, if the current texts still have that very fix. */
+function fixAction(target: Target, { path, code, digest }: FixAction): ReportActionAnswer {
+  const analysis = withFindingsOf(new Set([path]), target.reading.analysis);
+  const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
+  for (const finding of findings) {
+    const result = toFindingResult(finding, analysis);
+    const shown = result.fixes.find((one) => fixDigest(result, one) === digest);
+    const fix = finding.fixes.find(({ title }) => render(title, analysis.language) === shown?.title);
+    const checked = fix && checkFixes([{ finding, fix }], analysis);
+    if (checked?.ok) return editAnswer(target, checked.result);
+  }
+  return { message: translate(outdated, target.language) };
+}
+
+const added = tr('The new nodes have example addresses. Replace them in {files}.');
+
+/** *Add to topology*, if the current texts still lead to the order that the page shows. */
+function orderAction(target: Target, { digest }: OrderAction): ReportActionAnswer {
+  const { cluster, reading, language } = target;
+  const order = cluster && orderFix(cluster, reading.analysis);
+  if (order === undefined || editsDigest(order.fix) !== digest)
+    return { message: translate(outdated, language) };
+  return editAnswer(target, order.changes, cluster?.kubernetes === undefined ? { done: added } : {});
 }

@@ -3,12 +3,13 @@
  * then writes the event FailedValidation and leaves the cluster as it is. Paths are spelt as it spells them.
  */
 import type { Finding } from '../../../../base/findings/finding';
+import { message, tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
-import { asMap, find } from '../../../../base/text/tree/walk';
-import { checkAnnotations } from './annotations';
-import { componentOf, componentsOf } from './component';
+import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
+import { parseKubernetesQuantity } from '../../../../base/units/bytes';
+import { edit, problem } from '../problem';
+import { type Component, componentOf, componentsOf, valuePlace } from './component';
 import { checkContainers } from './containers';
-import { checkRequests } from './requests';
 import { checkClusterSettings, checkComponentSettings } from './settings';
 import { checkStorage } from './storage';
 import { checkTiFlashConfig } from './tiflash-config';
@@ -26,4 +27,69 @@ export function validateTidbCluster(root: MapNode): Finding[] {
   const discovery = componentOf(spec, 'discovery');
   const containers = discovery === undefined ? [] : checkContainers(discovery);
   return [...checkAnnotations(root), ...components, ...containers, ...checkClusterSettings(spec)];
+}
+
+const slots = /^(?:pd|tidb|tikv|tiflash|tiproxy|ticdc)\.tidb\.pingcap\.com\/delete-slots$/;
+/** A qualified name of Kubernetes: an optional DNS prefix, then at most 63 characters. */
+const qualified =
+  /^(?:[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[-a-zA-Z0-9]*[a-zA-Z0-9])?)*\/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
+
+const deleteSlots = tr(
+  'The slots to delete are “{text}”, which is not a JSON list of ordinals, so TiDB Operator stops working on the cluster. Write them as "[1, 2]".',
+);
+const badKey = tr(
+  '“{text}” is not a name that Kubernetes accepts for an annotation. Use letters, digits, “-”, “_” and “.”.',
+);
+
+/** Annotations that TiDB Operator reads: which ordinals of a StatefulSet are to be left out. */
+function checkAnnotations(root: MapNode): Finding[] {
+  const annotations = asMap(find(asMap(find(root, 'metadata')?.value), 'annotations')?.value);
+  if (annotations === undefined) return [];
+  return entries(annotations).flatMap((pair) => {
+    const key = pair.key.text;
+    const path = `metadata.annotations.${key}`;
+    if (pair.key.template) return [];
+    if (!qualified.test(key)) {
+      return [problem('operator/annotation', pair.key, badKey, { text: key }, 'metadata.annotations')];
+    }
+    const scalar = asScalar(pair.value);
+    if (!slots.test(key) || scalar?.template || isOrdinals(scalar?.text ?? '')) return [];
+    const args = { text: scalar?.text ?? '' };
+    return [problem('operator/annotation', valuePlace(pair), deleteSlots, args, path)];
+  });
+}
+
+/** A JSON list of 32-bit integers; Go reads `null` as the empty one. */
+function isOrdinals(text: string): boolean {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (value === null) return true;
+    return Array.isArray(value) && value.every((item) => Number.isInteger(item) && (item | 0) === item);
+  } catch {
+    return false;
+  }
+}
+
+const messages = {
+  above: tr('{path} is {request}, above the limit of {limit}. Kubernetes refuses these Pods.'),
+  raise: tr('Raise the limit to {request}'),
+  lower: tr('Lower the request to {limit}'),
+};
+
+/** `storage` is left out: it is the volume's size, not a resource of the container. */
+function checkRequests(component: Component): Finding[] {
+  return ['cpu', 'memory', 'ephemeral-storage'].flatMap((resource) => {
+    const [request, limit] = ['requests', 'limits'].map((key) =>
+      asScalar(find(asMap(find(component.map, key)?.value), resource)?.value),
+    );
+    if (request === undefined || limit === undefined) return [];
+    const [wanted, most] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));
+    if (wanted === undefined || most === undefined || wanted <= most) return [];
+    const args = { path: `${component.path}.requests.${resource}`, request: request.text, limit: limit.text };
+    const fixes = [
+      edit(message(messages.raise, args), false, limit, request.block.text.slice(request.from, request.to)),
+      edit(message(messages.lower, args), false, request, limit.block.text.slice(limit.from, limit.to)),
+    ];
+    return [problem('operator/requests-above-limits', request, messages.above, args, args.path, fixes)];
+  });
 }
