@@ -8,6 +8,7 @@ import { printFigureInterval } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { domainPath } from '../../model/capacity/tolerance';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { assumed } from '../../model/sizing/assumptions';
@@ -29,7 +30,7 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   const add = (condition: boolean, template: Template, args: Message['args'] = {}) => {
     if (condition) messages.push(message(template, args));
   };
-  const down = described.nodes.flatMap(({ id, isDown }) => (isDown ? id : []));
+  const down = [...absentNodes(described).silent].map(({ id }) => id);
   add(down.length > 0, shownDown, { names: down.join(', ') });
   add(!hasWorkload(subject), assumed.noPlan);
   add(plan !== undefined && !workload.knowsData, assumed.noData);

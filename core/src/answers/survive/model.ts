@@ -5,6 +5,7 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import {
@@ -14,7 +15,7 @@ import {
   membersAmong,
 } from '../../model/description/failures/levels';
 import { type Whereabouts, whereabouts } from '../../model/description/failures/whereabouts';
-import { type DescribedStore, holdsRegions, isSilentStore } from '../../model/description/stores';
+import type { DescribedStore } from '../../model/description/stores';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
 import { Refill, usualLayout } from '../../simulator/pd/refill';
 import { Copysets } from './copies/copysets';
@@ -122,12 +123,8 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
   const refill = once(() => (canRefill(cluster) ? new Refill(cluster) : undefined));
   const where = whereabouts(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-  // The simulator asks with stores that it has brought back: their state outranks that of their nodes.
-  const shown = [
-    ...cluster.stores.flatMap((one) => (isSilentStore(one, cluster.view.nowMs) ? one.node : [])),
-    ...cluster.nodes.filter((node) => node.isDown && !holdsRegions(node)),
-  ];
-  const members = membersAmong(where, [...shown, ...failed.flatMap(({ nodes }) => nodes)]);
+  const { silent, leaving } = absentNodes(cluster);
+  const members = membersAmong(where, [...silent, ...failed.flatMap(({ nodes }) => nodes)]);
   const perhaps = membersAmong(
     where,
     failed.flatMap((domain) => domain.perhaps),
@@ -140,7 +137,7 @@ function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground
     levels: failureLevels(cluster.levels, where),
     labelsUnknown: cluster.unknownLabels.length > 0,
     down,
-    leaving: new Set(tikv.flatMap(({ state }, index) => (state === 'Offline' ? [index] : []))),
+    leaving: new Set(membersAmong(where, [...leaving]).stores),
     copysets: dumpedCopysets(cluster, tikv, down),
     engine: emptyStores(cluster, tikv),
     refill,

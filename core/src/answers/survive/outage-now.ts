@@ -7,11 +7,12 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { spareMembers } from '../../base/facts/majority';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import { serviceWithout } from '../../model/description/failures/service-without';
 import { deadMembers, type Node } from '../../model/description/nodes';
 import { type RegionColumns, type RemovedStore, removedVoterStores } from '../../model/description/regions';
-import { type DescribedStore, isSilentStore } from '../../model/description/stores';
+import type { DescribedStore } from '../../model/description/stores';
 import type { OutageNowResult } from '../../model/results/outcome';
 import { Copysets } from './copies/copysets';
 import { copysetsOf } from './copies/gathered';
@@ -38,7 +39,7 @@ export const outageNow: (cluster: Description) => OutageNow | undefined = rememb
     const dead = deadMembers(cluster.nodes);
     const members = dead.length > 0 && serviceWithout(cluster, []).pd === 'lost' ? dead : [];
     const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
-    const silent = tikv.filter((one) => isSilentStore(one, cluster.view.nowMs));
+    const silent = tikv.filter(({ node }) => absentNodes(cluster).silent.has(node));
     const removed = removedStores(cluster);
     // Voters on unknown stores alone more likely mean that the dumps do not belong together. The reader warns of that.
     const isHit = silent.length > 0 || removed.some(({ isTombstone }) => isTombstone);

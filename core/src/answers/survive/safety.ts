@@ -13,6 +13,7 @@ import { joinList, joinSentences } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { levelWord, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
@@ -138,7 +139,7 @@ function gapIn(
 /** What was given, and the nodes that the files show as down. */
 function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Message[] {
   const given = new Set(question.down.flatMap(({ nodes }) => nodes));
-  const dumped = cluster.nodes.filter((node) => node.isDown && !given.has(node));
+  const dumped = [...absentNodes(cluster).silent].filter((node) => !given.has(node));
   const names = [
     ...question.down.map(({ path }) => partName(path)),
     ...dumped.map(({ role, id, name }) => partName(processDomain(role, id, name))),

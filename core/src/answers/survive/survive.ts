@@ -1,6 +1,7 @@
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { joinSentences, punctuation } from '../../base/messages/punctuation';
 import { toEnd } from '../../base/steps';
+import { absentNodes } from '../../model/description/absent-nodes';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -79,7 +80,7 @@ function* judgingFailures(
 ): Generator<unknown, SurviveResult> {
   const { language } = options;
   const schema = 'regionwise/survive/1';
-  const down = cluster.nodes.filter(({ isDown }) => isDown).map(({ id }) => id);
+  const down = [...absentNodes(cluster).silent].map(({ id }) => id);
   const result = {
     ...(down.length > 0 && { down }),
     cluster: cluster.name,

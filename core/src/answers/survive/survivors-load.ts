@@ -12,7 +12,8 @@ import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { Members } from '../../model/description/failures/levels';
 import { kinds } from '../../model/description/failures/levels';
-import { fillOf, otherBytesOf } from '../../model/description/fill';
+import { fillOf } from '../../model/description/fill';
+import { storeDisks } from '../../model/description/store-disks';
 import type { DescribedStore } from '../../model/description/stores';
 import type { Overload } from '../../model/results/overload';
 import type { Healing } from '../../model/results/results';
@@ -58,7 +59,7 @@ export function diskSpaceWithout(
   const stores = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const left = stores.filter((_, at) => !failed.has(at));
   const own = ({ store }: DescribedStore) => played?.get(store.id) ?? store.usedBytes;
-  const taken = (one: DescribedStore) => own(one) + otherBytesOf(cluster, one);
+  const taken = (one: DescribedStore) => own(one) + (storeDisks(cluster).get(one.node.id)?.otherBytes ?? 0);
   const held = fillOf(left, taken);
   if (held === undefined) return [];
   // A store whose copies were rebuilt long ago still shows its last size.

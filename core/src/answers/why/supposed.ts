@@ -1,11 +1,11 @@
 import { toEnd } from '../../base/steps';
 import type { Region } from '../../engines/placement/model/region';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import { serviceWithout } from '../../model/description/failures/service-without';
 import { deadMembers } from '../../model/description/nodes';
 import { withoutOpenPeers } from '../../model/description/open-peers';
-import { isSilentStore } from '../../model/description/stores';
 import { withFigures } from '../../model/description/with-stores';
 import type { Service } from '../../model/results/results';
 import { rareRegion } from '../../simulator/pd/layout/rare-region';
@@ -42,7 +42,9 @@ export class Supposed {
   ) {
     const gone = new Set(domains.flatMap(({ nodes }) => nodes));
     const failed = whole.stores.filter(({ node }) => gone.has(node)).map(({ store }) => store.id);
-    const silent = whole.stores.flatMap((one) => (isSilentStore(one, whole.view.nowMs) ? one.store.id : []));
+    const silent = whole.stores.flatMap(({ node, store }) =>
+      absentNodes(whole).silent.has(node) ? store.id : [],
+    );
     this.outage = outageNow(whole);
     this.silent = new Set([...failed, ...silent, ...(this.outage?.removed ?? [])]);
     this.service =

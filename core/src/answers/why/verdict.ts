@@ -3,6 +3,7 @@
 import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
+import { absentNodes } from '../../model/description/absent-nodes';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { partName } from '../../model/results/names';
@@ -85,7 +86,8 @@ function repaired(
   const share = printShare(counts.helped / Math.max(1, counts.count));
   // Without a store that fails PD may still have other work.
   const isHelped = lost.size > 0 && counts.helped > 0;
-  const hasOtherWork = counts.helped > 0 || whole.nodes.some(({ role, isDown }) => role === 'tikv' && isDown);
+  const hasOtherWork =
+    counts.helped > 0 || [...absentNodes(whole).silent].some(({ role }) => role === 'tikv');
   const done = isHelped ? messages.helped : hasOtherWork ? messages.nothingMore : messages.nothing;
   const open = isHelped ? whole.openIsolation[0] : undefined;
   return [

@@ -19,6 +19,7 @@ export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
   cache: tr('cache'),
   temporary: tr('temporary files'),
   metrics: tr('metrics'),
+  other: tr('other files'),
   repair: tr('repair'),
   reserve: tr('reserve'),
 };

@@ -5,8 +5,8 @@ import { remembered } from '../../base/collections/remembered';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { type Fleet, fleetOf, type Group, type Labels, nodeCount, partOf, processesOf } from './fleet';
-import { withNeighbours } from './shared-disks';
+import { type Fleet, type Group, type Labels, nodeCount, partOf, processesOf } from './fleet';
+import { fleetWithOtherBytes } from './other-bytes';
 import { domainPath } from './tolerance';
 
 /** Clouds have at least three zones in a region, and three copies need as many. */
@@ -24,7 +24,7 @@ export interface PlacedFleet extends Fleet {
 
 /** The fleet that the judge sizes. Such machines are spread evenly over the stores' domains, or over three where none is known. */
 export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
-  const fleet = withNeighbours(fleetOf(cluster), cluster);
+  const fleet = fleetWithOtherBytes(cluster);
   const { keys } = fleet.tolerance;
   if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, unplaced: [] };
   const isPlaced = ({ place }: Group) => domainPath(place, keys) !== undefined;

@@ -1,17 +1,12 @@
 /** The fleet without the nodes that a file shows as down or leaving. */
 
 import { remembered } from '../../base/collections/remembered';
+import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
-import type { Node } from '../description/nodes';
 import { placedFleetOf } from './assumed-domains';
 import { type Fleet, groupsWith } from './fleet';
 
-/** Those that are down, and the stores that PD is emptying. */
-export const outOfService = remembered(({ nodes, stores }: Description): readonly Node[] => {
-  const leaving = new Set(stores.flatMap(({ node, state }) => (state === 'Offline' ? node.id : [])));
-  return nodes.filter(({ id, isDown }) => isDown || leaving.has(id));
-});
-
+/** Returns the fleet without those nodes. */
 export const fleetInService = remembered((cluster: Description): Fleet => {
   const fleet = placedFleetOf(cluster);
   const out = outOfService(cluster);

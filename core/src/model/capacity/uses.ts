@@ -2,7 +2,9 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
+import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
+import { fullestMeasured } from '../description/store-disks';
 import type { Use } from '../results/size-result';
 import { roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
@@ -10,6 +12,7 @@ import { idleMemoryBudgets } from '../sizing/memory/machines';
 import { placedFleetOf } from './assumed-domains';
 import { usagesAllUp } from './judge';
 import { hotLeaderUse } from './limit/hot-region';
+import { measuredStep } from './other-bytes';
 import { onStatedDisks } from './stated-disks';
 import { isBeyond, type Usage } from './usage';
 
@@ -21,7 +24,7 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
   const usagesIn = (month: number) =>
     cached(months, month, () =>
       usagesAllUp(placedFleetOf(cluster), demand, { month, end: 'mid' }).map((usage) =>
-        withLimits(withHotRegion(usage, demand, month), overcommitted),
+        withLimits(withHotRegion(withMeasuredFill(usage, cluster), demand, month), overcommitted),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit }, at): Use[] => {
@@ -58,6 +61,15 @@ function withLimits(usage: Usage, overcommitted: ReturnType<typeof overcommitted
   const { instances, scope, tenants } = worst.budget;
   const isAlone = instances.length === 1 && tenants === undefined;
   return { ...usage, use: worst.use, scope: isAlone ? roleOf(component) : `machine=${scope}` };
+}
+
+/** A dump can show one disk fuller than PD's balancing would leave it. */
+function withMeasuredFill(usage: Usage, cluster: Description): Usage {
+  const { component, resource, use } = usage;
+  if (resource !== 'disk-space' || (component !== 'tikv' && component !== 'tiflash')) return usage;
+  const absent = outOfService(cluster);
+  const fullest = fullestMeasured(cluster, component, (node) => !absent.includes(node));
+  return fullest !== undefined && fullest.use > use + measuredStep ? { ...usage, ...fullest } : usage;
 }
 
 /** The CPU of the store that leads the Region which takes all inserts; more stores take nothing off it. */

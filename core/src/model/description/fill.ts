@@ -28,15 +28,3 @@ export function knowsFill({ cluster }: { readonly cluster: Description }): boole
     cluster.stores.every(({ node, store }) => node.role !== 'tikv' || store.capacityBytes > 0)
   );
 }
-
-/**
- * Bytes on the store's disk that are no store's data: what a dump shows of logs, reserved space and other files, or else
- * the parts of its neighbours. Stores on one disk get equal parts.
- */
-export function otherBytesOf(cluster: Description, { node, store, disk }: DescribedStore): number {
-  const { dumps, stores, neighbours } = cluster;
-  if (!dumps.includes('store')) return cluster.data.isAssumed ? 0 : (neighbours.get(node.id)?.bytes ?? 0);
-  const sharing = stores.filter((other) => other.disk === disk);
-  const data = sharing.reduce((sum, other) => sum + other.store.usedBytes, 0);
-  return Math.max(0, Math.round((store.capacityBytes - store.availableBytes - data) / sharing.length));
-}

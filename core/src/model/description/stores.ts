@@ -4,13 +4,12 @@ import { type Message, message } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
-import { disconnectedAfterMs, isDisconnected } from '../../engines/placement/store/state';
+import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
 import { disksOf } from '../../input/cluster/shared-disks';
-import { isDownState } from '../../input/cluster/shown';
 import type { Data } from './data';
 import { messages } from './messages';
 import type { Node } from './nodes';
@@ -54,14 +53,6 @@ const mib = 1024 ** 2;
 /** Compute Nodes hold no Regions, and PD knows none. */
 export function holdsRegions({ role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>): boolean {
   return role === 'tikv' || (role === 'tiflash' && tiflashMode !== 'compute');
-}
-
-/**
- * The store does not answer. PD prints Disconnected and Down only for a store that stays, so one that is Offline shows it
- * by its last heartbeat alone. Source: tikv/pd, `BuildStoreInfo`.
- */
-export function isSilentStore({ state, store }: DescribedStore, nowMs: number): boolean {
-  return isDownState(state) || (state === 'Offline' && isDisconnected(store, nowMs));
 }
 
 /** As PD holds them: TiFlash adds the one by which it is told from TiKV. */

@@ -18,6 +18,7 @@ export type DiskPartName =
   | 'data'
   | 'old-versions'
   | 'raft-log'
+  | 'other'
   | 'repair'
   | 'reserve'
   | 'cache'

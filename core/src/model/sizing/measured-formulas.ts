@@ -63,6 +63,8 @@ export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profi
   add('disk_per_byte', 'storage_provisioned / (data * replicas)', source);
   // Raft's log and old versions are among the bytes that were measured.
   for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
+  // PD's figure of the free space already lacks TiKV's placeholder file.
+  if (usedBytes.isCounted && profile === 'physical') add('placeholder_share', '0', source);
   add('stored_data', 'stored_copies', source);
   return overrides;
 }

@@ -9,9 +9,10 @@ import {
   removalCost,
   unlimitedPeersPerMinute,
 } from '../../engines/placement/controller/store-limit';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { LimitKind } from '../../model/description/settings/store-limits';
-import { type DescribedStore, isSilentStore } from '../../model/description/stores';
+import type { DescribedStore } from '../../model/description/stores';
 import { type Size, usualSize } from './holdings';
 
 /** Heartbeats between the steps of an operator. Ours, from PD's push intervals. */
@@ -132,7 +133,7 @@ export class Pace implements Timing {
     const placesOf = (isMeant: (store: DescribedStore) => boolean) =>
       new Set(stores.flatMap((store, storeIndex) => (isMeant(store) ? [storeIndex] : [])));
     this.drained = placesOf(({ state }) => state === 'Offline');
-    this.down = placesOf((store) => isSilentStore(store, cluster.view.nowMs));
+    this.down = placesOf(({ node }) => absentNodes(cluster).silent.has(node));
     this.spareBytesPerSecond = new Float64Array(stores.length).fill(Number.POSITIVE_INFINITY);
     this.takes = new Float64Array(stores.length);
     this.gives = new Float64Array(stores.length);

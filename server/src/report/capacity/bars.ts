@@ -40,6 +40,7 @@ const shades: Readonly<Record<NamedPart['name'], number | 'kept'>> = {
   cache: 4,
   temporary: 5,
   metrics: 6,
+  other: 5,
   repair: 3,
   reserve: 'kept',
 };

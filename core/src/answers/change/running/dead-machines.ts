@@ -2,8 +2,9 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { spareMembers } from '../../../base/facts/majority';
+import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Node } from '../../../model/description/nodes';
-import { holdsRegions, isSilentStore } from '../../../model/description/stores';
+import { holdsRegions } from '../../../model/description/stores';
 import type { Difference } from '../difference/difference';
 import type { Side } from '../sides';
 
@@ -17,9 +18,8 @@ export interface DeadNodes {
 }
 
 export function deadNodesOf({ cluster, description }: Side, { removed }: Difference): DeadNodes {
-  const { nodes, stores, view, dumps } = description;
-  const silent = new Set(stores.flatMap((one) => (isSilentStore(one, view.nowMs) ? one.node : [])));
-  const shown = nodes.filter((node) => node.isDown || silent.has(node));
+  const { nodes, dumps } = description;
+  const shown = [...absentNodes(description).silent];
   if (shown.length === 0) return { shown, presumed: [], doubtful: [] };
   const isSeen = (node: Node) =>
     cluster.shown?.seenRoles.has(node.role) === true ||

@@ -1,4 +1,5 @@
 /** What commands need to know of a cluster: its names, and who of PD can be asked. */
+import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failure-domain';
 import type { Trouble } from './trouble';
@@ -23,10 +24,7 @@ const tiupName = /(?:^|\/)clusters\/([^/]+)\/meta\.yaml$/;
 
 export function subjectOf(cluster: Description, domains: readonly FailedDomain[]): Subject {
   const { nodes, kind, path, namespace, deployedAs } = cluster;
-  const gone = new Set([
-    ...domains.flatMap((domain) => domain.nodes),
-    ...nodes.filter(({ isDown }) => isDown),
-  ]);
+  const gone = new Set([...domains.flatMap((domain) => domain.nodes), ...absentNodes(cluster).silent]);
   const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
   const members = nodes.filter(({ role }) => role === 'pd');
   const unknown = members.filter((member) => perhaps.has(member) && !gone.has(member));

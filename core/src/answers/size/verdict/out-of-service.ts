@@ -3,9 +3,10 @@
 import { fewest } from '../../../base/collections/fewest';
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { joinList } from '../../../base/messages/punctuation';
-import { fleetInService, outOfService } from '../../../model/capacity/in-service';
+import { fleetInService } from '../../../model/capacity/in-service';
 import { lacksNodes } from '../../../model/capacity/judge';
 import { onStatedDisks } from '../../../model/capacity/stated-disks';
+import { absentNodes, outOfService } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { OutcomeStatus } from '../../../model/results/outcome';
 import type { Need, OutOfService } from '../../../model/results/size-result';
@@ -36,7 +37,7 @@ export function withOutOfService<Order extends Counted>(
 ): Order {
   const { component, present } = order;
   const out = outOfService(cluster).filter((node) => componentOf(node) === component);
-  const [count, down] = [out.length, out.filter(({ isDown }) => isDown).length];
+  const [count, down] = [out.length, out.filter((node) => absentNodes(cluster).silent.has(node)).length];
   if (count === 0) return order;
   // The judge counts neither PD, whose quorum decides, nor monitoring, which takes no load.
   const lacks = (month: number) =>

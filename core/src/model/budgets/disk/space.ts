@@ -2,6 +2,7 @@
 
 import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
 import { tr, trAs } from '../../../base/messages/message';
 import { derived } from '../../../engines/formula/formula';
@@ -11,10 +12,11 @@ import { instanceSettings } from '../../../input/config/instance-settings';
 import { isBeyond } from '../../capacity/usage';
 import type { Description } from '../../description/describe';
 import { type Disk, usedDisks } from '../../description/disks';
+import { storeDisks } from '../../description/store-disks';
 import { holdsRegions } from '../../description/stores';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
-import { bytesBy, bytesIn, type DiskPart } from '../../sizing/disk/part';
+import { bytesBy, bytesIn, type DiskPart, type Factor } from '../../sizing/disk/part';
 import { componentsOf, type OwnBudget } from '../../sizing/own-budget';
 import { bucketParts } from './copies';
 import { partsReader } from './instance-parts';
@@ -27,6 +29,7 @@ export interface SpaceBudget extends OwnBudget {
 
 const titles = {
   disk: trAs('size', 'Disk'),
+  otherFiles: tr('Used space that is not the store’s data'),
   others: tr('All other parts'),
 };
 
@@ -40,7 +43,8 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     const alone = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
       const make = () => diskBudget(cluster, disk, partsOf);
-      if (disk.instances.length > 1) return make();
+      if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isMeasured)
+        return make();
       const bySize = cached(
         alone,
         partsOf(disk.instances[0]),
@@ -67,14 +71,22 @@ export function leastDiskOf(cluster: Description, role: Role, month: number): nu
 }
 
 function diskBudget(
-  { demand: { sheet, subject } }: Description,
+  cluster: Description,
   { instances, totalBytes }: Disk,
   partsOf: (instance: Instance) => readonly DiskPart[],
 ): SpaceBudget[] {
+  const { sheet, subject } = cluster.demand;
   const isTextbook = subject.plan?.profile?.value === 'textbook';
-  const all = instances.flatMap((instance) =>
-    partsOf(instance).map((part) => ({ of: instance.id, ...part })),
-  );
+  const measured = instances
+    .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
+    .filter(({ isMeasured }) => isMeasured);
+  // A dump has measured what the other processes take, so their estimates are left out.
+  const all: SpaceBudget['parts'] = [
+    ...(measured.length > 0 ? instances.filter(holdsRegions) : instances).flatMap((instance) =>
+      partsOf(instance).map((part) => ({ of: instance.id, ...part })),
+    ),
+    ...otherPart(sheet, sum(measured.map(({ otherBytes }) => otherBytes))),
+  ];
   // The text counts only its own factors.
   const taken = all.filter(({ name }) => !isTextbook || name !== 'repair');
   const stores = instances.filter(holdsRegions);
@@ -99,6 +111,19 @@ function diskBudget(
       parts,
     },
   ];
+}
+
+function otherPart(sheet: Sheet, value: number): DiskPart[] {
+  const factor: Factor = {
+    name: 'other_files',
+    title: titles.otherFiles,
+    value,
+    unit: 'B',
+    source: sources.counted,
+  };
+  return value > 0
+    ? [{ name: 'other', bytes: bytesBy(() => value), expression: 'other_files', sheet, factors: [factor] }]
+    : [];
 }
 
 /** The headroom. Of an unknown disk, that of the smallest one which holds the other parts. */

@@ -1,0 +1,40 @@
+/** The nodes that the files show as down or as leaving. Every answer reads this one list. */
+
+import { remembered } from '../../base/collections/remembered';
+import { isDisconnected } from '../../engines/placement/store/state';
+import { isDownState } from '../../input/cluster/shown';
+import type { Description } from './describe';
+import type { Node } from './nodes';
+import { type DescribedStore, holdsRegions } from './stores';
+
+export interface AbsentNodes {
+  /** These nodes do not answer. They count as failed in addition to any failure that is asked about. */
+  readonly silent: ReadonlySet<Node>;
+  /** PD is emptying these stores. They get no new copies, and they still serve unless they are also silent. */
+  readonly leaving: ReadonlySet<Node>;
+}
+
+/** A store's own state outranks that of its node, because the simulator describes stores that it has brought back. */
+export const absentNodes = remembered(({ nodes, stores, view }: Description): AbsentNodes => {
+  const silentStores = new Set(stores.flatMap((one) => (isSilentStore(one, view.nowMs) ? one.node : [])));
+  return {
+    silent: new Set(nodes.filter((node) => (holdsRegions(node) ? silentStores.has(node) : node.isDown))),
+    leaving: new Set(stores.flatMap(({ node, state }) => (state === 'Offline' ? node : []))),
+  };
+});
+
+/** Returns the nodes that are silent or leaving, in the order of the files. */
+export function outOfService(cluster: Description): Node[] {
+  const { silent, leaving } = absentNodes(cluster);
+  return silent.size + leaving.size === 0
+    ? []
+    : cluster.nodes.filter((node) => silent.has(node) || leaving.has(node));
+}
+
+/**
+ * PD prints Disconnected and Down only for a store that stays. An Offline store shows its silence by its last heartbeat
+ * alone. Source: tikv/pd, `BuildStoreInfo`.
+ */
+function isSilentStore({ state, store }: DescribedStore, nowMs: number): boolean {
+  return isDownState(state) || (state === 'Offline' && isDisconnected(store, nowMs));
+}
