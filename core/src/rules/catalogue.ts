@@ -66,6 +66,7 @@ import { mergeOff } from './pd/merge-off';
 import { mergeSizeBehind } from './pd/merge-size-behind';
 import { recoveryMemory } from './pd/recovery-memory';
 import { refusedValue } from './pd/refused-value';
+import { repairOff } from './pd/repair-off';
 import { sharedDisk } from './pd/shared-disk';
 import { shortDownTime } from './pd/short-down-time';
 import { singleMember } from './pd/single-member';
@@ -87,6 +88,7 @@ import { objectiveMissed } from './plan/objective-missed';
 import { objectiveUnknown } from './plan/objective-unknown';
 import { p99TooLow } from './plan/p99-too-low';
 import { rpoNotKept } from './plan/rpo-not-kept';
+import { tooFewNodes } from './plan/too-few-nodes';
 import { policyIsolationLost } from './policies/isolation-lost';
 import { preferencesNotYet } from './policies/preferences-not-yet';
 import { policyRulesOff } from './policies/rules-off';
@@ -352,6 +354,7 @@ export const catalogue: readonly Rule[] = [
   storeNotUp,
   ...resourceRules,
   mergeOff,
+  repairOff,
   shortDownTime,
   stateLowSpace,
   diskTooSmall,
@@ -390,6 +393,7 @@ export const catalogue: readonly Rule[] = [
   p99TooLow,
   hotDataTooLarge,
   objectiveMissed,
+  tooFewNodes,
   objectiveUnknown,
   rpoNotKept,
 ];

@@ -6,9 +6,11 @@
 
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import { rememberedGroups } from '../base/collections/remembered-groups';
+import { sum } from '../base/collections/sum';
 import { spareMembers } from '../base/facts/majority';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
+import { deepest } from '../model/capacity/spread';
 import { partName } from '../model/results/names';
 
 /** One location label. */
@@ -83,12 +85,24 @@ export function topLevel(locations: Locations): number | undefined {
   return found < 0 ? undefined : found;
 }
 
-/**
- * The loss of any one of so many equal places leaves every Region its quorum, when PD spreads the copies as
- * evenly as it can.
- */
-export function survivesOne(domains: number, replicas: number): boolean {
-  return Math.ceil(replicas / domains) <= spareMembers(replicas);
+/** Returns the most copies of a Region that PD puts into one of these places. A store holds only one, so large places get more. */
+export function copiesInOne(
+  domains: readonly { readonly stores: readonly unknown[] }[],
+  replicas: number,
+): number {
+  return deepest(
+    domains.map(({ stores }) => ({ count: 1, slots: stores.length })),
+    replicas,
+  );
+}
+
+/** Returns whether every Region keeps its quorum after the loss of any one of these places. */
+export function survivesOne(domains: readonly Domain[], replicas: number): boolean {
+  return (
+    domains.length > 0 &&
+    copiesInOne(domains, replicas) <=
+      spareMembers(Math.min(replicas, sum(domains.map(({ stores }) => stores.length))))
+  );
 }
 
 /** `r1 (z1)`, as people say it. */

@@ -7,7 +7,7 @@ import { filesOf } from '../model/capacity/clusters';
 /** A sample, and what stands above its stores. */
 const rows: Readonly<Record<string, string>> = {
   'three-zones': '✓ Survives the loss of any one zone',
-  isolation: '? Survives a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones',
+  isolation: '? Survives the loss of a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones',
   'pd-majority': '✕ Losing one zone can stop the cluster',
 };
 
@@ -41,13 +41,13 @@ describe('the status of survive, simulate, size and why, and the finding at the 
       'guessed cores decide',
       /qps: 1000(.*)cpu: 10, /s,
       'qps: 100000$1',
-      'unknown unknown unknown ok plan/objective-unknown',
+      'unknown unknown unknown unknown plan/objective-unknown',
     ],
     [
       'a zone’s loss overloads TiDB',
       'objectives',
       'observed: { tidbCpu: 78 % }\nobjectives',
-      'failed failed failed ok plan/objective-missed',
+      'failed failed failed failed plan/objective-missed',
     ],
     [
       'two PD share a zone',

@@ -13,15 +13,24 @@ interface Row {
   /** Of each disk, in percent. */
   readonly full: number;
   readonly settings?: string;
-  /** Regions that stay one copy short once the worst machine is lost, in percent; 0: nothing is found. */
+  /** Regions that stay one copy short once the worst machine is lost, in percent. */
   readonly lacking: number;
+  /** All copies find room, but a disk reaches PD's limit. */
+  readonly fills?: true;
 }
 
 const rows: readonly Row[] = [
   { title: '55 × 4 / 3 = 73 %', zones: [4], full: 55, lacking: 0 },
   { title: '3 × 10 of 70 find a place; 40 of 280 / 3 do not', zones: [4], full: 70, lacking: 43 },
   { title: '4 × 10 of 70 find a place; 30 of 350 / 3 do not', zones: [5], full: 70, lacking: 26 },
-  { title: '60 × 6 / 5 = 72 %', zones: [2, 2, 2], full: 60, lacking: 0 },
+  { title: 'the other machine of the zone gets all: 35 × 2 = 70 %', zones: [2, 2, 2], full: 35, lacking: 0 },
+  {
+    title: 'it fills up, and the rest goes to the other zones',
+    zones: [2, 2, 2],
+    full: 60,
+    lacking: 0,
+    fills: true,
+  },
   { title: 'two zones of unequal size, and room all over', zones: [3, 2], full: 30, lacking: 0 },
   { title: 'three copies on three machines: no place, however much room', zones: [3], full: 70, lacking: 0 },
   {
@@ -69,20 +78,24 @@ describe('room for the copies of a lost machine', () => {
       const files = filesOf(row);
       const findings = check(files, { language: 'en' }).files.flatMap((file) => file.findings);
       const found = findings.find(({ code }) => code === 'resources/no-room-after-loss');
-      const share = Number(/\((\d+(?:\.\d+)?) %\)/.exec(found?.message ?? '')?.[1] ?? 0);
-      assert.ok(Math.abs(share - row.lacking) <= 4, found?.message ?? 'nothing found');
-      assert.equal(found?.severity, row.lacking === 0 ? undefined : 'warning');
+      const said = row.lacking > 0 ? 'cannot rebuild' : row.fills ? 'fills' : undefined;
+      assert.equal(/cannot rebuild|fills/.exec(found?.message ?? '')?.[0], said);
+      assert.equal(found?.severity, said && 'warning');
       const answer = survive(files, { language: 'en' });
       assert.ok(answer.ok);
       const hosts = answer.result.levels.find(({ level }) => level === 'host')?.failures ?? [];
-      const isFull = hosts.some(
-        ({ domains, healing }) => domains.length === 1 && /low space/.test(healing?.reason ?? ''),
+      const lacking = Math.max(
+        0,
+        ...hosts.map(({ domains, healing }) => (domains.length === 1 ? (healing.lacking ?? 0) : 0)),
       );
-      assert.equal(isFull, row.lacking > 0, 'as `survive` has it');
+      assert.ok(
+        Math.abs(lacking * 100 - row.lacking) <= 4 && lacking > 0 === row.lacking > 0,
+        `survive: ${lacking}`,
+      );
     });
   }
 
-  it('warns exactly where a space budget of size fails, and names the month of size', () => {
+  it('warns exactly where size finds no room, and names the month of size', () => {
     const drawn = fc.record({
       zones: fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 3, maxLength: 4 }),
       full: fc.integer({ min: 20, max: 85 }),
@@ -98,10 +111,12 @@ describe('room for the copies of a lost machine', () => {
       const found = (name: string) => findings.find(({ code }) => code === `resources/${name}`)?.message;
       const answer = size(files, { language: 'en' });
       assert.ok(answer.ok);
-      const { budgetsToday, uses, growth } = answer.result;
+      const { budgetsToday, uses, growth, outcome } = answer.result;
+      const repair = outcome.conditions.find(({ what }) => what === 'repair')?.reason;
       assert.equal(
         (found('no-room-after-loss') ?? found('low-space')) !== undefined,
-        budgetsToday.some(({ resource, status }) => resource === 'disk' && status === 'failed'),
+        budgetsToday.some(({ resource, status }) => resource === 'disk' && status === 'failed') ||
+          repair?.includes(', but ') === true,
       );
       const month = uses.find(({ resource }) => resource === 'disk-space')?.month || undefined;
       assert.equal(/in about (\d+)\smonth/.exec(found('low-space-ahead') ?? '')?.[1], month?.toString());
@@ -142,9 +157,9 @@ describe('room for the copies of a lost machine', () => {
       return all.find(({ code }) => code === 'resources/no-room-after-loss')?.message ?? 'room';
     };
     assert.equal(found(550), 'room');
-    assert.match(found(700), /If 10\.0\.0\.\d is lost.*\((?:39|4\d) %/);
-    // With one gone already only two are left for three copies.
-    assert.equal(found(700, 'Down'), 'room');
+    assert.match(found(700), /If host z0-0 .* cannot rebuild/);
+    // The copies of a store that is down already find no room either.
+    assert.match(found(700, 'Down'), /cannot rebuild/);
   });
 
   it('is information where a guess of the compression decides', () => {

@@ -31,7 +31,7 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.closeAll();
     await workbench.openFile('pasted/pasted.yaml');
     await workbench.runCommand('Regionwise: Show Report');
-    await workbench.clickUntil(button('ssh_port'), shown('Survives a zone, if'));
+    await workbench.clickUntil(button('ssh_port'), shown('Survives the loss of a zone, if'));
     await page.locator('.view-line', { hasText: /ssh_port:\s22/ }).waitFor();
   });
 

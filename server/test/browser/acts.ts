@@ -25,7 +25,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
     await page.keyboard.insertText(topology);
     await button('ssh_port').dblclick();
-    await shown(/Survives a zone, if/);
+    await shown(/Survives the loss of a zone, if/);
     await editor('ssh_port: 22');
     assert.match((await page.locator('#notice').textContent()) ?? '', /^Changed topology\.yaml/);
   });

@@ -12,14 +12,14 @@ function dataOf(workload: string, more = '') {
 }
 
 describe('the capacity in the report', () => {
-  it('draws the curve through its red line in the month of the order', () => {
-    const { curve, additions } = dataOf('data: 1 TB, growth: 10 GB/day').clusters[0]?.size ?? {};
+  it('draws the curve through its red line in the month of its limit', () => {
+    const { curve } = dataOf('data: 1 TB, growth: 10 GB/day').clusters[0]?.size ?? {};
     const chart = curve && limitChart(curve, 'en');
     assert.ok(chart);
     const over = chart.series.at(-1)?.points.find(({ y }) => y > (chart.limits?.[0]?.y ?? 0));
     assert.deepEqual(
       chart.ticks.filter(({ event }) => event),
-      [{ x: over?.x, label: `month ${additions?.[0]?.month}`, event: 'over the limit' }],
+      [{ x: over?.x, label: `month ${curve?.month}`, event: 'over the limit' }],
     );
   });
 

@@ -8,7 +8,7 @@ import { printBytes, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import { knowsFill } from '../../model/description/fill';
 import type { ChangeStep, StepEffect } from '../../model/results/change-result';
-import { stopsService } from '../../model/results/state';
+import { stopsService } from '../../model/results/service';
 import type { Progress } from '../../simulator/simulation/operations';
 import { shareAt } from '../../simulator/simulation/shares';
 import { type Access, type Command, commandLines } from '../actions/action';

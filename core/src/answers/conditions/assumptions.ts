@@ -1,5 +1,6 @@
 /** What the conditions of a verdict take for granted where no file gives a fact. */
 
+import type { Role } from '../../base/facts/roles';
 import { localized, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
@@ -8,6 +9,8 @@ import { podsInTurn } from '../../input/formats/operator/domains';
 import { cpuUnchecked } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { type Fact, factSources } from '../../model/description/facts';
+import { arePodsApart } from '../../model/description/pods-apart';
+import type { Service } from '../../model/results/service';
 import type { Assumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
 
@@ -64,8 +67,9 @@ export function tidbAssumptions(cluster: Description): Assumption[] {
 }
 
 /** Pods whose Node no file names count as machines of their own. */
-function nodeAssumptions({ nodes }: Description, role: string): Assumption[] {
-  return nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`)
+function nodeAssumptions(cluster: Description, role: Role): Assumption[] {
+  return cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
+    !arePodsApart(cluster, role)
     ? [
         {
           sources: [podsSource],
@@ -96,17 +100,13 @@ export function locationAssumption({ isKubernetes }: Description): Assumption {
 
 /**
  * The components whose CPU use is neither measured nor modelled are taken to have room, unless they are only ever lost as a
- * whole. `left`: how many nodes of one are left after each failure.
+ * whole. `services` are those after each loss.
  */
-export function loadAssumption(
-  cluster: Description,
-  left: (role: 'tidb' | 'tiflash') => readonly number[],
-): Assumption[] {
+export function loadAssumption(cluster: Description, services: readonly Service[]): Assumption[] {
   const roles = cpuUnchecked(cluster).filter((role) => {
     if (role !== 'tidb' && role !== 'tiflash') return true;
-    const all = cluster.nodes.filter((node) => node.role === role).length;
-    const fewer = left(role).filter((count) => count < all);
-    return fewer.length === 0 || fewer.some((count) => count > 0);
+    const fewer = services.map((service) => service[role] ?? 1).filter((share) => share < 1);
+    return fewer.length === 0 || fewer.some((share) => share > 0);
   });
   if (roles.length === 0) return [];
   const scopes = localized((language) => joinList(roles.map(scopeName), language));

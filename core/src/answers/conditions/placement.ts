@@ -2,6 +2,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
+import { levelWord } from '../../model/results/names';
 
 const messages = {
   storeLabels: tr('the stores’ labels keep the copies apart'),
@@ -36,4 +37,9 @@ export function labelsMayPreventOutage({ standings, nodes, view }: Description):
     new Set(stores.map(({ machine }) => machine)).size >= 3 &&
     !stores.some(({ isDown }) => isDown)
   );
+}
+
+/** Returns the word for the level of a domain: `rack` for `zone=z1/rack=r1`. */
+export function levelOfPath(path: string): string {
+  return levelWord(path.replace(/=[^=]*$/, ''));
 }

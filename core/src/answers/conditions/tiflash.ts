@@ -1,67 +1,38 @@
-/** Whether TiFlash still answers queries after a failure. `survive` and `simulate` both ask here. */
+/** Whether TiFlash still answers queries after a loss. */
 
-import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
-import { type Check, trouble } from '../../model/results/verdict';
-import { assumedFacts, locationAssumption } from './assumptions';
-
-const messages = {
-  fails: { ...tr('{headline}, but TiFlash queries fail'), short: tr('Survives, but not TiFlash') },
-  failsAlone: { ...tr('Survives, but TiFlash queries fail'), short: tr('Survives, but not TiFlash') },
-  open: {
-    ...tr('{headline}, if enough TiFlash nodes are elsewhere'),
-    short: tr('TiFlash’s location is unknown'),
-  },
-  openAlone: {
-    ...tr('Survives, if enough TiFlash nodes are elsewhere'),
-    short: tr('TiFlash’s location is unknown'),
-  },
-};
+import type { Assumption } from '../../model/results/verdict';
+import { assumedFacts } from './assumptions';
+import type { AfterLoss } from './breaches';
 
 /** TiDB's documentation recommends two replicas for a table that must stay available. */
 const usualReplicas = 2;
 
-/** The TiFlash nodes in one failure. */
-export interface TiflashFailure {
-  /** All that the cluster has at that moment. */
-  readonly nodes: readonly Node[];
-  readonly failed: readonly Node[];
-  /** Those whose location is unknown, and that may fail too. */
-  readonly perhaps: readonly Node[];
-  /** What the verdict would say without TiFlash, the fullest wording first. */
-  readonly headlines: readonly Message[];
+/** `nodes` are all TiFlash nodes at that moment. Those in `perhaps` have no known location, and may be lost too. */
+export function tiflashAfter(
+  cluster: Description,
+  nodes: readonly Node[],
+  lost: ReadonlySet<Node>,
+  perhaps: ReadonlySet<Node>,
+): AfterLoss['tiflash'] {
+  if (nodes.length === 0) return 'serves';
+  const stops = (isLost: (node: Node) => boolean) =>
+    stopsQueries(cluster, nodes, nodes.filter(isLost), fewestReplicas(cluster) ?? usualReplicas);
+  if (stops((node) => lost.has(node))) return 'fails';
+  return stops((node) => lost.has(node) || perhaps.has(node)) ? 'unknown' : 'serves';
 }
 
-/** The condition on TiFlash, by the first failure that breaks it. No condition for a cluster without TiFlash. */
-export function tiflashChecks(cluster: Description, failures: readonly TiflashFailure[]): Check[] {
-  if (!cluster.nodes.some(({ role }) => role === 'tiflash')) return [];
-  const replicas = fewestReplicas(cluster);
-  const stops = (nodes: readonly Node[], failed: readonly Node[]) =>
-    stopsQueries(cluster, nodes, failed, replicas ?? usualReplicas);
-  const certain = failures.find(({ nodes, failed }) => stops(nodes, failed));
-  const open = failures.find(
-    ({ nodes, failed, perhaps }) => perhaps.length > 0 && stops(nodes, [...failed, ...perhaps]),
-  );
-  const worded = ({ headlines }: TiflashFailure, whole: Template, alone: Template) => [
-    ...headlines.map((headline) => message(whole, { headline })),
-    message(alone),
-  ];
+/** Returns the facts that `tiflashAfter` takes for granted. */
+export function tiflashAssumptions(cluster: Description): Assumption[] {
   return [
-    {
-      what: 'tiflash',
-      trouble: certain
-        ? trouble('warning', ...worded(certain, messages.fails, messages.failsAlone))
-        : open && trouble('unknown', ...worded(open, messages.open, messages.openAlone)),
-      rests: [
-        ...(replicas === undefined ? [{ sources: ['workload.tables[].tiflash', factSources.rules] }] : []),
-        ...(open === undefined ? [] : [locationAssumption(cluster)]),
-        ...assumedFacts(cluster, 'storeStates'),
-      ],
-    },
+    ...(fewestReplicas(cluster) === undefined
+      ? [{ sources: ['workload.tables[].tiflash', factSources.rules] }]
+      : []),
+    ...assumedFacts(cluster, 'storeStates'),
   ];
 }
 

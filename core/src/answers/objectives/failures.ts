@@ -3,15 +3,10 @@
 import { unhashed } from '../../base/findings/fingerprint';
 import { message, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
-import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { serviceAfter } from '../../model/description/failures/service';
-import { whereabouts } from '../../model/description/failures/whereabouts';
-import { levelWord, partName } from '../../model/results/names';
-import { stopsService } from '../../model/results/state';
+import { partName } from '../../model/results/names';
 import { backOff } from '../../simulator/simulation/retries';
 import { simulating } from '../simulate/simulate';
-import type { SafetyQuestion } from '../survive/question';
 import type { SafetyJudgement } from '../survive/safety';
 import type { Judgement } from './judgement';
 
@@ -23,9 +18,6 @@ const messages = {
     ...tr('Cannot tell what the loss of a {level} does: {why}'),
     short: tr('Cannot tell what the loss of a {level} does'),
   },
-  pd: tr('PD has no majority'),
-  tidb: tr('no TiDB is left'),
-  unplaced: tr('the {level} of some nodes is unknown. Add it under `{key}`'),
   bound: {
     ...tr('Elections and retries can take more than {time}. `regionwise simulate` gives the recovery time'),
     short: tr('Recovery can take more than {time}'),
@@ -95,35 +87,6 @@ export function* judgingRecovery(
   // Applications do not recover on time for certain where the rest is overloaded, or may be gone too.
   if (safety.answer !== 'safe') return { ...judgeSurvival(safety, level), failure };
   return { status: 'met', failure, message: message(messages.recovers, args) };
-}
-
-/** What can be said of `objectives.survive` without placing any copy. Undefined where PD and TiDB survive. */
-export function judgeService(
-  cluster: Description,
-  { domains, level: key, isUnknown }: SafetyQuestion,
-): Judgement | undefined {
-  const where = whereabouts(cluster.nodes);
-  const broken = domains
-    .filter(({ pd, tidb, perhaps }) => pd.length + tidb.length + perhaps.pd.length + perhaps.tidb.length > 0)
-    .map((domain) => ({ ...serviceAfter(where, [domain], true), failure: domain.path }))
-    .filter(({ ok }) => !ok);
-  const fatal = broken.find(stopsService);
-  if (fatal !== undefined) {
-    const { failure, pd } = fatal;
-    return {
-      status: 'missed',
-      cause: 'service',
-      failure,
-      message: message(messages.fails, {
-        failure: partName(failure),
-        why: message(pd === 'lost' ? messages.pd : messages.tidb),
-      }),
-    };
-  }
-  if (isMachineLevel(key) || (!isUnknown && broken.length === 0)) return undefined;
-  const level = levelWord(key);
-  const why = message(messages.unplaced, { level, key: cluster.isKubernetes ? 'sites' : 'hosts' });
-  return { status: 'unknown', missing: 'places', message: message(messages.unknown, { level, why }) };
 }
 
 /** Misses `objectives.rto` without a simulation, where one election timeout and a client's retries take longer. */

@@ -1,16 +1,16 @@
 /** Whether a cluster meets the objectives of its plan. Every command, lens and finding asks here. */
 
 import { message, tr } from '../../base/messages/message';
-import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
+import { type Depth, survivalWanted } from '../survive/losses';
 import { safetyQuestion } from '../survive/question';
 import { examiningSafety } from '../survive/survive';
 import { isOverload, judgeReserve, judgeShortfalls } from './capacity';
-import { judgeRecoveryBound, judgeService, judgeSurvival, judgeWrites, judgingRecovery } from './failures';
+import { judgeRecoveryBound, judgeSurvival, judgeWrites, judgingRecovery } from './failures';
 import type { Judgement } from './judgement';
 import { judgeLatency } from './latency';
 import { judgeRestore } from './restore';
@@ -19,10 +19,10 @@ export interface JudgeOptions {
   /** By default those that the plan states. `survive` (one machine) and `headroom` can be asked of any plan. */
   readonly only?: readonly JudgedObjective[];
   /**
-   * How much work to do; `simulation` by default. `capacity` takes milliseconds. `quorums` also places the copies and tries
-   * each failure. An objective that needs more work to decide is left out of the answer.
+   * How much work to do; `simulation` by default. `capacity` tries no failure one by one. `formulas` and `sample` are the depths
+   * at which losses are judged. An objective that needs more work to decide is left out of the answer.
    */
-  readonly depth?: 'capacity' | 'quorums' | 'simulation';
+  readonly depth?: 'capacity' | Depth | 'simulation';
 }
 
 export interface ObjectiveJudgement extends Judgement {
@@ -70,19 +70,18 @@ function* judgingFailures(
   asked: readonly JudgedObjective[],
   depth: JudgeOptions['depth'],
 ): Generator<unknown, Judgements> {
-  const { survive, rto } = cluster.demand.subject.plan?.objectives ?? {};
+  const { rto } = cluster.demand.subject.plan?.objectives ?? {};
   const rtoMs = depth === 'simulation' && asked.includes('rto') ? rto?.value.mid : undefined;
   if (!asked.includes('survive') && !asked.includes('rpo') && rtoMs === undefined) return {};
   const all = (judgement: Judgement) => ({ survive: judgement, rpo: judgement, rto: judgement });
-  const { value: level, unit } = survive ?? unstatedSurvival[cluster.isKubernetes ? 'pods' : 'machines'];
+  const { value: level, unit } = survivalWanted(cluster);
   if (unit === 'nothing') return all({ status: 'met', message: message(messages.nothing) });
   const question = safetyQuestion(cluster, { require: level });
   const bound = rto && judgeRecoveryBound(cluster, rto.value.mid);
-  if (depth === 'capacity')
-    return { survive: question.ok ? judgeService(cluster, question.result) : undefined, rto: bound };
+  if (depth === 'capacity') return { rto: bound };
   if (!question.ok)
     return all({ status: 'unknown', missing: 'places', message: message(messages.noLevel, { level }) });
-  const safety = yield* examiningSafety(cluster, question.result);
+  const safety = yield* examiningSafety(cluster, question.result, depth === 'formulas' ? depth : 'sample');
   const word = levelWord(level);
   return {
     survive: judgeSurvival(safety, word),

@@ -6,7 +6,7 @@ import type { DescribedStore } from '../../model/description/stores';
 import { withStores } from '../../model/description/with-stores';
 import { partNames } from '../../model/results/names';
 import type { StoreState } from '../../model/results/results';
-import { stopsService } from '../../model/results/state';
+import { stopsService } from '../../model/results/service';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { togetherShare } from '../../simulator/pd/together';
 import { silentState } from '../../simulator/simulation/heartbeats';

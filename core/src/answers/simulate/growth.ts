@@ -4,7 +4,7 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { monthMs, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { judgedUsages } from '../../model/capacity/judge';
+import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import { leastNodes } from '../../model/capacity/least-nodes';
 import { decidingOf, hasUnknownDisks, type Judged, useOf } from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
@@ -16,19 +16,25 @@ import type { Ending } from './ending';
 const headlines = {
   enough: tr('Disks go from {from} to {to}'),
   now: { ...tr('Disks go from {from} to {to}; add {name} now'), short: tr('Add {name} now') },
+  fills: {
+    ...tr('Disks go from {from} to {to}; a repair fills one from month {month}'),
+    short: tr('Repair fills a disk from month {month}'),
+  },
   later: {
     ...tr('Disks go from {from} to {to}; add {name} by month {month}'),
     short: tr('Add {name} by month {month}'),
   },
 };
 
-/** The limit that `size` finds first. Undefined where the data does not grow, or where something else happens too. */
-export const growthLimit = remembered(({ script, language }: Ending): DecidingLimit | undefined => {
+/** Returns the limit of the curve of `size`. Undefined where the data does not grow, or where something else happens too. */
+export const growthLimit = remembered((ending: Ending) => firstLimit(ending, placedUsages));
+
+function firstLimit({ script, language }: Ending, usagesOf: typeof judgedUsages): DecidingLimit | undefined {
   const { start, steps, writing } = script;
   const { demand } = start;
   const isGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
   if (!isGrowth || hasUnknownDisks(demand)) return undefined;
-  const usages: Judged['usages'] = (asked, outlook) => judgedUsages(placedFleetOf(start), asked, outlook);
+  const usages: Judged['usages'] = (asked, outlook) => usagesOf(placedFleetOf(start), asked, outlook);
   const deciding = decidingOf(
     [...leastNodes(demand.subject).keys()].map((component) => ({ component, usages })),
     demand,
@@ -36,7 +42,7 @@ export const growthLimit = remembered(({ script, language }: Ending): DecidingLi
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
   const use = useOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
   return toDecidingLimit(deciding, use, language);
-});
+}
 
 /** Whether nodes are missing before the simulation ends. */
 export function isReached(limit: DecidingLimit | undefined, { horizonMs }: Ending): boolean {
@@ -49,9 +55,18 @@ export function growthHeadline(
   series: readonly SeriesPoint[],
   ending: Ending,
 ): { readonly status: 'ok' | 'warning'; readonly headlines: readonly Message[] } {
-  const { component, month } = limit;
+  // The curve can pass its limit before `size` orders nodes.
+  const order = firstLimit(ending, judgedUsages) ?? limit;
+  const isEarlier = isReached(limit, ending) && !isReached(order, ending);
+  const { component, month } = isEarlier ? limit : order;
   const fill = (at: number) => printShare(series.at(at)?.fullest ?? 0);
-  const template = month === null ? headlines.enough : month === 0 ? headlines.now : headlines.later;
+  const template = isEarlier
+    ? headlines.fills
+    : month === null
+      ? headlines.enough
+      : month === 0
+        ? headlines.now
+        : headlines.later;
   const args = { from: fill(0), to: fill(-1), name: componentNames[component], month: month ?? 0 };
   return { status: isReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };
 }

@@ -7,8 +7,8 @@ import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
 import { partName } from '../../model/results/names';
 import type { ClientResult } from '../../model/results/results';
+import { stoppedPart } from '../../model/results/service';
 import { type OutageResult, worstLasting } from '../../model/results/simulation/lasting';
-import { stopsService } from '../../model/results/state';
 import { hasMajority } from '../../simulator/pd/outage';
 import type { SharePoint } from '../../simulator/simulation/shares';
 import type { Period } from '../../simulator/simulation/stage';
@@ -40,6 +40,13 @@ const headlines = {
       short: tr('Queries fail for {time}: no TiDB'),
     },
   },
+  tiproxy: {
+    lasting: tr('All queries fail: no TiProxy is left'),
+    ending: {
+      ...tr('All queries fail for {time}: no TiProxy is left'),
+      short: tr('Queries fail for {time}: no TiProxy'),
+    },
+  },
 } satisfies Record<OutageResult['what'], Record<string, Template>>;
 
 const messages = {
@@ -50,6 +57,7 @@ const messages = {
   noQuorum: tr('Its Regions have no quorum.'),
   pd: tr('Without {parts}, PD has {left} of its {count} members and gives out no timestamps.'),
   tidb: tr('Without {parts}, no TiDB server takes connections.'),
+  tiproxy: tr('Without {parts}, no TiProxy takes connections.'),
   alsoQuorums: tr('{share} of the Regions have no quorum either.'),
   itStarts: tr('Nothing is lost while it can start again.'),
   oneStarts: tr('Nothing is lost while one of them can start again.'),
@@ -119,7 +127,7 @@ function stretchesOf({ stage: { periods }, last }: Ending, lastShare: number): S
   const stretches: Stretch[] = [];
   for (const [at, period] of periods.entries()) {
     const { service, noQuorum, tMs } = period;
-    const what = service.pd === 'lost' ? 'pd' : stopsService(service) ? 'tidb' : 'quorums';
+    const what = stoppedPart(service) ?? 'quorums';
     const share = what !== 'quorums' ? 1 : period === last ? lastShare || noQuorum : noQuorum;
     const before = stretches.at(-1);
     const goesOn = before?.what === what && printShare(before.share).text === printShare(share).text;

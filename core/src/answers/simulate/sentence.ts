@@ -6,7 +6,8 @@ import { type Message, message, render, type Template, tr } from '../../base/mes
 import { joinList } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
-import type { Service, SimulatedStore } from '../../model/results/results';
+import type { SimulatedStore } from '../../model/results/results';
+import { type Service, stoppedPart } from '../../model/results/service';
 import { togetherMessage } from '../../simulator/pd/together';
 import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulation/pd-leader';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
@@ -39,6 +40,8 @@ const messages = {
   pdBack: tr('PD loses its majority, and the whole cluster stops until PD has it again after {time}.'),
   tidbBack: tr('No TiDB server runs queries until one is back after {time}.'),
   pdUnknown: tr('Whether PD keeps a majority is not known: {why}.'),
+  tiproxy: tr('No TiProxy is left to take connections.'),
+  tiproxyBack: tr('No TiProxy takes connections until one is back after {time}.'),
   tidbUnknown: tr('Whether a TiDB server is left is not known: {why}.'),
   tidb: tr('No TiDB server is left to run queries.'),
   tiflash: tr('{share} of TiFlash is left. TiKV does not depend on it.'),
@@ -178,6 +181,7 @@ function services({ worst, cluster, language, stage }: Ending): Message[] {
     messages.tidb,
     messages.tidbBack,
   );
+  outage((after) => stoppedPart(after) === 'tiproxy', messages.tiproxy, messages.tiproxyBack);
   if (service.tidb === 0 && service.tidbUnknown !== undefined)
     parts.push(message(messages.tidbUnknown, why('tidb')));
   const isPlaced = !domains.some(({ perhaps }) => perhaps.some(({ role }) => role === 'tiflash'));

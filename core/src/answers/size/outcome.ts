@@ -47,7 +47,7 @@ const messages = {
   enoughToday: tr('The nodes are enough for today’s workload'),
 };
 
-/** `objectives`: those of the plan, judged on the nodes that are there. */
+/** `objectives`: those of the plan, judged on the nodes that are there. `losses`: the conditions of `sizeLossChecks`. */
 export function sizeOutcome(
   cluster: Description,
   {
@@ -61,6 +61,7 @@ export function sizeOutcome(
     readonly steps?: readonly Step[] | undefined;
   },
   objectives: readonly ObjectiveJudgement[],
+  losses: readonly Check[],
   language: Language,
 ): AnswerOutcome {
   const guesses = guessesOf(cluster);
@@ -107,6 +108,7 @@ export function sizeOutcome(
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
     ...stateChecks(needs, language),
+    ...losses,
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
   ];
@@ -137,7 +139,7 @@ export function monthsAhead({ demand }: Description, horizon: number): number | 
 }
 
 /** The nodes that are missing now or within the horizon. */
-function orderTrouble(
+export function orderTrouble(
   needs: readonly Order[],
   steps: readonly Step[],
   guesses: readonly Usage[],

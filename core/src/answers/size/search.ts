@@ -7,9 +7,9 @@ import { sum } from '../../base/collections/sum';
 import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
   judgeCapacity,
-  judgedUsages,
   lacksNodes,
   needsNodes,
+  placedUsages,
   type Shortfall,
   type TooFew,
 } from '../../model/capacity/judge';
@@ -74,9 +74,9 @@ export class Search {
     return [...shortfalls.filter(needsNodes), ...tooFew].filter(this.isOurs);
   }
 
-  /** The usages among which `lacks` finds its shortfalls. */
+  /** Returns the usages among which `lacks` finds its shortfalls, and how full PD makes the disks in a repair. */
   usages(counts: Counts, demand: Demand, outlook: Outlook): Shortfall[] {
-    return judgedUsages(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
+    return placedUsages(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
   }
 
   private readonly isOurs = ({ component }: { readonly component: Component }) =>

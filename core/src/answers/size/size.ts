@@ -42,6 +42,7 @@ import { outOfReach } from './out-of-reach';
 import { monthsAhead, sizeOutcome, speedMonths } from './outcome';
 import { smallFirstDiskNotes } from './small-first-disk';
 import { diskOrderMessages, unknownDiskNotes } from './verdict/disks';
+import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
 
 export interface SizeOptions {
@@ -164,11 +165,12 @@ export function judgeOrders(
     (name) => plan?.objectives[name] && (isEnough(needs) !== false || name === 'restore'),
   );
   const addsStores = needs.some(({ component, short }) => component === 'tikv' && short !== null);
-  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'quorums' })).filter(
+  const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'sample' })).filter(
     ({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'),
   );
+  const losses = names.includes('survive') ? sizeLossChecks(described, horizon) : [];
   return {
-    outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, language),
+    outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, losses, language),
     uses,
     objectives,
   };

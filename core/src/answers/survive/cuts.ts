@@ -5,7 +5,7 @@ import {
   type Members,
 } from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
-import { stopsService } from '../../model/results/state';
+import { stopsService } from '../../model/results/service';
 import { Classes, type FailureClass } from './classes';
 import { type Damage, damageOf } from './judge';
 import type { JudgedClass } from './matrix';
@@ -83,8 +83,14 @@ function crossPairs(
 type MemberSets = { readonly [Kind in keyof Members]: ReadonlySet<number> };
 
 function membersOf(domain: Members): MemberSets {
-  const { stores, tiflash, pd, tidb } = domain;
-  return { stores: new Set(stores), tiflash: new Set(tiflash), pd: new Set(pd), tidb: new Set(tidb) };
+  const { stores, tiflash, pd, tidb, tiproxy } = domain;
+  return {
+    stores: new Set(stores),
+    tiflash: new Set(tiflash),
+    pd: new Set(pd),
+    tidb: new Set(tidb),
+    tiproxy: new Set(tiproxy),
+  };
 }
 
 function hasAny(sets: MemberSets, domain: Members): boolean {

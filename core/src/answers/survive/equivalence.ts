@@ -138,11 +138,12 @@ function signsIn(signs: MemberSigns, members: readonly Members[]): string {
   return kinds.map((kind) => (signs[kind][0] ? of(kind).sort().join('') : '')).join();
 }
 
+const servers = kinds.filter((kind) => kind !== 'stores');
+
 function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): string {
   // Who may stand in either falls once.
-  const all = (kind: 'pd' | 'tidb' | 'tiflash') =>
-    new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-  return `${all('pd')} ${all('tidb')} ${all('tiflash')} ${signsIn(
+  const all = (kind: keyof Members) => new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
+  return `${servers.map(all)} ${signsIn(
     signs,
     domains.map(({ perhaps }) => perhaps),
   )}`;
@@ -151,9 +152,8 @@ function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): strin
 /** A failure up to exchanging equals. */
 function describe(tree: PlacementTree, signs: MemberSigns, domains: readonly FailureDomain[]): string {
   const stores = new Set(domains.flatMap((domain) => [...domain.stores, ...domain.perhaps.stores]));
-  const all = (kind: 'pd' | 'tidb' | 'tiflash') =>
-    domains.reduce((sum, domain) => sum + domain[kind].length, 0);
-  const members = `${all('pd')} ${all('tidb')} ${all('tiflash')} ${signsIn(signs, domains)}`;
+  const all = (kind: keyof Members) => domains.reduce((sum, domain) => sum + domain[kind].length, 0);
+  const members = `${servers.map(all)} ${signsIn(signs, domains)}`;
   return `${members} ${perhapsOf(signs, domains)} ${trace(tree, tree.root, hitOf(tree, stores))}`;
 }
 

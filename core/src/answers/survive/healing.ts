@@ -5,7 +5,8 @@ import { printDuration } from '../../base/units/print';
 import type { Rule } from '../../engines/placement/model/rule';
 import { patienceMs } from '../../model/description/patience';
 import { openIsolationMessage } from '../../model/description/unknown-labels';
-import type { Healing, Service } from '../../model/results/results';
+import type { Healing } from '../../model/results/results';
+import type { Service } from '../../model/results/service';
 import { type Hit, hitOf, survivorsOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
 import type { RulePart } from './copies/rule-parts';
@@ -67,11 +68,7 @@ type Repair = Omit<Healing, 'reason'> & Omit<HeldUp, 'outcome'>;
  * it still can; only an isolation level, or no store left, keeps it from doing so.
  * Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToFix: the location may get worse.
  */
-export function healingOf(
-  model: SurvivalModel,
-  failure: JudgedFailure,
-  language: Language,
-): Healing & Pick<HeldUp, 'usedBytes'> {
+export function healingOf(model: SurvivalModel, failure: JudgedFailure, language: Language): Healing {
   const { placed } = model;
   const { hit, shares, most, pd } = failure;
   const format = (parts: readonly Message[]) =>
@@ -92,8 +89,8 @@ export function healingOf(
     ...(pd === 'unknown' ? [message(messages.perhapsPd)] : []),
   ]);
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
-  const { copies, lacking, usedBytes } = repair;
-  return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason, usedBytes };
+  const { copies, lacking } = repair;
+  return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason };
 }
 
 /**

@@ -1,8 +1,12 @@
 /** What keeps PD from making copies for which there are places: settings that stop it, and disks without room. */
 
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type Language, type Message, message } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
 import type { Refill, Shortfall } from '../../simulator/pd/refill';
 import { togetherMessage } from '../../simulator/pd/together';
 import { standing } from '../diagnosis/messages/reasons';
@@ -16,12 +20,21 @@ export interface HeldUp {
   readonly why: Message;
   /** The share of the Regions that stay a copy short, where disks decide it. */
   readonly lacking?: number;
-  /** By the store's id, where PD rebuilt a part of the copies. */
-  readonly usedBytes?: ReadonlyMap<number, number> | undefined;
 }
 
-/** Different levels ask about the same stores: answers are kept as long as the Regions that were played. */
-const answers = new WeakMap<Refill, Map<string, HeldUp | undefined>>();
+/** Different levels ask about the same stores, so each play is kept as long as its Regions. */
+const plays = remembered((_: Refill) => new Map<string, HeldUp | undefined>());
+
+/** Returns the setting that stops all repair. Undefined where there is none. */
+export function repairStop({
+  view,
+}: Description): { readonly setting: string; readonly why: Message } | undefined {
+  const { haltScheduling, replicaScheduleLimit } = view.config.schedule;
+  if (haltScheduling) return { setting: 'halt-scheduling', why: message(standing.halted) };
+  return replicaScheduleLimit === 0
+    ? { setting: 'replica-schedule-limit 0', why: message(standing['replica-limit-zero']) }
+    : undefined;
+}
 
 /** `failed`: indexes of the stores among those of TiKV. Nothing where all copies come back, each on its own machine. */
 export function heldUp(
@@ -29,19 +42,33 @@ export function heldUp(
   failed: ReadonlySet<number>,
   language: Language,
 ): HeldUp | undefined {
-  const { cluster, data } = model;
-  const { haltScheduling, replicaScheduleLimit } = cluster.view.config.schedule;
-  if (haltScheduling) return { outcome: 'blocked', why: message(standing.halted) };
-  if (replicaScheduleLimit === 0) return { outcome: 'blocked', why: message(standing['replica-limit-zero']) };
-  const refill = model.refill();
-  const places = [...cluster.stores.keys()].filter((place) => cluster.stores[place]?.node.role === 'tikv');
-  const gone = [...failed].flatMap((index) => places[index] ?? []).sort((a, b) => a - b);
-  if (refill === undefined || refill.isRoomSure(gone)) return undefined;
-  const known = answers.get(refill) ?? new Map<string, HeldUp | undefined>();
-  answers.set(refill, known);
-  const key = JSON.stringify([gone, [...data.parts], language]);
-  if (!known.has(key)) known.set(key, played(cluster, refill.after(gone, data.parts), language));
-  return known.get(key);
+  const { cluster, where, data } = model;
+  const why = repairStop(cluster)?.why;
+  if (why !== undefined) return { outcome: 'blocked', why };
+  const lost = new Set([...failed].flatMap((index) => where.stores[index] ?? []));
+  const isAmple = (roomAfter(cluster, lost, 'tikv')?.state ?? 'ample') === 'ample';
+  return isAmple ? undefined : play(model, lost, data.parts, language);
+}
+
+/** Plays PD's checkers, and returns whether some Regions stay a copy short for want of room. */
+export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolean {
+  return play(model, lost, new Set(model.cluster.classes.keys()), 'en')?.outcome === 'blocked';
+}
+
+function play(
+  { cluster, refill: make }: SurvivalModel,
+  lost: ReadonlySet<Node>,
+  parts: ReadonlySet<number>,
+  language: Language,
+): HeldUp | undefined {
+  const refill = make();
+  if (refill === undefined) return undefined;
+  const gone = cluster.stores.flatMap(({ node }, place) =>
+    node.role === 'tikv' && lost.has(node) ? place : [],
+  );
+  return cached(plays(refill), JSON.stringify([gone, [...parts], language]), () =>
+    played(cluster, refill.after(gone, parts), language),
+  );
 }
 
 function played(
@@ -55,11 +82,9 @@ function played(
   }
   const [first] = obstaclesOf(cluster, world, lacking, language, 1);
   const share = printShare(lacking.length / regions);
-  const usedBytes = new Map(world.now.stores.map((store) => [store.id, store.usedBytes]));
   return {
     outcome: 'blocked',
     lacking: lacking.length / regions,
-    usedBytes,
     why: message(repairWords.stays, { share, why: first?.sentence ?? '' }),
   };
 }

@@ -1,10 +1,14 @@
 import type { Language } from '../../base/messages/message';
+import { roomAfter } from '../../model/capacity/room-after';
+import { loadAfter, overfullDisks } from '../../model/capacity/serving-load';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import { kinds } from '../../model/description/failures/levels';
+import { kinds, type Members } from '../../model/description/failures/levels';
 import { serviceAfter } from '../../model/description/failures/service';
+import type { Node } from '../../model/description/nodes';
 import type { Overload } from '../../model/results/overload';
-import { busyShare } from '../../model/results/overload';
-import type { FailureResult, Service, ShareRange } from '../../model/results/results';
+import { busiestFirst } from '../../model/results/overload';
+import type { FailureResult, ShareRange } from '../../model/results/results';
+import type { Service } from '../../model/results/service';
 import type { Copysets } from './copies/copysets';
 import { type Hit, hitOf } from './copies/hit';
 import { boundsOf, chancesOf, type RulePart, sumOf } from './copies/rule-parts';
@@ -19,18 +23,18 @@ import {
 } from './copies/shares';
 import { type Steady, spreadOf } from './copies/steady';
 import { healingOf, heals } from './healing';
+import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
-import { diskSpaceWithout, loadWithout } from './survivors-load';
 import { tiflashHealingOf } from './tiflash-healing';
 
 /** One failure judged: everything but its name and how many others are like it. */
 export type Judgement = Omit<FailureResult, 'count' | 'domains'>;
 
 /** What a failure does to the Regions and to the service, healing left aside. */
-export interface Damage extends Loss, Pick<FailureResult, 'overloaded'> {}
+export interface Damage extends RegionDamage, Pick<FailureResult, 'overloaded'> {}
 
 /** The same without the load. */
-interface Loss {
+export interface RegionDamage {
   readonly hit: Hit;
   /** Chance of 0, 1, 2… failed voters of a Region; empty where Regions were counted. */
   readonly chances: readonly number[];
@@ -50,18 +54,11 @@ type Failed = readonly FailureDomain[];
  * failures that a symmetry takes into this one: of a sample all of them are counted.
  */
 export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[] = [failed]): Damage {
-  const all = [...failed, model.gone];
-  const loss = lossOf(model, all, alike);
-  const load = loadWithout(model, all);
-  const isUnsure = all.some(({ perhaps }) => kinds.some((kind) => perhaps[kind].length > 0));
-  const atWorst = isUnsure
-    ? loadWithout(
-        model,
-        all.flatMap((domain) => [domain, domain.perhaps]),
-      )
-    : load;
-  const ok = loss.service.ok && atWorst.every(({ at }) => at <= 1);
-  return { ...loss, service: { ...loss.service, ok }, overloaded: busiestOf(load) };
+  const loss = lossOf(model, [...failed, model.gone], alike);
+  const { lost, perhaps } = nodesLost(model, failed);
+  const { busy, open } = loadAfter(model.cluster, lost, perhaps);
+  const ok = loss.service.ok && open.length === 0 && busy.every(({ at }) => at <= 1);
+  return { ...loss, service: { ...loss.service, ok }, overloaded: busy };
 }
 
 /** What one failure does to the Regions. */
@@ -69,11 +66,17 @@ export function sharesWithout(model: SurvivalModel, failed: FailureDomain): Shar
   return lossOf(model, [failed, model.gone], [[failed]]).shares;
 }
 
-function busiestOf(load: readonly Overload[]): Overload[] {
-  return load.filter(({ at }) => at >= busyShare).sort((a, b) => b.at - a.at);
+/** Returns the nodes that are gone after the failure, with those that are down already, and the nodes that may be gone too. */
+export function nodesLost({ where, gone, down }: SurvivalModel, failed: Failed) {
+  const nodesOf = (all: readonly Members[]) =>
+    kinds.flatMap((kind) => all.flatMap((members) => members[kind].flatMap((at) => where[kind][at] ?? [])));
+  const lost: ReadonlySet<Node> = new Set(nodesOf([{ ...gone, stores: [...down] }, ...failed]));
+  const perhaps: ReadonlySet<Node> = new Set(nodesOf([gone, ...failed].map((domain) => domain.perhaps)));
+  return { lost, perhaps };
 }
 
-function lossOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[]): Loss {
+/** Returns what the failure does to the Regions and to the service. `failed` must include what is gone already. */
+export function lossOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[]): RegionDamage {
   if (model.copysets !== undefined) return countedDamage(model, model.copysets, failed);
   const steady = model.steady();
   return steady === undefined ? expectedDamage(model, failed) : sampledDamage(model, steady, failed, alike);
@@ -98,8 +101,8 @@ function sumOfParts(parts: readonly RulePart[], failed: ReadonlySet<number>): re
 }
 
 /** Where a formula tells the chances: rules that share no store are independent of one another. */
-function expectedDamage(model: SurvivalModel, failed: Failed): Loss {
-  const { placed, where, tree } = model;
+function expectedDamage(model: SurvivalModel, failed: Failed): RegionDamage {
+  const { placed, where, tree, cluster } = model;
   const { certain, worst } = fallenOf(model, failed);
   const parts = votingParts(model);
   const { chances, shares } = byFormula(model, worst);
@@ -116,11 +119,14 @@ function expectedDamage(model: SurvivalModel, failed: Failed): Loss {
     0,
     chances.findLastIndex((chance) => chance > 0),
   );
-  const service = serviceAfter(where, failed, range.high === 0);
+  const service = serviceAfter(cluster, failed, range.high === 0);
   return { hit: hitOf(tree, worst), chances, most, shares, range: { low, high: range.high }, service };
 }
 
-function byFormula(model: SurvivalModel, failed: ReadonlySet<number>): Pick<Loss, 'chances' | 'shares'> {
+function byFormula(
+  model: SurvivalModel,
+  failed: ReadonlySet<number>,
+): Pick<RegionDamage, 'chances' | 'shares'> {
   const parts = votingParts(model);
   const chances = sumOfParts(parts, failed);
   const lost = parts.reduce((chance, part) => chance * goneChance(part, failed), 1);
@@ -148,8 +154,13 @@ function gone({ voterShares }: Steady, stores: readonly number[]): number {
 }
 
 /** Of a sample: the failures that are alike are counted together. What is attainable follows from each rule by itself. */
-function sampledDamage(model: SurvivalModel, steady: Steady, failed: Failed, alike: readonly Failed[]): Loss {
-  const { placed, where, tree } = model;
+function sampledDamage(
+  model: SurvivalModel,
+  steady: Steady,
+  failed: Failed,
+  alike: readonly Failed[],
+): RegionDamage {
+  const { placed, cluster, tree } = model;
   const touched =
     gone(
       steady,
@@ -195,21 +206,21 @@ function sampledDamage(model: SurvivalModel, steady: Steady, failed: Failed, ali
     shares,
     range: { low: Math.min(low, shares.unavailable), high: Math.max(range.high, shares.unavailable) },
     spread: spreadOf(steady, shares.unavailable, counts.length),
-    service: serviceAfter(where, failed, range.high === 0),
+    service: serviceAfter(cluster, failed, range.high === 0),
   };
 }
 
 /** Of the Regions of a dump: what is counted needs no range, but for stores of unknown place. */
 function countedDamage(
-  { tree, where, down }: SurvivalModel,
+  { tree, cluster, down }: SurvivalModel,
   copysets: Copysets,
   failed: readonly FailureDomain[],
-): Loss {
+): RegionDamage {
   const { most, ...shares } = copysets.count(worstOf(failed));
   const unsure = failed.some(({ perhaps }) => perhaps.stores.length > 0);
   const low = unsure ? copysets.count(failed.map(({ stores }) => stores)).unavailable : shares.unavailable;
   const range = { low, high: shares.unavailable };
-  const service = serviceAfter(where, failed, range.high === 0);
+  const service = serviceAfter(cluster, failed, range.high === 0);
   const hit = hitOf(tree, new Set([...down, ...worstOf(failed).flat()]));
   return { hit, chances: [], most, shares, range, service };
 }
@@ -235,7 +246,7 @@ export function judge(
   alike?: readonly Failed[],
 ): Judgement {
   const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
-  const { usedBytes, ...healing } = healingOf(model, { hit, shares, most, pd: service.pd }, language);
+  const healing = healingOf(model, { hit, shares, most, pd: service.pd }, language);
   const tiflash = tiflashHealingOf(model, failed, service.pd, language);
   const estimate = spread === undefined ? {} : { spread };
   return {
@@ -247,6 +258,19 @@ export function judge(
       heals(healing, service.pd) &&
       (tiflash === undefined || (tiflash.outcome === 'full' && service.pd === 'quorum')),
     healing: tiflash === undefined ? healing : { ...healing, tiflash },
-    overloaded: busiestOf([...overloaded, ...diskSpaceWithout(model, hit.stores, healing, usedBytes)]),
+    overloaded: busiestFirst([...overloaded, ...diskSpaceAfter(model, failed)]),
   };
+}
+
+/** Returns how full the remaining disks of each component are together, once PD has rebuilt what it can. */
+function diskSpaceAfter(model: SurvivalModel, failed: Failed): Overload[] {
+  const { cluster } = model;
+  const { lost } = nodesLost(model, failed);
+  return (['tikv', 'tiflash'] as const).flatMap((scope) => {
+    const room = overfullDisks(cluster).some(({ component }) => component === scope)
+      ? undefined
+      : roomAfter(cluster, lost, scope);
+    const at = repairStop(cluster) === undefined ? room?.meanFill : room?.meanFillBefore;
+    return at === undefined ? [] : { scope, resource: 'disk-space', at };
+  });
 }

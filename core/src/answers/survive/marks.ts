@@ -5,8 +5,8 @@ import { pairScore } from '../../engines/placement/location';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { kindOf } from '../../engines/placement/settle/load';
-import { fleetOf } from '../../model/capacity/fleet';
-import { isHardLimit, usualLoad } from '../../model/capacity/serving-load';
+import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
+import { usualLoad } from '../../model/capacity/serving-load';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
@@ -146,7 +146,7 @@ export type MemberSigns = { readonly [Kind in keyof Members]: readonly string[] 
  * takes room on the stores that those rules match, so it decides a repair too.
  */
 export function memberSigns(where: Whereabouts, cluster: Description, gone: FailureDomain): MemberSigns {
-  const groups = usualLoad(cluster).some(isHardLimit) ? fleetOf(cluster).groups : [];
+  const groups = usualLoad(cluster).length > 0 ? fleetWithOtherBytes(cluster).groups : [];
   const hardware = new Map(
     groups.flatMap(({ machines, kind }) => machines.flat().map(({ id }) => [id, kind])),
   );
@@ -172,5 +172,11 @@ export function memberSigns(where: Whereabouts, cluster: Description, gone: Fail
       ),
     );
   };
-  return { stores: of('stores'), tiflash: of('tiflash'), pd: of('pd'), tidb: of('tidb') };
+  return {
+    stores: of('stores'),
+    tiflash: of('tiflash'),
+    pd: of('pd'),
+    tidb: of('tidb'),
+    tiproxy: of('tiproxy'),
+  };
 }

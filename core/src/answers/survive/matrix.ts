@@ -1,7 +1,7 @@
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, LevelResult } from '../../model/results/results';
-import { stopsService } from '../../model/results/state';
+import { stopsService } from '../../model/results/service';
 import { Classes, countPairs, everyPair, type FailureClass } from './classes';
 import type { Equivalence } from './equivalence';
 import type { Judgement } from './judge';
@@ -11,11 +11,6 @@ export interface MatrixOptions {
   readonly all?: boolean;
   /** Keeps the worst so many of each level. */
   readonly top?: number;
-}
-
-export interface LevelOptions extends MatrixOptions {
-  /** Leaves out the pairs of domains. The outcome does not look at them. */
-  readonly isSingle?: boolean;
 }
 
 /** Equivalent failures, judged together. */
@@ -33,16 +28,15 @@ export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
   judge: Judge,
-  { all: listed = false, isSingle = false }: LevelOptions,
+  { all: listed = false }: MatrixOptions,
   count?: Count,
 ): Generator<void, JudgedClass[]> {
   if (count !== undefined && domains.length <= countedMax) {
-    return yield* judged(yield* countedClasses(domains, equivalence, count, listed, isSingle), judge);
+    return yield* judged(yield* countedClasses(domains, equivalence, count, listed), judge);
   }
   const footings = domains.map((domain) => equivalence.footing(domain));
   const singles = new Classes(listed);
   for (const footing of footings) singles.put(footing.key, footing, undefined, 1);
-  if (isSingle) return yield* judged(singles.all(), judge);
   const pairs = new Classes(listed);
   if (listed) everyPair(footings, equivalence, pairs);
   else countPairs(footings, equivalence, pairs);
@@ -69,7 +63,6 @@ function* countedClasses(
   equivalence: Equivalence,
   count: Count,
   listed: boolean,
-  isSingle: boolean,
 ): Generator<void, readonly FailureClass[]> {
   const footings = domains.map((domain) => equivalence.footing(domain));
   const keys = new Map<string, number>();
@@ -82,7 +75,7 @@ function* countedClasses(
   const [singles, pairs] = [new Classes(listed), new Classes(listed)];
   for (const [index, a] of footings.entries()) {
     singles.put(numbered(a.key, count([a.domain])), a, undefined, 1);
-    for (const b of isSingle ? [] : footings.slice(index + 1)) {
+    for (const b of footings.slice(index + 1)) {
       pairs.put(numbered(equivalence.pair(a, b), count([a.domain, b.domain])), a, b, 1);
     }
     yield;

@@ -1,4 +1,4 @@
-import { once } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
 import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -62,6 +62,7 @@ export interface SurvivalModel extends StoresByState {
   readonly copysets: Copysets | undefined;
   /** A sample of Regions, where no formula is exact; made when it is asked for. */
   readonly steady: () => Steady | undefined;
+  readonly hasSample: boolean;
   /** Makes the sample in steps of some milliseconds, so that it is there when it is asked for. */
   readonly settling: () => Generator<void>;
   /** The same for the Regions that `refill` plays. */
@@ -92,11 +93,15 @@ export function survivalModel(cluster: Description): SurvivalModel {
   return survivalModels(cluster).main;
 }
 
-export function survivalModels(
-  cluster: Description,
-  classes: readonly SurvivalClass[] = survivalClasses(cluster),
-  down: readonly FailedDomain[] = [],
-): SurvivalModels {
+/** Returns the models of a cluster in which the `down` domains have failed already. */
+export function survivalModels(cluster: Description, down: readonly FailedDomain[] = []): SurvivalModels {
+  return down.length === 0 ? usualModels(cluster) : modelsOf(cluster, down);
+}
+
+const usualModels = remembered((cluster: Description) => modelsOf(cluster, []));
+
+function modelsOf(cluster: Description, down: readonly FailedDomain[]): SurvivalModels {
+  const classes = survivalClasses(cluster);
   const ground = groundOf(cluster, down);
   const [main = { names: [], rules: [], parts: new Set<number>() }, ...others] = classes;
   return {
@@ -203,6 +208,7 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
     leaving: ground.leaving,
     copysets,
     steady: once(() => (canSample ? steadyOf(sample) : undefined)),
+    hasSample: canSample,
     *settling() {
       if (canSample) yield* settling(sample);
     },

@@ -22,7 +22,7 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
-const names = { stores: 'TiKV', tiflash: 'TiFlash', pd: 'PD', tidb: 'TiDB' };
+const names = { stores: 'TiKV', tiflash: 'TiFlash', pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
 
 /** One step for the coarsest level that lacks something; none where all locations are known. */
 export function locationSteps({ cluster, levels }: SurvivalModel, language: Language): NextStep[] {

@@ -20,7 +20,7 @@ const modelsOf = remembered((cluster: Description): readonly (readonly [Survival
     state: isDownState(one.state) ? ('Up' as const) : one.state,
     store: { ...one.store, lastHeartbeatMs: cluster.view.nowMs },
   }));
-  const { main, others } = survivalModels(withStores(cluster, stores), classes);
+  const { main, others } = survivalModels(withStores(cluster, stores));
   const shareOf = ({ data }: SurvivalModel) =>
     others.length === 0 ? 1 : [...data.parts].reduce((sum, at) => sum + (cluster.classes[at]?.share ?? 0), 0);
   return [main, ...others].flatMap((model) => (refusedPart(model) ? [] : [[model, shareOf(model)] as const]));

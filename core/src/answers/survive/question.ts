@@ -7,6 +7,7 @@ import type { Description } from '../../model/description/describe';
 import { type FailedDomain, resolveFailure } from '../../model/description/failures/failure-domain';
 import { type FailureDomain, failureLevels, storeDomains } from '../../model/description/failures/levels';
 import { whereabouts } from '../../model/description/failures/whereabouts';
+import { arePodsApart } from '../../model/description/pods-apart';
 import { levelWord } from '../../model/results/names';
 
 export interface SafetyRequest {
@@ -51,16 +52,17 @@ function levelChoices(cluster: Description): Omit<SafetyQuestion, 'down'>[] {
   const where = whereabouts(cluster.nodes);
   const levels = failureLevels(cluster.levels, where);
   const { domains: machines = [], ofPods = false } = levels.find(({ isMachine }) => isMachine) ?? {};
+  const mayShareNodes = ofPods && !arePodsApart(cluster);
   return [
     ...levels.map(({ level, domains, isMachine }) => ({
       level,
       // A host label does not name the machines without a store, and may split one machine in two.
       domains: isMachineLevel(level) && !isMachine ? [...domains, ...machines] : domains,
-      isUnknown: isMachine && ofPods,
+      isUnknown: isMachine && mayShareNodes,
     })),
     ...[...cluster.levels, 'host', 'machine'].map((level) =>
       isMachineLevel(level)
-        ? { level, domains: machines, isUnknown: ofPods }
+        ? { level, domains: machines, isUnknown: mayShareNodes }
         : { level, domains: [], isUnknown: true },
     ),
     ...(ofPods ? [{ level: 'Pod', domains: machines, isUnknown: false }] : []),

@@ -1,27 +1,19 @@
 /** Whether any one more domain of a level may fail now, for every class of data. */
 
-import {
-  type Language,
-  localized,
-  type Message,
-  message,
-  render,
-  type Template,
-  tr,
-} from '../../base/messages/message';
+import { type Language, localized, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, joinSentences } from '../../base/messages/punctuation';
-import { printShare } from '../../base/units/print';
 import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { levelWord, partName } from '../../model/results/names';
-import { overloadMessage, overloadOf } from '../../model/results/overload';
 import type { Safety } from '../../model/results/safety';
-import { stopsService } from '../../model/results/state';
-import { labelsMayPreventOutage, placementDoubt } from '../conditions/placement';
-import { Classes } from './classes';
-import { type Damage, damageOf, failureKeyOf } from './judge';
+import { stopsService } from '../../model/results/service';
+import { type AfterLoss, type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
+import { placementDoubt } from '../conditions/placement';
+import { afterLoss, type Models } from './after-loss';
+import { nodesLost } from './judge';
+import { judgingLosses } from './losses';
 import type { SurvivalModel } from './model';
 import type { SafetyQuestion } from './question';
 import { unknownLocation } from './unknown-location';
@@ -32,12 +24,6 @@ const messages = {
   already: tr('Not safe: even if nothing else fails, {why}.'),
   unknown: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
   down: tr('Already down: {names}.'),
-  lost: tr('{share} of the Regions have no copy left'),
-  unavailable: tr('{share} of the Regions are unavailable'),
-  pd: tr('PD has no majority'),
-  tidb: tr('no TiDB is left'),
-  upTo: tr('up to {share} of the Regions can be unavailable, depending on where their copies are'),
-  ofClass: tr('{why} (data under {names})'),
   onlyIf: tr('it does if {condition}'),
   unknownLevel: tr('the {level} of the stores is unknown'),
   missing: tr('the files lack {missing}'),
@@ -67,14 +53,13 @@ export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unk
   readonly notes: readonly Message[];
 }
 
-/** `models`: the main one first. In steps of some milliseconds. */
-export function* judgingSafety(
-  models: readonly [SurvivalModel, ...SurvivalModel[]],
-  question: SafetyQuestion,
-): Generator<void, SafetyJudgement> {
-  const troubles: Trouble[] = [];
-  const examples = new Set<string>();
-  for (const model of models) troubles.push(...(yield* findingTroubles(model, question, examples)));
+/** Judges each domain of the question, in steps of some milliseconds. */
+export function* judgingSafety(models: Models, question: SafetyQuestion): Generator<void, SafetyJudgement> {
+  const losses = yield* judgingLosses(models, question.domains);
+  const examples = losses.map(({ domains: [example] }) => example.path);
+  const troubles = [{ domains: [], after: afterLoss(models, []) }, ...losses].flatMap((loss) =>
+    troubleOf(models[0], loss),
+  );
   const rank = ({ isCertain, paths }: Trouble) => (isCertain ? 1 + Number(paths.length === 0) : 0);
   troubles.sort((a, b) => rank(b) - rank(a) || b.weight - a.weight);
   const unsafe = new Set(troubles.flatMap(({ isCertain, paths }) => (isCertain ? paths : [])));
@@ -86,7 +71,7 @@ export function* judgingSafety(
     troubles,
     notes,
     isPartial: gap !== undefined,
-    examples: [...examples],
+    examples,
     unsafe: [...unsafe],
     unknown: [...unknown],
   };
@@ -149,82 +134,40 @@ function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Mess
     : [message(messages.down, { names: localized((language) => joinList(names, language)) })];
 }
 
-function* findingTroubles(
+/** Returns the worst breach of a loss that makes it unsafe, or may. A warning does not. */
+function troubleOf(
   model: SurvivalModel,
-  { domains }: SafetyQuestion,
-  examples: Set<string>,
-): Generator<void, Trouble[]> {
-  const count = failureKeyOf(model);
-  const classes = new Classes(true);
-  for (const domain of domains) {
-    const footing = model.equivalence.footing(domain);
-    classes.put(`${footing.key} ${count?.([domain])}`, footing, undefined, 1);
-    yield;
-  }
-  const found: Trouble[] = [];
-  for (const { example, alike, members } of [{ example: [], alike: [[]], members: [] }, ...classes.all()]) {
-    const damage = damageOf(model, example, alike);
-    yield;
-    for (const { path } of example) examples.add(path);
-    if (damage.service.ok) continue;
-    const harm = (language: Language) => harmOf(model, example, damage, language);
-    const { lost, unavailable } = damage.shares;
-    found.push({
-      isCertain: harm('en') !== undefined,
-      why: localized((language) =>
-        render(harm(language) ?? doubtOf(model, example, damage, language), language),
-      ),
-      kind:
-        damage.range.high > 0
-          ? 'quorum'
-          : !stopsService(damage.service) && overloadOf(damage)
-            ? 'overload'
-            : 'service',
-      weight: lost + unavailable + Number(stopsService(damage.service)),
-      paths: members.flat().map(({ path }) => path),
-    });
-  }
-  return found;
-}
-
-/** What goes wrong wherever the nodes of unknown place are. */
-function harmOf(
-  model: SurvivalModel,
-  failed: readonly FailureDomain[],
-  damage: Damage,
-  language: Language,
-): Message | undefined {
-  const { shares, range, service } = damage;
-  const mayBePrevented = labelsMayPreventOutage(model.cluster) && model.down.size === 0;
-  const isUnknown =
-    model.labelsUnknown ||
-    mayBePrevented ||
-    [model.gone, ...failed].some(({ perhaps }) => perhaps.stores.length > 0);
-  const unavailable = mayBePrevented ? 0 : isUnknown ? range.low : shares.unavailable;
-  if (shares.lost > 0 && !isUnknown) return ofRegions(model, messages.lost, shares.lost, language);
-  if (stopsService(service)) return message(service.pd === 'lost' ? messages.pd : messages.tidb);
-  if (unavailable > 0) return ofRegions(model, messages.unavailable, unavailable, language);
-  const overload = overloadOf(damage);
-  return overload && overloadMessage(overload);
-}
-
-function doubtOf(
-  model: SurvivalModel,
-  failed: readonly FailureDomain[],
-  { range }: Damage,
-  language: Language,
-): Message {
-  const { cluster, where, gone } = model;
-  if (range.high > 0) return ofRegions(model, messages.upTo, range.high, language);
-  const nodes = (['pd', 'tidb', 'stores'] as const).flatMap((kind) =>
-    [gone, ...failed].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
+  { domains, after }: { domains: readonly FailureDomain[]; after: AfterLoss },
+): Trouble[] {
+  const { cluster } = model;
+  // `gapIn` reports labels that were not seen, and the answer's notes report unknown cores.
+  const breaches = breachesOf(cluster, { ...after, quorums: { ...after.quorums, onlyIf: undefined } }).filter(
+    ({ status, what, cause }) =>
+      status !== 'warning' &&
+      what !== 'tiflash' &&
+      cause !== 'unknown-cores' &&
+      (what !== 'tiproxy' || after.service.needsTiproxy),
   );
-  return unknownLocation(cluster, nodes, language);
-}
-
-function ofRegions({ data }: SurvivalModel, template: Template, share: number, language: Language): Message {
-  const why = message(template, { share: printShare(share) });
-  return data.names.length === 0
-    ? why
-    : message(messages.ofClass, { why, names: joinList(data.names, language) });
+  const rank = ({ cause }: Breach) => Number(cause === 'offline' && stopsService(after.service));
+  const [worst] = breaches.sort(
+    (a, b) => (a.status === b.status ? rank(a) - rank(b) : 0) || worstBreachFirst(a, b),
+  );
+  if (worst === undefined) return [];
+  const { lost, offline, mostOffline } = after.quorums;
+  const isCertain = worst.status === 'failed';
+  const unplaced = [...nodesLost(model, domains.slice(0, 1)).perhaps].filter(
+    ({ role }) => role !== 'tiflash',
+  );
+  return [
+    {
+      isCertain,
+      why:
+        isCertain || worst.what === 'quorums'
+          ? worst.why
+          : localized((language) => render(unknownLocation(cluster, unplaced, language), language)),
+      kind: mostOffline > 0 ? 'quorum' : isCertain && worst.what === 'load' ? 'overload' : 'service',
+      weight: lost + offline + Number(stopsService(after.service)),
+      paths: domains.map(({ path }) => path),
+    },
+  ];
 }

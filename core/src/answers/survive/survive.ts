@@ -12,8 +12,9 @@ import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
 import { survivalClasses } from './data-classes';
 import { failureKeyOf, judge } from './judge';
-import { type Judge, judgingLevel, type LevelOptions, levelResult, type MatrixOptions } from './matrix';
-import { type SurvivalModel, survivalModels } from './model';
+import { acceptedModels, type Depth, modelsToJudge } from './losses';
+import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
+import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
 import { locationSteps } from './next';
 import { withOutageFirst } from './outage-first';
 import { surviveOutcome, unknownOutcome } from './outcome';
@@ -67,15 +68,13 @@ export function* survivalOutcome(
   cluster: Description,
   language: Language,
 ): Generator<unknown, AnswerOutcome> {
-  const result = yield* judgingFailures(cluster, { language, isSingle: true }, undefined);
-  return withOutageFirst(result, cluster, language).outcome;
+  const outcome = yield* surviveOutcome(modelsToJudge(cluster, 'sample'), undefined, language);
+  return withOutageFirst({ outcome }, cluster, language).outcome;
 }
-
-type Options = SurviveOptions & LevelOptions;
 
 function* judgingFailures(
   cluster: Description,
-  options: Options,
+  options: SurviveOptions,
   question: SafetyQuestion | undefined,
 ): Generator<unknown, SurviveResult> {
   const { language } = options;
@@ -105,14 +104,15 @@ function* judgingFailures(
       assumptions: [],
     };
   }
-  const models = survivalModels(cluster, classes, question?.down);
+  const models = survivalModels(cluster, question?.down);
   const main = yield* answering(models.main, options);
   const others: DataClassResult[] = [];
   for (const model of models.others) others.push(yield* classResult(model, options));
-  const safety = question && safetyOf(yield* judgingModels(models, question), question, language);
+  const toJudge = acceptedModels(models)?.sample;
+  const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question, language);
   return {
     schema,
-    outcome: surviveOutcome(models.main, { ...main, classes: others, ...(safety && { safety }) }, language),
+    outcome: yield* surviveOutcome(toJudge, safety, language),
     ...(safety && { safety }),
     ...result,
     replicas: models.main.replicas,
@@ -136,25 +136,24 @@ export function* answeringSafety(
 export function* examiningSafety(
   cluster: Description,
   question: SafetyQuestion,
+  depth: Depth = 'sample',
 ): Generator<unknown, SafetyJudgement> {
-  const classes = survivalClasses(cluster);
-  const beyond = beyondReach(classes);
+  const beyond = beyondReach(survivalClasses(cluster));
   if (beyond !== undefined) return unknownSafety(beyond);
-  return yield* judgingModels(survivalModels(cluster, classes, question.down), question);
+  return yield* judgingModels(survivalModels(cluster, question.down), question, depth);
 }
 
 function* judgingModels(
-  { main, others }: ReturnType<typeof survivalModels>,
+  all: SurvivalModels,
   question: SafetyQuestion,
+  depth: Depth,
 ): Generator<unknown, SafetyJudgement> {
-  const refused = refusedPart(main);
-  if (refused !== undefined)
-    return unknownSafety(message(messages.refused, { rule: ruleWords(refused.rule) }));
-  // Data under a rule that PD refuses stays under the others.
-  const models = [main, ...others.filter((model) => refusedPart(model) === undefined)] as const;
-  for (const model of models) yield* model.settling();
-  yield* main.refilling();
-  return yield* judgingSafety(models, question);
+  const models = acceptedModels(all)?.[depth];
+  if (models !== undefined) return yield* judgingSafety(models, question);
+  const refused = refusedPart(all.main);
+  return unknownSafety(
+    message(messages.refused, { rule: refused === undefined ? '' : ruleWords(refused.rule) }),
+  );
 }
 
 /** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */
@@ -162,7 +161,7 @@ const [settledShare, judgedShare] = [0.4, 0.9];
 
 type Answer = Pick<SurviveResult, 'verdict' | 'levels' | 'cuts' | 'alone'>;
 
-function* answering(model: SurvivalModel, options: Options): Generator<unknown, Answer> {
+function* answering(model: SurvivalModel, options: SurviveOptions): Generator<unknown, Answer> {
   const { language, all, top } = options;
   const refused = refusedPart(model);
   if (refused !== undefined) {
@@ -170,19 +169,16 @@ function* answering(model: SurvivalModel, options: Options): Generator<unknown, 
     return { verdict, levels: [], cuts: [] };
   }
   yield* model.settling();
-  if (!options.isSingle) yield* model.refilling();
+  yield* model.refilling();
   yield settledShare;
   const keyOf = failureKeyOf(model);
   const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
-    // The outcome asks for room only after the loss of a machine, so it needs no other repair to be played.
-    const isPlayed = level.isMachine || !options.isSingle;
-    const answer = judgeOf(isPlayed ? model : { ...model, refill: () => undefined }, language);
+    const answer = judgeOf(model, language);
     judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
   const levels = judged.map(({ level, classes }) => levelResult(level, classes, options));
-  if (options.isSingle) return { verdict: '', levels, cuts: [] };
   const alone =
     options.alone === true ? yield* judgingAlone(model, judgeOf(model, language), keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
@@ -200,7 +196,7 @@ function judgeOf(model: SurvivalModel, language: Language): Judge {
   return (failed, alike) => judge(model, failed, language, alike);
 }
 
-function* classResult(model: SurvivalModel, options: Options): Generator<unknown, DataClassResult> {
+function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<unknown, DataClassResult> {
   const { names, rules } = model.data;
   return {
     names,

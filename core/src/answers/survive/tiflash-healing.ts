@@ -1,17 +1,17 @@
 /** Whether PD makes the TiFlash replicas of a failure anew. They can go only to other TiFlash stores. */
 
 import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
 import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
+import { roomAfter } from '../../model/capacity/room-after';
 import { isForTiflash } from '../../model/description/classes';
-import { copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';
-import type { Service, TiflashHealing } from '../../model/results/results';
-import { standing } from '../diagnosis/messages/reasons';
+import type { TiflashHealing } from '../../model/results/results';
+import type { Service } from '../../model/results/service';
+import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
 
 const messages = {
@@ -31,18 +31,15 @@ interface Replicas {
   readonly stores: readonly DescribedStore[];
   /** Of each Region, as far as there are stores. */
   readonly count: number;
-  /** Of one replica of all its Regions. */
-  readonly bytes: number;
 }
 
-const replicasOf = remembered(({ classes, stores, data }: Description): readonly Replicas[] =>
-  classes.flatMap(({ rules, share }, part) =>
+const replicasOf = remembered(({ classes, stores }: Description): readonly Replicas[] =>
+  classes.flatMap(({ rules }, part) =>
     rules.filter(isForTiflash).map(({ labelConstraints, count }) => {
       const own = stores.filter(
         ({ node, store }) => node.role === 'tiflash' && matchesConstraints(store, labelConstraints),
       );
-      const bytes = share * data.regions * copyBytesOn(data, 'tiflash');
-      return { part, stores: own, count: Math.min(count, own.length), bytes };
+      return { part, stores: own, count: Math.min(count, own.length) };
     }),
   ),
 );
@@ -65,9 +62,12 @@ export function tiflashHealingOf(
     asked.filter(({ stores }) => stores.some(({ node }) => lost.has(node)));
   const obstacleOf = (lost: ReadonlySet<Node>) => {
     const hit = hitBy(lost);
-    return hit.length === 0
-      ? undefined
-      : (stopped(cluster, pd) ?? fewNodes(hit, lost) ?? noRoom(cluster, hit, lost));
+    if (hit.length === 0) return undefined;
+    const noRoom =
+      roomAfter(cluster, lost, 'tiflash')?.state === 'short' ? message(messages.noRoom) : undefined;
+    return pd === 'lost'
+      ? message(messages.noPd)
+      : (repairStop(cluster)?.why ?? fewNodes(hit, lost) ?? noRoom);
   };
   const answer = (outcome: TiflashHealing['outcome'], why: Message) => ({
     outcome,
@@ -80,13 +80,6 @@ export function tiflashHealingOf(
   return hitBy(certain).length === 0 ? undefined : answer('full', message(messages.full));
 }
 
-function stopped({ view }: Description, pd: Service['pd']): Message | undefined {
-  const { haltScheduling, replicaScheduleLimit } = view.config.schedule;
-  if (pd === 'lost') return message(messages.noPd);
-  if (haltScheduling) return message(standing.halted);
-  return replicaScheduleLimit === 0 ? message(standing['replica-limit-zero']) : undefined;
-}
-
 /** A store that is taken out gets nothing more. */
 function takers({ stores }: Replicas, lost: ReadonlySet<Node>): DescribedStore[] {
   return stores.filter(({ node, state }) => state === 'Up' && !lost.has(node));
@@ -97,29 +90,4 @@ function fewNodes(hit: readonly Replicas[], lost: ReadonlySet<Node>): Message | 
   if (short === undefined) return undefined;
   const left = takers(short, lost).length;
   return message(left === 0 ? messages.noNode : messages.fewNodes, { left, wanted: short.count });
-}
-
-/** By sums: a store has at most one replica of a Region, and PD fills no disk beyond `low-space-ratio`. */
-function noRoom(
-  cluster: Description,
-  hit: readonly Replicas[],
-  lost: ReadonlySet<Node>,
-): Message | undefined {
-  const left = [...new Set(hit.flatMap((replicas) => takers(replicas, lost)))];
-  // Write Nodes keep their data in S3.
-  const isOpen = ({ node, store }: DescribedStore) =>
-    node.tiflashMode === 'write' || store.capacityBytes === 0;
-  if (cluster.data.isAssumed || left.some(isOpen)) return undefined;
-  const { lowSpaceRatio } = cluster.view.config.schedule;
-  const roomOf = ({ store: { capacityBytes, availableBytes } }: DescribedStore) =>
-    Math.max(0, availableBytes - (1 - lowSpaceRatio) * capacityBytes);
-  const all = replicasOf(cluster);
-  // A dump shows what the stores hold. Without one, their disks are described as empty.
-  const isCounted = left.every(({ hasPdId }) => hasPdId);
-  const needed = isCounted
-    ? sum(cluster.stores.map(({ node, store }) => (lost.has(node) ? store.usedBytes : 0)))
-    : sum(all.map(({ count, bytes }) => count * bytes));
-  const most = isCounted ? needed : sum(all.map(({ bytes }) => bytes));
-  const room = sum(left.map((store) => Math.min(most, roomOf(store))));
-  return room < needed * (1 - 1e-9) ? message(messages.noRoom) : undefined;
 }

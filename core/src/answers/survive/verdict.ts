@@ -1,13 +1,15 @@
 /** The answer of `survive` in a few sentences. */
 
 import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelName, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
-import { recoveryOf, stopsService } from '../../model/results/state';
+import { stoppedPart } from '../../model/results/service';
+import { recoveryOf } from '../../model/results/state';
 import type { JudgedClass } from './matrix';
 import type { SurvivalModel } from './model';
 import { unknownLocation } from './unknown-location';
@@ -28,7 +30,7 @@ const messages = {
   unavailable: tr('Losing {failure} makes {share} of the Regions unavailable.'),
   upTo: tr('Losing {failure} makes up to {share} of the Regions unavailable.'),
   pdLost: tr('Losing {failure} stops the service, because PD loses its majority.'),
-  tidbLost: tr('Losing {failure} stops the service, because no TiDB is left.'),
+  serverLost: tr('Losing {failure} stops the service, because no {role} is left.'),
   overloaded: tr('Losing {failure} overloads the rest: {load}.'),
   unknown: tr('Regions keep a quorum without {failure}. Whether PD and TiDB survive is not known: {why}.'),
   noStores: tr('The cluster has no TiKV store.'),
@@ -86,11 +88,12 @@ function harmOf(
   if (range.high > 0 && isOpen) return message(messages.upTo, { failure, share: printShare(range.high) });
   if (unavailable > 0) return message(messages.unavailable, { failure, share: printShare(unavailable) });
   if (service.pd === 'lost') return message(messages.pdLost, { failure });
-  if (stopsService(service)) return message(messages.tidbLost, { failure });
+  const stopped = stoppedPart(service);
+  if (stopped !== undefined) return message(messages.serverLost, { failure, role: roleName(stopped) });
   const overload = overloadOf(judgement);
   if (overload !== undefined)
     return message(messages.overloaded, { failure, load: overloadMessage(overload) });
-  const unplaced = (['pd', 'tidb'] as const).flatMap((kind) =>
+  const unplaced = (['pd', 'tidb', 'tiproxy'] as const).flatMap((kind) =>
     [gone, ...example].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
   );
   return message(messages.unknown, { failure, why: unknownLocation(cluster, unplaced, language) });

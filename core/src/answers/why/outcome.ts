@@ -1,9 +1,11 @@
 /** The conditions of `why`'s verdict. */
 
-import { type Language, message, type Template, tr } from '../../base/messages/message';
+import { type Language, localized, message, type Template, tr } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { areRulesOpen } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
+import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import type { WhyResult } from '../../model/results/why-result';
@@ -13,6 +15,9 @@ import {
   quorumAssumptions,
   roomAssumptions,
 } from '../conditions/assumptions';
+import type { Breach } from '../conditions/breaches';
+import { lossChecks } from '../conditions/loss-checks';
+import { afterNamedLoss } from '../survive/losses';
 import type { Supposed } from './supposed';
 
 const messages = {
@@ -25,11 +30,25 @@ const messages = {
   rules: tr('Cannot tell: PD’s placement rules are unknown'),
   refused: tr('PD would refuse some rules, and goes on without them'),
   free: tr('Nothing blocks PD’s scheduling'),
+  waits: tr('The lost copies wait for {failure} to return'),
+  survives: tr('Survives the loss of {failure}'),
+  fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
+  open: tr('Cannot tell: {why}'),
   repairs: tr('Nothing blocks the repair'),
 };
 
+/** The reasons for which copies wait for their zone or machine by design. */
+const waiting: readonly string[] = [
+  'isolation',
+  'every-store-has-one',
+  'fitting-have-one',
+  'down',
+  'removing',
+];
+
+/** Returns the verdict on PD's scheduling. A supposed failure also gets the conditions that every command gives it. */
 export function whyOutcome(
-  { service, whole, failed }: Supposed,
+  { service, whole, failed, domains }: Supposed,
   { verdict, overall, store }: Pick<WhyResult, 'verdict' | 'overall' | 'store'>,
   noQuorum: number,
   language: Language,
@@ -38,33 +57,53 @@ export function whyOutcome(
   const share = printShare(stuck / count);
   const when = (isTrue: boolean, status: Trouble['status'], template: Template) =>
     isTrue ? trouble(status, message(template, { share })) : undefined;
-  const blocked = noQuorum > 0 ? messages.noQuorum : stuck > 0 ? messages.stuck : messages.blocked;
+  const after = domains.length === 0 ? undefined : afterNamedLoss(whole, domains);
+  const failure = localized((own) =>
+    joinList([...new Set(domains.map(({ path }) => partName(path, { among: whole.nodes })))], own),
+  );
+  const waits =
+    after !== undefined &&
+    stuck > 0 &&
+    overall?.blockedBy.every(({ reason }) => waiting.includes(reason)) === true;
   const isOpen = service.pd === 'unknown' || whole.openIsolation.length > 0;
   const location = isOpen ? [locationAssumption(whole)] : [];
-  const checks = [
-    {
-      what: 'pd',
-      trouble:
-        when(service.pd === 'lost', 'failed', messages.noPd) ??
-        when(service.pd === 'unknown', 'unknown', messages.unknown),
-      rests: [...location, ...pdAssumptions(whole)],
-    },
-    {
-      what: 'scheduling',
-      trouble:
-        when(!verdict.ok, 'failed', blocked) ??
-        when(whole.openIsolation.length > 0, 'unknown', messages.unknown) ??
-        when(store !== undefined && areRulesOpen(whole, store), 'unknown', messages.rules) ??
-        when(whole.refusedRules.length > 0, 'warning', messages.refused),
-      rests: [...location, ...quorumAssumptions(whole)],
-    },
-    {
-      what: 'repair',
-      trouble: when(failed.size > 0 && !knowsFill({ cluster: whole }), 'unknown', messages.room),
-      rests: roomAssumptions(whole),
-    },
+  const pd = {
+    what: 'pd',
+    trouble:
+      when(service.pd === 'lost', 'failed', messages.noPd) ??
+      when(service.pd === 'unknown', 'unknown', messages.unknown),
+    rests: [...location, ...pdAssumptions(whole)],
+  };
+  const scheduling = {
+    what: 'scheduling',
+    trouble:
+      when(noQuorum > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
+      when(whole.openIsolation.length > 0, 'unknown', messages.unknown) ??
+      when(!verdict.ok && !waits, 'warning', stuck > 0 ? messages.stuck : messages.blocked) ??
+      when(store !== undefined && areRulesOpen(whole, store), 'unknown', messages.rules) ??
+      when(whole.refusedRules.length > 0, 'warning', messages.refused),
+    rests: [...location, ...quorumAssumptions(whole)],
+  };
+  const room = {
+    what: 'room',
+    trouble: when(failed.size > 0 && !waits && !knowsFill({ cluster: whole }), 'unknown', messages.room),
+    rests: roomAssumptions(whole),
+  };
+  const breaks = ({ status, why }: Breach) => [
+    message(status === 'failed' ? messages.fails : messages.open, { failure, why }),
   ];
+  const losses =
+    after && lossChecks(whole, [{ after, survives: [message(messages.survives, { failure })], breaks }]);
+  const others = losses?.filter(({ what }) => what !== 'pd') ?? [{ what: 'repair', rests: room.rests }];
   // After a failure only the lost copies are judged. Others may wait as they did before.
-  const isRepair = failed.size > 0 && overall !== undefined;
-  return verdictOf(checks, [message(isRepair ? messages.repairs : messages.free)], language);
+  const good = waits
+    ? messages.waits
+    : failed.size > 0 && overall !== undefined
+      ? messages.repairs
+      : messages.free;
+  return verdictOf(
+    [pd, scheduling, ...(failed.size > 0 ? [room] : []), ...others],
+    [message(good, { failure })],
+    language,
+  );
 }

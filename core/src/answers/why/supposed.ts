@@ -7,7 +7,7 @@ import { serviceWithout } from '../../model/description/failures/service-without
 import { deadMembers } from '../../model/description/nodes';
 import { withoutOpenPeers } from '../../model/description/open-peers';
 import { withFigures } from '../../model/description/with-stores';
-import type { Service } from '../../model/results/results';
+import type { Service } from '../../model/results/service';
 import { rareRegion } from '../../simulator/pd/layout/rare-region';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { hasMajority, isLost } from '../../simulator/pd/outage';

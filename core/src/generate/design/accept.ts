@@ -129,7 +129,7 @@ function refusalOf({ code, message: problem }: Finding): Refused {
 
 function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
   const [judged] = yield* withoutShares(
-    judgingObjectives(cluster, 0, { only: ['survive'], depth: 'quorums' }),
+    judgingObjectives(cluster, 0, { only: ['survive'], depth: 'sample' }),
   );
   const isMissed = judged?.status === 'missed' || judged?.missing === 'places';
   return isMissed ? { cause: 'other', reason: judged.message } : undefined;

@@ -38,6 +38,8 @@ export interface Scheduling {
   readonly spread: readonly Spread[];
   /** The Pods avoid one another in another way: anti-affinity, or tidb-scheduler. */
   readonly apart: boolean;
+  /** A required anti-affinity picks these Pods, so no two of them share a Node. */
+  readonly mustBeApart: boolean;
   /** What the Pods avoid one another by, where anti-affinity picks them. */
   readonly avoided?: readonly TopologyKey[];
   /** They do so by a wish alone, which Kubernetes drops where Nodes are short. */

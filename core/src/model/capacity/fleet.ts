@@ -216,6 +216,13 @@ export function diskOf({ pools }: Group, { index, diskWeight }: Process): number
   return own?.capacity ?? diskWeight;
 }
 
+/** Returns the bytes on a store's disk that are no store's data. */
+export function foreignBytesOf({ pools }: Group, { index }: Process): number {
+  return (
+    pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index))?.foreign ?? 0
+  );
+}
+
 export function nodeCount(groups: readonly Group[], component: Component): number {
   return sum(groups.map((group) => group.count * processesOf(group, component).length));
 }

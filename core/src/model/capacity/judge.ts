@@ -11,8 +11,9 @@ import { hasWorkload } from '../sizing/subject';
 import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
 import { type SingleFailure, singleFailures } from './failures';
-import { type Fleet, nodeCount } from './fleet';
+import { type Fleet, type Group, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
+import { placedCopies } from './placed-copies';
 import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
@@ -111,6 +112,33 @@ export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
       usagesOf(situation(), lasting).map((usage) => ({ ...usage, failure: domain })),
     ),
   ];
+}
+
+/** The same with the disks as full as PD makes them. A count of nodes relies on PD to use all room, which it does only last. */
+export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
+  const { groups, rules } = coarsened(fleet);
+  const disks = loadsOf(
+    demand.works.filter(({ resource }) => resource === 'disk-space'),
+    groups,
+    outlook,
+  );
+  const tikv = disks.find(({ work }) => work.component === 'tikv');
+  const { lowSpaceRatio } = demand.subject.cluster.replication;
+  const filling = {
+    copyBytes: tikv ? tikv.amount / tikv.work.copies : 0,
+    lowSpaceRatio: lowSpaceRatio.value,
+  };
+  const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) => {
+    const held = groupBy(placedCopies(survivors, rules, filling), ({ group }) => group);
+    const placedOn = (group: Group, index: number) =>
+      held.get(group)?.find(({ process: one }) => one.index === index)?.held ?? 0;
+    const placed = situation().map(({ group, shares }) => ({
+      group,
+      shares: shares.map((share) => ({ ...share, room: placedOn(group, share.index) })),
+    }));
+    return usagesOf(placed, disks).map((usage) => ({ ...usage, failure: domain }));
+  });
+  return [...judgedUsages(fleet, demand, outlook), ...afterRepairs];
 }
 
 /** A snapshot is restored into a cluster that has all of its nodes. */

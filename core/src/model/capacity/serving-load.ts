@@ -2,16 +2,19 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { isCompanion } from '../../base/facts/hardware';
+import type { Role } from '../../base/facts/roles';
 import { copyBytesOn, tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Overload } from '../results/overload';
+import { busiestFirst } from '../results/overload';
 import type { Component, Resource } from '../results/resource';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { judgeCapacity } from './judge';
+import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 
@@ -68,7 +71,7 @@ export function servingLoad(
 ): Usage[] {
   const loads = loadsToday(cluster);
   if (loads.length === 0) return [];
-  const { groups, rules } = fleetOf(cluster);
+  const { groups, rules } = fleetWithOtherBytes(cluster);
   const [up, waiting] = [groupsWith(groups, serving), groupsWith(groups, away)];
   const isRepair = nodeCount([...up, ...waiting], 'tikv') < nodeCount(groups, 'tikv');
   return usagesOf(situationOf(rules, up, isRepair, waiting), loads).filter(
@@ -81,6 +84,37 @@ export function servingLoad(
 
 /** The same with all nodes up. */
 export const usualLoad = remembered((cluster: Description) => servingLoad(cluster, cluster.nodes));
+
+/** The load after a loss. */
+export interface LoadAfter {
+  /** The resources that are busy or overloaded, the busiest first. */
+  readonly busy: readonly Overload[];
+  /** The roles that are overloaded if their nodes of unknown location fail too. */
+  readonly open: readonly Role[];
+}
+
+/** Returns the load without the `lost` nodes. The nodes in `perhaps` have no known location, and may be lost too. */
+export function loadAfter(
+  cluster: Description,
+  lost: ReadonlySet<Node>,
+  perhaps: ReadonlySet<Node>,
+): LoadAfter {
+  const overfull = overfullDisks(cluster);
+  const without = (isLost: (node: Node) => boolean) =>
+    usualLoad(cluster).some(isHardLimit)
+      ? servingLoad(
+          cluster,
+          cluster.nodes.filter((node) => !isLost(node)),
+        ).filter(isHardLimit)
+      : [];
+  const atWorst = perhaps.size === 0 ? [] : without((node) => lost.has(node) || perhaps.has(node));
+  return {
+    busy: busiestFirst([...overfull, ...without((node) => lost.has(node))].flatMap(byScope)),
+    open: [...new Set(atWorst.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : [])))].filter(
+      (role) => [...perhaps].some((node) => node.role === role),
+    ),
+  };
+}
 
 /** Disks that cannot hold the planned data even with all nodes up. What PD has counted is on the disks, so it fits. */
 export function overfullDisks(cluster: Description): Usage[] {

@@ -65,14 +65,16 @@ function isStore({ component, rules }: Process): boolean {
   return component === 'tikv' || rules.length > 0;
 }
 
-function storesIn(groups: readonly Group[]): Stores[] {
+/** Returns the processes of these machines that can hold copies. */
+export function storesIn(groups: readonly Group[]): Stores[] {
   const stores: Stores[] = [];
   for (const group of groups)
     for (const one of group.processes) if (isStore(one)) stores.push({ group, process: one });
   return stores;
 }
 
-function totalOf(holding: Holding | undefined): number {
+/** Returns the copies of all rules together. */
+export function totalOf(holding: Holding | undefined): number {
   let total = 0;
   for (const copies of holding?.values() ?? []) total += copies;
   return total;

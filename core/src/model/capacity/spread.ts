@@ -183,7 +183,7 @@ function withoutSaturated(
  * The most copies of a Region in one child. PD's isolation score is highest when they differ by at most one.
  * Source: tikv/pd pkg/schedule/placement/fit.go, isolationScore.
  */
-function deepest(children: readonly Branch[], copies: number): number {
+export function deepest(children: readonly Pick<Branch, 'count' | 'slots'>[], copies: number): number {
   let depth = 0;
   for (let placed = 0; placed < copies; depth++) {
     const before = placed;

@@ -35,3 +35,8 @@ export function overloadMessage({ scope, resource, at }: Overload): Message {
     at: printShare(at),
   });
 }
+
+/** Returns the resources that are at least busy, the busiest first. */
+export function busiestFirst(load: readonly Overload[]): Overload[] {
+  return load.filter(({ at }) => at >= busyShare).sort((a, b) => b.at - a.at);
+}

@@ -11,6 +11,7 @@ import type { Overload } from './overload';
 import type { RelatedResult } from './related-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
+import type { Service } from './service';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
@@ -91,18 +92,6 @@ export interface FixResult {
   readonly safe: boolean;
   /** Empty in the result of `check` if the new text has a secret. */
   readonly edits: readonly { readonly path: string; readonly range: Range; readonly newText: string }[];
-}
-
-export interface Service {
-  readonly pd: 'quorum' | 'lost' | 'unknown';
-  /** Share of TiDB servers left for certain; 1 where the cluster lists none (then `assumptions` says so). */
-  readonly tidb: number;
-  /** Share of TiDB servers of which nothing says whether they stand in a failed domain; absent where there is none. */
-  readonly tidbUnknown?: number;
-  /** Share of TiFlash nodes left; absent without TiFlash. */
-  readonly tiflash?: number;
-  /** For certain: PD and TiDB still serve, no Region is without a quorum, and nothing is overloaded. */
-  readonly ok: boolean;
 }
 
 export interface ShareRange {

@@ -1,5 +1,6 @@
 import { overloadOf } from './overload';
-import type { FailureResult, Service } from './results';
+import type { FailureResult } from './results';
+import { stopsService } from './service';
 
 /**
  * What a failure means for who uses the cluster, from best to worst. `thin`: keeps serving, but is less safe
@@ -18,15 +19,6 @@ export function failureState(failure: FailureResult): FailureState {
   if (!failure.service.ok || failure.service.pd === 'unknown' || failure.range.high > 0) return 'unknown';
   if (failure.healing.outcome === 'unknown') return 'unknown';
   return failure.heals ? 'serves' : 'thin';
-}
-
-/** PD or TiDB is gone for certain. */
-export function stopsService({
-  pd,
-  tidb,
-  tidbUnknown = 0,
-}: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>): boolean {
-  return pd === 'lost' || tidb + tidbUnknown === 0;
 }
 
 /**

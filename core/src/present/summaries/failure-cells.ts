@@ -6,7 +6,8 @@ import { printShare } from '../../base/units/print';
 import { overloadOf } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { FailureResult } from '../../model/results/results';
-import { recoveryOf, stopsService } from '../../model/results/state';
+import { stoppedPart } from '../../model/results/service';
+import { recoveryOf } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
 import { blockedRepair } from './blocked-repair';
@@ -24,6 +25,7 @@ const messages = {
   downUnder: tr('{share} of data under {names} down'),
   lostUnder: tr('{share} of data under {names} lost'),
   noPd: tr('outage: PD loses its majority'),
+  noTiproxy: tr('outage: no TiProxy is left'),
   noTidb: tr('outage: no TiDB is left'),
   notNeeded: tr('not needed'),
   automatic: tr('automatic'),
@@ -43,8 +45,8 @@ export function serviceCell(
   const [gone, down] =
     under.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
   if (lost > 0) return marked('failed', format(gone, share(lost)));
-  if (stopsService(service))
-    return marked('failed', format(service.pd === 'lost' ? messages.noPd : messages.noTidb));
+  const stopped = stoppedPart(service);
+  if (stopped !== undefined) return marked('failed', format(stoppedMessages[stopped]));
   if (unavailable > 0) return marked('failed', format(down, share(unavailable)));
   const overload = overloadOf(failure);
   if (overload !== undefined) {
@@ -102,3 +104,5 @@ export function repairCell(failure: FailureResult, language: Language): Value {
       return blocked();
   }
 }
+
+const stoppedMessages = { pd: messages.noPd, tidb: messages.noTidb, tiproxy: messages.noTiproxy };

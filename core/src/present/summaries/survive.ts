@@ -9,7 +9,7 @@ import { levelName, partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
-import { stopsService } from '../../model/results/state';
+import { stopsService } from '../../model/results/service';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell } from './failure-cells';
 import { left, ownCommand, type SummaryOptions, summaryOf } from './parts';

@@ -26,7 +26,7 @@ export const zoneUnknown: Rule = {
     const level = top === undefined ? undefined : locations.levels[top];
     // Which machine an instance is on, its address says.
     if (top === undefined || level === undefined || isMachineLevel(level.name)) return;
-    if (!survivesOne(locations.domains(top).length, cluster.replication.maxReplicas.value)) return;
+    if (!survivesOne(locations.domains(top), cluster.replication.maxReplicas.value)) return;
     const placeOf = (instance: Instance) => context.standing(instance).location[top]?.toLowerCase();
     const unknown = [
       ...undecided(context.ofRole('pd'), placeOf, (members) => majority(members) - 1),

@@ -20,7 +20,7 @@ export const machineMajority: Rule = {
     const machine = first.host?.value ?? '';
     if (context.tikv.every((store) => store.host?.value === machine)) return;
     const { locations } = context;
-    const finest = locations.domains(locations.levels.length - 1).length;
+    const finest = locations.domains(locations.levels.length - 1);
     const isolated =
       placedByLabels(cluster, context) && survivesOne(finest, cluster.replication.maxReplicas.value);
     yield {

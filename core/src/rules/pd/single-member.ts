@@ -18,7 +18,7 @@ export const singleMember: Rule = {
     const isolated =
       top !== undefined &&
       placedByLabels(cluster, context) &&
-      survivesOne(context.locations.domains(top).length, replicas);
+      survivesOne(context.locations.domains(top), replicas);
     yield {
       at: members[0]?.head ?? countPlace(cluster, 'pd'),
       ...(isolated ? {} : { severity: 'warning' as const }),

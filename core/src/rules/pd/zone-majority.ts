@@ -39,7 +39,7 @@ function byLocation(cluster: Cluster, context: RuleContext): Violation | undefin
   const { levels, domains } = context.locations;
   for (const index of levels.keys()) {
     const count = domains(index).length;
-    if (count < 2 || !survivesOne(count, cluster.replication.maxReplicas.value)) continue;
+    if (count < 2 || !survivesOne(domains(index), cluster.replication.maxReplicas.value)) continue;
     const pathOf = (member: Instance) => {
       const path = context.standing(member).location.slice(0, index + 1);
       return path.length > index && !path.includes(undefined) ? path.join('\n').toLowerCase() : undefined;

@@ -4,14 +4,12 @@ import { judgingObjectives, type ObjectiveJudgement } from '../../answers/object
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { spareMembers } from '../../base/facts/majority';
 import { toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { levelNamed, votersBy } from './voters';
 
 export interface PlacedJudgement extends ObjectiveJudgement {
   readonly at: Place;
@@ -22,9 +20,13 @@ const storesMost = 200;
 
 const judged = remembered((cluster: Description): PlacedJudgement[] => {
   const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
-  const depth = cluster.stores.length <= storesMost && mayLoseQuorum(cluster) ? 'quorums' : 'capacity';
   const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
-  const today = toEnd(judgingObjectives(cluster, 0, { only, depth }));
+  const quick = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
+  // Only a sample of Regions gives the share that the other commands show.
+  const needsSample =
+    cluster.stores.length <= storesMost &&
+    quick.some(({ objective, status }) => objective === 'survive' && status !== 'met');
+  const today = needsSample ? toEnd(judgingObjectives(cluster, 0, { only, depth: 'sample' })) : quick;
   const later =
     (workload?.growth ?? workload?.qpsGrowth)
       ? toEnd(
@@ -67,11 +69,4 @@ export function missedBesides(
 /** A met `objectives.survive` has no tick that the verdict of `survive` lacks, as where TiFlash may fail. */
 export function followsVerdict(plan: Plan | undefined, { objective, status }: ObjectiveJudgement): boolean {
   return objective === 'survive' && status === 'met' && plan?.objectives.survive?.unit !== 'nothing';
-}
-
-function mayLoseQuorum(cluster: Description): boolean {
-  const wanted = cluster.demand.subject.plan?.objectives.survive;
-  if (wanted === undefined || wanted.unit === 'nothing') return false;
-  const level = wanted.unit === 'domain' ? levelNamed(cluster.levels, wanted.value) : undefined;
-  return votersBy(cluster, level).some(({ all, inOne }) => inOne > spareMembers(all));
 }

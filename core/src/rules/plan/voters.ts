@@ -1,10 +1,12 @@
 /** How a level's domains share the voters of a Region. */
 
+import { groupBy } from '../../base/collections/maps';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { peerRoleOf } from '../../engines/placement/model/rule';
 import { labelValue } from '../../engines/placement/store/label';
 import { rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
+import { copiesInOne } from '../locations';
 
 export interface Voters {
   readonly all: number;
@@ -38,9 +40,10 @@ export function votersBy({ classes, stores }: Description, level: string | undef
       const domains = new Set(places);
       if (domains.size === 0 || domains.has('')) return [];
       all += count;
-      for (const domain of domains) {
-        inDomain.set(domain, (inDomain.get(domain) ?? 0) + Math.ceil(count / domains.size));
-      }
+      const sized = [...groupBy(places, (place) => place)].map(([domain, stores]) => ({ domain, stores }));
+      const most = copiesInOne(sized, count);
+      for (const { domain, stores } of sized)
+        inDomain.set(domain, (inDomain.get(domain) ?? 0) + Math.min(most, stores.length));
     }
     return all === 0 ? [] : [{ all, inOne: Math.min(all, Math.max(...inDomain.values())) }];
   });

@@ -1,7 +1,7 @@
 import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, placedByLabels } from '../labels/levels';
-import { survivesOne, topLevel } from '../locations';
+import { copiesInOne, survivesOne, topLevel } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -18,8 +18,8 @@ export const moreThanDomains: Rule = {
     if (top === undefined || level === undefined || maxReplicas.at === undefined) return;
     const replicas = maxReplicas.value;
     const count = domains(top).length;
-    const held = Math.ceil(replicas / count);
-    if (count >= replicas || !survivesOne(count, replicas) || context.tikv.length < replicas) return;
+    const held = copiesInOne(domains(top), replicas);
+    if (count >= replicas || !survivesOne(domains(top), replicas) || context.tikv.length < replicas) return;
     if (isolationIndex(cluster, context) === top) return;
     yield {
       at: maxReplicas.at,
@@ -32,9 +32,9 @@ export const moreThanDomains: Rule = {
 
 const messages = {
   exact: tr(
-    '{replicas} replicas in {count} places by {level}: one place holds up to {held} copies of a Region. Any one place may fail; a place and one machine elsewhere, or two places, not without Regions that lose their quorum.',
+    'With {replicas} replicas in {count} {level}s, one {level} holds up to {held} copies of a Region. Any one {level} may fail. Regions lose their quorum if a machine elsewhere fails with it.',
   ),
   room: tr(
-    '{replicas} replicas in {count} places by {level}: one place holds up to {held} copies of a Region. Any one place may fail, and no two for sure.',
+    'With {replicas} replicas in {count} {level}s, one {level} holds up to {held} copies of a Region. Any one {level} may fail. Regions can lose their quorum if two fail.',
   ),
 };

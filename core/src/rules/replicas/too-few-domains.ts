@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { isolationIndex, placedByLabels } from '../labels/levels';
-import { domainName, survivesOne, topLevel } from '../locations';
+import { copiesInOne, domainName, survivesOne, topLevel } from '../locations';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 
@@ -17,21 +17,25 @@ export const tooFewDomains: Rule = {
     const level = top === undefined ? undefined : locations.levels[top];
     if (top === undefined || level === undefined || replicas < 3 || tikv.length < replicas) return;
     const domains = locations.domains(top);
-    const held = Math.ceil(replicas / domains.length);
-    if (survivesOne(domains.length, replicas)) return;
+    const held = copiesInOne(domains, replicas);
+    if (survivesOne(domains, replicas)) return;
     // An even number of copies is to blame where one copy less would do.
-    if (replicas % 2 === 0 && survivesOne(domains.length, replicas - 1)) return;
+    if (replicas % 2 === 0 && survivesOne(domains, replicas - 1)) return;
     // Copies that the isolation level never lets PD make are a finding of their own.
     if (isolationIndex(cluster, context) === top) return;
     const must = cluster.survive?.value.toLowerCase() === level.name.toLowerCase();
     yield {
       at: level.at,
       ...(must ? {} : { severity: 'warning' as const }),
-      template: messages.few,
+      template: held > Math.ceil(replicas / domains.length) ? messages.lopsided : messages.few,
       args: {
         count: domains.length,
         level: level.name,
         domains: listed(domains.map((domain) => domainName(locations, domain))),
+        largest: domainName(
+          locations,
+          domains.reduce((a, b) => (b.stores.length > a.stores.length ? b : a)),
+        ),
         replicas,
         held,
       },
@@ -52,6 +56,9 @@ export const tooFewDomains: Rule = {
 const messages = {
   few: tr(
     'By {level} the stores are in only {count} places ({domains}). One of them has {held} of the {replicas} copies of a Region, and if it fails, such Regions lose their quorum. Add another place.',
+  ),
+  lopsided: tr(
+    'The {level} {largest} holds {held} of the {replicas} copies of a Region, because the others have too few stores. If it fails, such Regions lose their quorum. Add stores to the other {level}s.',
   ),
   plan: tr('The plan asks to survive the loss of one.'),
   replicas: tr('{replicas} replicas.'),

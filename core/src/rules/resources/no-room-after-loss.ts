@@ -1,19 +1,19 @@
+import { repairAfter } from '../../answers/survive/after-loss';
+import { modelsToJudge, wantedLosses } from '../../answers/survive/losses';
 import { tr } from '../../base/messages/message';
-import { printNumber, printShare } from '../../base/units/print';
-import { labelValue } from '../../engines/placement/store/label';
-import { worstShortage } from '../../model/capacity/disk-fill';
-import { withUnknownDisks } from '../../model/capacity/stated-disks';
-import { toleranceOf } from '../../model/capacity/tolerance';
-import type { Description } from '../../model/description/describe';
+import { printShare } from '../../base/units/print';
+import { partName } from '../../model/results/names';
+import { componentNames } from '../../model/sizing/components';
 import type { Rule } from '../rule';
+import { sectionKey } from '../settings';
 import { dataRelated, fits, sizedOf } from './sized';
 
 const messages = {
-  asked: tr(
-    'If {machine} is lost, about {regions} Regions ({share}) cannot be repaired: the other disks would pass {ratio}. Add a machine or disks. For planned work, raise `max-store-down-time`.',
+  'no-room': tr(
+    'If {failure} is lost, PD cannot rebuild all of its copies: the other {name} disks would pass {ratio}. Add nodes or disks. For planned work, raise `max-store-down-time`.',
   ),
-  unasked: tr(
-    'If {machine} is lost, about {regions} Regions ({share}) cannot be repaired: the other disks would pass {ratio}. There is room for one store. To size the cluster for a whole machine, set `objectives.survive: host`.',
+  'fills-disk': tr(
+    'If {failure} is lost, the repair fills a {name} disk to PD’s limit of {ratio}. PD rebuilds a copy where it is furthest from the others, so a few stores get most copies. Add nodes or disks.',
   ),
 };
 
@@ -25,47 +25,36 @@ export const noRoomAfterLoss: Rule = {
     const sized = sizedOf(cluster, context);
     // Where the data do not even fit as it is, another finding says so.
     if (sized === undefined || !fits(sized)) return;
-    const { described, fillMax } = sized;
-    const { unit } = toleranceOf(described);
-    if (unit === 'nothing' || !areKnown(described)) return;
-    const asked = worstShortage(described, unit, fillMax, 'mid');
-    const isCrowded =
-      new Set(context.tikv.map(({ host, id }) => host?.value ?? id)).size < context.tikv.length;
-    const isOneOfSeveral = unit === 'process' && isCrowded;
-    const shortage =
-      asked ?? (isOneOfSeveral ? worstShortage(described, 'machine', fillMax, 'mid') : undefined);
-    const store = context.tikv.find(({ id }) => id === shortage?.store.id);
-    if (shortage === undefined || store === undefined) return;
-    const { share } = shortage;
-    // By what is known of compression and of the tables' sizes there may be room.
+    const { described } = sized;
+    const [model] = modelsToJudge(described, 'formulas') ?? [];
+    const blocked = wantedLosses(described, 'formulas')
+      .toReversed()
+      .flatMap(({ losses }) => losses)
+      .filter(({ domains: [{ stores, tiflash }] }) => stores.length + tiflash.length > 0)
+      .flatMap(({ domains: [domain], after: { repair } }) =>
+        repair === undefined || repair.cause === 'repair-off'
+          ? []
+          : { domain, cause: repair.cause, component: repair.component },
+      );
+    const worst = blocked.find(({ cause }) => cause === 'no-room') ?? blocked[0];
+    if (model === undefined || worst === undefined) return;
+    const { domain, cause, component } = worst;
+    const kind = component === 'tikv' ? 'stores' : component;
+    const node = model.where[kind][domain[kind][0] ?? -1];
+    // A better compression, or other sizes of the tables, may leave room.
     const isSure =
-      asked !== undefined &&
       !(described.areSharesAssumed && cluster.placement !== undefined) &&
-      worstShortage(described, unit, fillMax, 'low') !== undefined;
+      repairAfter(model, [domain], { month: 0, end: 'low' }) !== undefined;
     yield {
-      at: store.head,
+      at: cluster.instances.find(({ id }) => id === node?.id)?.head ?? sectionKey(cluster, component),
       ...(isSure ? {} : { severity: 'information' as const }),
-      template: asked ? messages.asked : messages.unasked,
+      template: messages[cause],
       args: {
-        machine: asked && isOneOfSeveral ? store.id : (store.host?.value ?? store.id),
-        regions: printNumber(Number((share * described.data.regions).toPrecision(2))),
-        share: printShare(Number(share.toPrecision(2))),
-        ratio: printShare(cluster.replication.lowSpaceRatio.value),
+        failure: partName(domain.path, { withLevel: true }),
+        name: componentNames[component],
+        ratio: printShare(described.view.config.schedule.lowSpaceRatio),
       },
       related: dataRelated(sized),
     };
   },
 };
-
-/** Whether each TiKV has a known disk and place. On Kubernetes the Nodes have the labels, and no file tells which Pod runs where. */
-function areKnown({ stores, levels, demand }: Description): boolean {
-  return (
-    !withUnknownDisks(demand.subject).includes('tikv') &&
-    stores.every(
-      ({ node, store }) =>
-        node.role !== 'tikv' ||
-        node.address !== undefined ||
-        levels.every((level) => labelValue(store, level) !== ''),
-    )
-  );
-}

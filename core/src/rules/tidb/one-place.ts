@@ -53,7 +53,7 @@ function inOneZone(cluster: Cluster, context: RuleContext): Violation | undefine
   const { locations } = context;
   const top = topLevel(locations);
   if (top === undefined || !placedByLabels(cluster, context)) return undefined;
-  if (!survivesOne(locations.domains(top).length, cluster.replication.maxReplicas.value)) return undefined;
+  if (!survivesOne(locations.domains(top), cluster.replication.maxReplicas.value)) return undefined;
   const servers = context.ofRole('tidb');
   const zoneOf = (server: Instance) => context.standing(server).location[top];
   const value = servers[0] && zoneOf(servers[0]);

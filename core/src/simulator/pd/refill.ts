@@ -10,7 +10,6 @@ import { type Layout, layingOut, sampleSize } from './layout/regions';
 import { elect, reportDown } from './outage';
 import { InTurns } from './pace';
 import { Patrol } from './patrol';
-import { SureRoom } from './sure-room';
 import { togetherShare } from './together';
 import { World } from './world';
 
@@ -28,23 +27,14 @@ export interface Shortfall {
 const balancingMost = 40;
 
 export class Refill {
-  private readonly room: SureRoom;
-
   /** Without a layout, the usual sample is laid out for the first play. */
   constructor(
     private readonly cluster: Description,
     private readonly given?: Layout,
-  ) {
-    this.room = new SureRoom(cluster);
-  }
+  ) {}
 
   get layout(): Layout {
     return this.given ?? toEnd(usualLayout(this.cluster));
-  }
-
-  /** Whether no disk gets full for certain: sums tell, without a play. */
-  isRoomSure(failed: readonly number[]): boolean {
-    return this.room.isLeftBy(failed);
   }
 
   /** `failed`: places of the stores; `classes`: those of the data that are asked about, as indexes. */

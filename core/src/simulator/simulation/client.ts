@@ -2,8 +2,9 @@
 
 import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
+import { fullStores } from '../../model/description/store-disks';
 import type { ClientResult, TimeRange } from '../../model/results/results';
-import { stopsService } from '../../model/results/state';
+import { stopsService } from '../../model/results/service';
 import { pdLosses } from './pd-leader';
 import { unreportedRegions } from './recovery';
 import { givesUpMs, servedMs } from './retries';
@@ -47,7 +48,9 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { isForwarded } = stage.pd.cluster.requests;
   const refused = whileLasting(periods, (period) => period.refused, retry);
   const isFull =
-    stage.writing !== undefined || faults.all.some(({ failure }) => failure.how.kind === 'fullDisk');
+    stage.writing !== undefined ||
+    fullStores(stage.pd.cluster).length > 0 ||
+    faults.all.some(({ failure }) => failure.how.kind === 'fullDisk');
   const waiting = [
     withoutLeader(stage),
     withoutPdLeader(stage),

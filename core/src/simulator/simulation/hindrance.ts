@@ -3,6 +3,7 @@
 import { majority } from '../../base/facts/majority';
 import { isLearner } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
+import { fullStores } from '../../model/description/store-disks';
 import type { Faults } from './faults';
 import type { Pd } from './pd';
 import type { Replication } from './replication';
@@ -39,9 +40,16 @@ export function hindranceOf(
 ): Hindrance {
   const { writeShare } = cluster.requests;
   const bad = new Set([...faults.nodesWith(spoilsWrites), ...full]);
-  const isUp = new Set(serving);
+  // A store that a dump shows as full has given its leaders away, and accepts entries again once it has room.
+  const dumped = new Set(fullStores(cluster));
+  const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, place) =>
+    dumped.has(node) && cluster.diskReserve({ capacityBytes, availableBytes: world.freeBytes(place) })
+      ? node
+      : [],
+  );
+  const isUp = new Set(serving.filter((node) => !stillFull.includes(node)));
   let [refused, unsynced] = [0, 0];
-  for (const region of bad.size > 0 || replication !== undefined ? world.regions : []) {
+  for (const region of bad.size + stillFull.length > 0 || replication !== undefined ? world.regions : []) {
     const { id, leader, peers } = region;
     const leads = cluster.storeById.get(leader?.storeId ?? 0)?.node;
     if (leads === undefined) continue;

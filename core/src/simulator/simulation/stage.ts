@@ -9,7 +9,7 @@ import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import { serviceWithout } from '../../model/description/failures/service-without';
 import type { Node } from '../../model/description/nodes';
-import type { Service } from '../../model/results/results';
+import type { Service } from '../../model/results/service';
 import type { Moment } from '../pd/holdings';
 import type { Layout } from '../pd/layout/regions';
 import { elect, type Outage, outageOf } from '../pd/outage';

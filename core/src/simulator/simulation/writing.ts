@@ -1,8 +1,7 @@
 /** Writes on the stage: they follow its failures, and PD and the record follow them. */
 
 import type { Node } from '../../model/description/nodes';
-import type { Service } from '../../model/results/results';
-import { stopsService } from '../../model/results/state';
+import { type Service, stopsService } from '../../model/results/service';
 import type { SeriesPoint } from '../../model/results/writes-result';
 import type { Moment } from '../pd/holdings';
 import type { World } from '../pd/world';

@@ -79,8 +79,8 @@ describe('the room for a repair', () => {
   // Six machines, each with two stores on disks of their own. 12 × 700 GB fit on 11 stores, and not on 10.
   const losses = [
     [600, '', 'enough, no finding'],
-    [700, '', 'enough, information'],
-    [700, 'survive: store', 'enough, information'],
+    [700, '', 'enough, warning'],
+    [700, 'survive: store', 'enough, no finding'],
     [700, 'survive: host', 'short, warning'],
     [750, '', 'short, warning'],
     [750, 'survive: none', 'enough, no finding'],

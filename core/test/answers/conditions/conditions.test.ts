@@ -27,19 +27,25 @@ const rows: readonly (readonly [
   ['two PD in a zone', { pd: [1, 1, 2] }, [], '✕ Losing one zone can stop the cluster', 'pd failed'],
   ['all TiDB in a zone', { tidb: [1, 1] }, [], '✕ Losing one zone can stop the cluster', 'tidb failed'],
   ['busy TiDB', { tidbCpu: 70 }, [], '✕ Losing one host can overload TiDB', 'load failed'],
-  ['PD without zones', {}, ['zones of PD'], '? Survives a zone, if the 3 PD are in 3 zones', 'pd unknown'],
+  [
+    'PD without zones',
+    {},
+    ['zones of PD'],
+    '? Survives the loss of a zone, if the 3 PD are in 3 zones',
+    'pd unknown',
+  ],
   [
     'five of them',
     { pd: [1, 1, 2, 2, 3] },
     ['zones of PD'],
-    '? Survives a zone, if no zone has more than 2 of the PD',
+    '? Survives the loss of a zone, if no zone has more than 2 of the PD',
     'pd unknown',
   ],
   [
     'PD and TiDB without zones',
     {},
     ['zones of PD', 'zones of TiDB', 'load'],
-    '? Survives a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones',
+    '? Survives the loss of a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones',
     'pd unknown, tidb unknown',
   ],
   [

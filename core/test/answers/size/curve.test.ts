@@ -24,8 +24,8 @@ function sized(...args: Parameters<typeof filesOf>) {
 
 describe('the curve of the limit that decides', () => {
   for (const [workload, title, month] of [
-    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 6],
-    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 54],
+    ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 2],
+    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 16],
     [
       'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year',
       'Use of CPU on the busiest TiDB after one machine is lost',
@@ -39,9 +39,9 @@ describe('the curve of the limit that decides', () => {
     });
   }
 
-  it('names the date of the headline', () => {
+  it('passes its limit before the order, because the copies of a lost store stay in its zone', () => {
     const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');
-    assert.match(`${outcome.headline} ${curve?.sentence}`, /by July 2027.+from July 2027\.$/);
+    assert.match(`${outcome.headline} ${curve?.sentence}`, /by July 2027.+from March 2027\.$/);
   });
 
   it('has only today where nothing grows, and is absent for disks of an unknown size', () => {
@@ -50,7 +50,7 @@ describe('the curve of the limit that decides', () => {
     assert.equal(sized('data: 1 TB, growth: 10 GB/day', { disk: '' }).curve, null);
   });
 
-  it('passes its limit in the month of the first order, and stays below it with that order', () => {
+  it('passes its limit no later than the first order, and never below a tick', () => {
     const plans = fc.record({
       data: fc.integer({ min: 200, max: 2500 }),
       growth: fc.integer({ min: 5, max: 150 }),
@@ -60,17 +60,17 @@ describe('the curve of the limit that decides', () => {
     });
     const agrees = fc.property(plans, ({ data, growth, qps, ...cluster }) => {
       const rate = `${growth} %/year`;
-      const { curve, needs } = sized(
+      const { curve, needs, outcome } = sized(
         `data: ${data} GB, growth: ${rate}, qps: ${qps}, qpsGrowth: ${rate}`,
         cluster,
       );
       assert.ok(curve);
       const months = needs.flatMap(({ short }) => short?.month ?? []);
-      if (months.length > 0) assert.equal(curve.month, Math.min(...months));
-      else assert.ok(curve.month === null || curve.month > 12);
+      if (months.length > 0) assert.ok(curve.month !== null && curve.month <= Math.min(...months));
+      if (outcome.status === 'ok') assert.ok(curve.month === null || curve.month > 12);
       for (const { month, use, ordered = 0 } of curve.points) {
         assert.equal(use.mid > curve.limit, curve.month !== null && month >= curve.month);
-        assert.ok(month > 12 || ordered <= curve.limit);
+        assert.ok(ordered <= use.mid + 1e-9);
       }
     });
     fc.assert(agrees, runs(25));
@@ -89,10 +89,14 @@ describe('the curve of the limit that decides', () => {
     });
     assert.ok(answer.ok);
     const { outcome, verdict } = answer.result;
-    const { curve } = sized(workload);
+    const { curve, additions } = sized(workload);
+    assert.equal(
+      answer.result.writes?.growth?.sentence.replace(/from .*/, ''),
+      curve?.sentence.replace(/from .*/, ''),
+    );
     assert.match(
       outcome.headline,
-      new RegExp(`^Disks go from .+ % to .+ %; add TiKV by month ${curve?.month}$`),
+      new RegExp(`^Disks go from .+ % to .+ %; add TiKV by month ${additions[0]?.month}$`),
     );
     assert.equal(outcome.status, 'warning');
     assert.match(verdict.next.at(-1)?.commands[0] ?? '', /^regionwise size/);

@@ -6,12 +6,13 @@ import { describeCluster } from '#core/model/description/describe';
 import { openWorkspace } from '#core/workspace/workspace';
 import { placed, resultOf, threeZones } from './three-zones';
 
-describe('the outcome alone, which plays fewer repairs than survive', () => {
+describe('the outcome alone, without the table of failures', () => {
   // The isolation level, the share of each disk that is used, and the condition of the repair.
   const rows: [string, number, string][] = [
     ['zone', 0.2, 'ok'],
     ['zone', 0.6, 'warning'],
-    ['', 0.6, 'ok'],
+    ['', 0.3, 'ok'],
+    ['', 0.6, 'warning'],
     ['', 0.75, 'warning'],
   ];
   for (const [isolation, used, status] of rows) {

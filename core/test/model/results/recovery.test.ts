@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import type { Healing, Service } from '#core/model/results/results';
+import type { Healing } from '#core/model/results/results';
+import type { Service } from '#core/model/results/service';
 import { type Recovery, recoveryOf } from '#core/model/results/state';
 
 describe('what becomes of the missing copies', () => {

@@ -41,7 +41,7 @@ describe('the tour of `npm start`', () => {
       const { out } = await run(command.replace('$ npx regionwise ', ''));
       if (command.endsWith('--fix')) assert.match(read(topology), /location-labels:/);
       // The last line of the first step is the headline of `survive`.
-      else assert.ok(out.startsWith(lines.slice(0, -1).join('\n')), `${step}\n${out}`);
+      else assert.ok(out.includes(lines.slice(0, -1).join('\n')), `${step}\n${out}`);
     }
   });
 

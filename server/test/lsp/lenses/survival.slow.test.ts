@@ -110,7 +110,7 @@ describe('language server: survival', () => {
     assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);
     assert.match(
       text,
-      /server_configs.*\*\*\? Survives a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones\*\*/,
+      /server_configs.*\*\*\? Survives the loss of a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones\*\*/,
     );
     assert.match(text, /\| one zone&emsp; \| \? stays up if PD does.*How it is calculated.*with chance 1\/2/);
   });

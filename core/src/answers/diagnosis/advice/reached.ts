@@ -7,7 +7,7 @@ import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failure-domain';
 import { holdsRegions } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';
-import type { Service } from '../../../model/results/results';
+import type { Service } from '../../../model/results/service';
 import { nextSteps } from './next-steps';
 import { failedStores, silentStores } from './silent-stores';
 import { siteRules } from './site-rules';

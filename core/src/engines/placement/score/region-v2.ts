@@ -28,8 +28,13 @@ export function regionScoreV2(store: StoreSpace, lowSpaceRatio: number, deltaMib
     const availableThen = capacity - usedThen - other;
     if (availableThen > 0 && availableThen < capacity) available = availableThen;
   }
-  const floor = Math.max(50, capacity * (1 - lowSpaceRatio));
+  const floor = lowSpaceFloorBytes(store.capacityBytes, lowSpaceRatio) / gib;
   return scoreOf(size, capacity, available, floor) / Math.max(store.regionWeight, 1e-6);
+}
+
+/** Returns the free bytes below which the score rises steeply. */
+export function lowSpaceFloorBytes(capacityBytes: number, lowSpaceRatio: number): number {
+  return Math.max(50 * gib, capacityBytes * (1 - lowSpaceRatio));
 }
 
 function scoreOf(size: number, capacity: number, available: number, floor: number): number {

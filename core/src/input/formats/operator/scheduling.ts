@@ -31,6 +31,7 @@ export function readScheduling(component: MapNode, spec: MapNode, labels: PodLab
   return {
     spread,
     apart,
+    mustBeApart: own.some(({ isRequired }) => isRequired),
     avoided: own.flatMap(({ map }) => topologyKeyOf(map) ?? []),
     ...(wish === undefined ? {} : { wish: topologyKeyOf(wish)?.at ?? wish }),
     ...(stray === undefined ? {} : { stray: find(stray, 'labelSelector')?.key ?? stray }),
@@ -54,9 +55,9 @@ function topologyKeyOf(map: MapNode): TopologyKey | undefined {
   return key === undefined ? undefined : { topologyKey: key.text, at: key };
 }
 
-export function hasAntiAffinity(affinity: MapNode | undefined): boolean {
-  const against = asMap(find(affinity, 'podAntiAffinity')?.value);
-  return [required, preferred].some((key) => itemsOf(against, key).length > 0);
+export function antiAffinityOf(affinity: MapNode | undefined): Pick<Scheduling, 'apart' | 'mustBeApart'> {
+  const terms = antiAffinityTerms(affinity);
+  return { apart: terms.length > 0, mustBeApart: terms.some(({ isRequired }) => isRequired) };
 }
 
 /** What says which Pods to avoid; a wish has it one level deeper. */

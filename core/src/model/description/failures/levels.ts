@@ -7,7 +7,7 @@ import { processDomain } from '../../../input/cluster/location';
 import { domainOf, type Node } from '../nodes';
 import type { Whereabouts } from './whereabouts';
 
-/** TiKV and TiFlash stores, PD members and TiDB servers, as indexes into the lists of `Whereabouts`. */
+/** TiKV and TiFlash stores, PD members, TiDB servers and TiProxy, as indexes into the lists of `Whereabouts`. */
 export type Members = { readonly [Kind in keyof Whereabouts]: readonly number[] };
 
 /** What fails together. */
@@ -28,12 +28,12 @@ export interface FailureLevel {
   readonly ofPods?: boolean;
 }
 
-export const kinds = ['stores', 'tiflash', 'pd', 'tidb'] as const satisfies (keyof Whereabouts)[];
+export const kinds = ['stores', 'tiflash', 'pd', 'tidb', 'tiproxy'] as const satisfies (keyof Whereabouts)[];
 
 type Found = { readonly [Kind in keyof Whereabouts]: number[] };
 
 function nobodyYet(): Found {
-  return { stores: [], tiflash: [], pd: [], tidb: [] };
+  return { stores: [], tiflash: [], pd: [], tidb: [], tiproxy: [] };
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Service } from '../../results/results';
+import type { Service } from '../../results/service';
 import type { Description } from '../describe';
 import type { FailedDomain } from './failure-domain';
 import { membersAmong } from './levels';
@@ -6,11 +6,11 @@ import { serviceAfter } from './service';
 import { whereabouts } from './whereabouts';
 
 /** What is left of PD, TiDB and TiFlash without these domains. */
-export function serviceWithout({ nodes }: Description, domains: readonly FailedDomain[]): Service {
-  const where = whereabouts(nodes);
+export function serviceWithout(cluster: Description, domains: readonly FailedDomain[]): Service {
+  const where = whereabouts(cluster.nodes);
   const failed = domains.map((domain) => ({
     ...membersAmong(where, domain.nodes),
     perhaps: membersAmong(where, domain.perhaps),
   }));
-  return serviceAfter(where, failed, true);
+  return serviceAfter(cluster, failed, true);
 }

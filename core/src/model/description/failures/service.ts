@@ -1,7 +1,9 @@
 import { majority } from '../../../base/facts/majority';
-import type { Service } from '../../results/results';
+import type { Service } from '../../results/service';
+import type { Description } from '../describe';
 import type { Members } from './levels';
 import type { Whereabouts } from './whereabouts';
+import { whereabouts } from './whereabouts';
 
 /** What fails for certain, and what may stand there too. */
 export interface Fallen extends Members {
@@ -9,10 +11,17 @@ export interface Fallen extends Members {
 }
 
 /**
- * Whether PD and TiDB go on when these domains fail. Who may stand in them is not taken to survive. `served`:
+ * Whether PD, TiDB and TiProxy go on when these domains fail. Who may stand in them is not taken to survive. `served`:
  * every Region keeps a quorum for certain.
  */
-export function serviceAfter(where: Whereabouts, failed: readonly Fallen[], served: boolean): Service {
+export function serviceAfter(
+  { nodes, demand }: Description,
+  failed: readonly Fallen[],
+  served: boolean,
+): Service {
+  const where = whereabouts(nodes);
+  const tiproxy = countsOf('tiproxy', where, failed);
+  const needsTiproxy = tiproxy.all > 0 && demand.subject.plan?.proxy !== undefined;
   const pd = countsOf('pd', where, failed);
   const tidb = countsOf('tidb', where, failed);
   const tiflash = countsOf('tiflash', where, failed);
@@ -23,7 +32,10 @@ export function serviceAfter(where: Whereabouts, failed: readonly Fallen[], serv
     tidb: left,
     ...(tidb.unknown === 0 ? {} : { tidbUnknown: tidb.unknown / tidb.all }),
     ...(tiflash.all === 0 ? {} : { tiflash: tiflash.left / tiflash.all }),
-    ok: state === 'quorum' && left > 0 && served,
+    ...(tiproxy.all === 0 ? {} : { tiproxy: tiproxy.left / tiproxy.all }),
+    ...(tiproxy.unknown === 0 ? {} : { tiproxyUnknown: tiproxy.unknown / tiproxy.all }),
+    ...(needsTiproxy && { needsTiproxy }),
+    ok: state === 'quorum' && left > 0 && (!needsTiproxy || tiproxy.left > 0) && served,
   };
 }
 

@@ -1,15 +1,22 @@
 import { remembered } from '../../../base/collections/remembered';
 import type { Node } from '../nodes';
 
-/** What an answer is about: stores that hold voters, TiFlash, PD members and TiDB servers. */
+/** What an answer is about: stores that hold voters, TiFlash, PD members, TiDB servers and TiProxy. */
 export interface Whereabouts {
   readonly stores: readonly Node[];
   readonly tiflash: readonly Node[];
   readonly pd: readonly Node[];
   readonly tidb: readonly Node[];
+  readonly tiproxy: readonly Node[];
 }
 
 export const whereabouts = remembered((nodes: readonly Node[]): Whereabouts => {
   const ofRole = (wanted: Node['role']) => nodes.filter(({ role }) => role === wanted);
-  return { stores: ofRole('tikv'), tiflash: ofRole('tiflash'), pd: ofRole('pd'), tidb: ofRole('tidb') };
+  return {
+    stores: ofRole('tikv'),
+    tiflash: ofRole('tiflash'),
+    pd: ofRole('pd'),
+    tidb: ofRole('tidb'),
+    tiproxy: ofRole('tiproxy'),
+  };
 });

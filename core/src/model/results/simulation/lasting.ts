@@ -5,7 +5,7 @@ export const lastingMs = 60_000;
 
 /** An outage that lasts: Regions without a quorum, PD without a majority, or no TiDB server. */
 export interface OutageResult {
-  readonly what: 'quorums' | 'pd' | 'tidb';
+  readonly what: 'quorums' | 'pd' | 'tidb' | 'tiproxy';
   /** Of the data that is offline, 0..1. */
   readonly share: number;
   readonly fromMs: number;

@@ -5,7 +5,7 @@ import { readInteger } from '../../../../base/text/tree/scalar';
 import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
 import type { Scheduling, Spread, Zone, Zones } from '../../../cluster/pod-set';
 import { textAt } from '../detect';
-import { hasAntiAffinity, isZoneKey, requiredZones, selectedZone, spreadOf } from '../scheduling';
+import { antiAffinityOf, isZoneKey, requiredZones, selectedZone, spreadOf } from '../scheduling';
 import { itemsOf } from '../validate/component';
 
 /** `spec` is the group's, `pods` its template's. */
@@ -20,7 +20,7 @@ export function readGroupScheduling(spec: MapNode, pods: MapNode): Scheduling {
     evenZones(topologies.map(({ map }) => map)) ??
     selectedZone(pod) ??
     requiredZones(affinity, written.length > 0);
-  return { spread, apart: hasAntiAffinity(affinity), ...(zones === undefined ? {} : { zones }) };
+  return { spread, ...antiAffinityOf(affinity), ...(zones === undefined ? {} : { zones }) };
 }
 
 /** The overlay is the Pod's own, in which a constraint may be a wish. */

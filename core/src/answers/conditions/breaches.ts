@@ -1,0 +1,217 @@
+/** What a loss breaks, and how badly. This is the only place that gives a loss its marks. */
+
+import { type Role, roleName } from '../../base/facts/roles';
+import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
+import type { StoreComponent } from '../../model/capacity/room-after';
+import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-load';
+import { isBeyond } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
+import { busyShare, overloadMessage } from '../../model/results/overload';
+import type { Service } from '../../model/results/service';
+import type { Trouble } from '../../model/results/verdict';
+import { isWorse } from '../../model/results/verdict';
+
+/** The conditions that a loss decides. Of equally bad ones, the first makes the headline. */
+export const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'] as const;
+
+export type LossCondition = (typeof lossConditions)[number];
+
+/** The state of a cluster after one loss. The formulas fill it in, and so does a simulation. */
+export interface AfterLoss {
+  readonly quorums: Quorums;
+  readonly service: Service;
+  readonly tiflash: 'serves' | 'fails' | 'unknown';
+  readonly load: LoadAfter;
+  /** What keeps PD from rebuilding copies for which the rules have a place. */
+  readonly repair: RepairObstacle | undefined;
+}
+
+/** Shares of the Regions, 0..1. */
+export interface Quorums {
+  /** These have no quorum, wherever the nodes of unknown location stand. */
+  readonly offline: number;
+  /** These have no copy left, for certain. */
+  readonly lost: number;
+  /** These have a quorum, but too many of their voters are on disks that refuse writes. */
+  readonly unwritable: number;
+  /** Up to so many can be offline. */
+  readonly mostOffline: number;
+  /** What must be true for the Regions to keep their quorum, as a clause that follows "if". */
+  readonly onlyIf?: Message | undefined;
+  /** The policies or rules whose data this is about. Empty for the cluster's own. */
+  readonly under?: readonly string[];
+}
+
+export interface RepairObstacle {
+  readonly cause: 'repair-off' | 'no-room' | 'fills-disk';
+  readonly component: StoreComponent;
+  /** The setting that turns the repair off. */
+  readonly setting?: string;
+}
+
+export type Cause =
+  | 'data-lost'
+  | 'offline'
+  | 'unwritable'
+  | 'no-majority'
+  | 'no-tidb'
+  | 'no-tiproxy'
+  | 'no-tiflash'
+  | 'overload'
+  | 'busy'
+  | 'unknown-cores'
+  | RepairObstacle['cause'];
+
+/** One condition that does not simply hold. With the status `unknown`, the cause is what may happen. */
+export interface Breach {
+  readonly what: LossCondition;
+  readonly status: Trouble['status'];
+  readonly cause: Cause;
+  /** Orders the breaches of one condition and status, the worst highest. */
+  readonly amount: number;
+  /** A clause without a full stop: `PD has no majority`. */
+  readonly why: Message;
+}
+
+const messages = {
+  lost: tr('{share} of the Regions have no copy left'),
+  offline: tr('{share} of the Regions are unavailable'),
+  unwritable: tr('{share} of the Regions refuse writes, because another store’s disk is full'),
+  upTo: tr('up to {share} of the Regions can be unavailable, depending on where their copies are'),
+  onlyIf: tr('the Regions keep a quorum only if {condition}'),
+  ofClass: tr('{why} (data under {names})'),
+  pd: tr('PD has no majority'),
+  tidb: tr('no TiDB is left'),
+  tiproxy: tr('no TiProxy is left'),
+  tiflash: tr('TiFlash queries fail'),
+  unplaced: tr('the location of {roles} is unknown'),
+  cores: tr('the cores are unknown'),
+  'repair-off': tr('{setting} stops all repair'),
+  'no-room': tr('the disks have no room for the repair'),
+  'no-tiflash-room': tr('the TiFlash disks have no room for the repair'),
+  'fills-disk': tr('the repair fills a disk to PD’s limit'),
+};
+
+/**
+ * Returns at most one breach for each condition. A loss fails where service stops or data is lost, and it warns where
+ * service goes on without repair or reserve. Copies that wait for their zone or machine by design break nothing.
+ */
+export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
+  const breaches = {
+    quorums: quorumBreach(after.quorums),
+    ...serviceBreaches(after),
+    load: loadBreach(cluster, after.load),
+    repair: after.repair && repairBreach(after.repair),
+  } satisfies Record<LossCondition, Mark | undefined>;
+  return lossConditions.flatMap((what) => {
+    const breach = breaches[what];
+    return breach === undefined ? [] : { what, ...breach };
+  });
+}
+
+/** Returns whether the breach stops the service or a part of it. An overload only slows it down. */
+export function isOutage({ what, status }: Breach): boolean {
+  return status === 'failed' && what !== 'load';
+}
+
+/** Sorts breaches, the worst first. */
+export function worstBreachFirst(a: Breach, b: Breach): number {
+  return (
+    Number(isWorse(b.status, a.status)) - Number(isWorse(a.status, b.status)) ||
+    Number(b.cause === 'data-lost') - Number(a.cause === 'data-lost') ||
+    Number(isOutage(b)) - Number(isOutage(a)) ||
+    b.amount - a.amount
+  );
+}
+
+type Mark = Omit<Breach, 'what'>;
+
+function mark(status: Breach['status'], cause: Cause, why: Message, amount = 1): Mark {
+  return { status, cause, why, amount };
+}
+
+function quorumBreach({
+  offline,
+  lost,
+  unwritable,
+  mostOffline,
+  onlyIf,
+  under = [],
+}: Quorums): Mark | undefined {
+  const ofShare = (status: Breach['status'], cause: Cause, template: Template, share: number) => {
+    const why = message(template, { share: printShare(share) });
+    const names = localized((language) => joinList(under, language));
+    return mark(status, cause, under.length === 0 ? why : message(messages.ofClass, { why, names }), share);
+  };
+  if (lost > 0) return ofShare('failed', 'data-lost', messages.lost, lost);
+  if (offline > 0) return ofShare('failed', 'offline', messages.offline, offline);
+  if (unwritable > 0) return ofShare('failed', 'unwritable', messages.unwritable, unwritable);
+  if (onlyIf !== undefined)
+    return mark('unknown', 'offline', message(messages.onlyIf, { condition: onlyIf }));
+  return mostOffline > 0 ? ofShare('unknown', 'offline', messages.upTo, mostOffline) : undefined;
+}
+
+function serviceBreaches({ service, tiflash }: AfterLoss) {
+  const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
+  const of = (
+    role: Role,
+    cause: Cause,
+    why: Template,
+    isGone: boolean,
+    mayBeGone: boolean,
+    status: Breach['status'],
+  ) => {
+    if (isGone) return mark(status, cause, message(why));
+    return mayBeGone ? mark('unknown', cause, unplaced([role])) : undefined;
+  };
+  return {
+    pd: of('pd', 'no-majority', messages.pd, pd === 'lost', pd === 'unknown', 'failed'),
+    tidb: of('tidb', 'no-tidb', messages.tidb, tidb + tidbUnknown === 0, tidb === 0, 'failed'),
+    // Applications can also connect to TiDB directly, unless the plan says that they use TiProxy.
+    tiproxy: of(
+      'tiproxy',
+      'no-tiproxy',
+      messages.tiproxy,
+      tiproxy + tiproxyUnknown === 0,
+      tiproxy === 0,
+      needsTiproxy ? 'failed' : 'warning',
+    ),
+    tiflash: of(
+      'tiflash',
+      'no-tiflash',
+      messages.tiflash,
+      tiflash === 'fails',
+      tiflash === 'unknown',
+      'warning',
+    ),
+  };
+}
+
+function loadBreach(cluster: Description, { busy, open }: LoadAfter): Mark | undefined {
+  const [worst] = busy;
+  if (worst !== undefined && worst.at > 1)
+    return mark('failed', 'overload', overloadMessage(worst), worst.at);
+  if (open.length > 0) return mark('unknown', 'overload', unplaced(open));
+  if (mayBeOverloaded(cluster)) return mark('unknown', 'unknown-cores', message(messages.cores), 0);
+  return worst !== undefined && isBeyond(worst.at, busyShare)
+    ? mark('warning', 'busy', overloadMessage(worst), worst.at)
+    : undefined;
+}
+
+function repairBreach({ cause, component, setting = '' }: RepairObstacle): Mark {
+  const why = component === 'tiflash' && cause === 'no-room' ? messages['no-tiflash-room'] : messages[cause];
+  return mark(
+    'warning',
+    cause,
+    message(why, { setting }),
+    ['fills-disk', 'no-room', 'repair-off'].indexOf(cause),
+  );
+}
+
+function unplaced(roles: readonly Role[]): Message {
+  return message(messages.unplaced, {
+    roles: localized((language) => joinList(roles.map(roleName), language)),
+  });
+}

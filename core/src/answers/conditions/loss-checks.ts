@@ -1,0 +1,140 @@
+/** The breaches of some losses as the conditions of a verdict. A command chooses the losses and their names. */
+
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { overfullDisks } from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
+import { type Assumption, type Check, trouble } from '../../model/results/verdict';
+import {
+  loadAssumption,
+  locationAssumption,
+  pdAssumptions,
+  quorumAssumptions,
+  roomAssumptions,
+  tidbAssumptions,
+} from './assumptions';
+import {
+  type AfterLoss,
+  type Breach,
+  breachesOf,
+  type Cause,
+  isOutage,
+  type LossCondition,
+  lossConditions,
+  worstBreachFirst,
+} from './breaches';
+import { tiflashAssumptions } from './tiflash';
+
+const messages = {
+  but: tr('{headline}, but {why}'),
+  butAlone: tr('Survives, but {why}'),
+  elsewhere: {
+    ...tr('{headline}, if enough TiFlash nodes are elsewhere'),
+    short: tr('TiFlash’s location is unknown'),
+  },
+  elsewhereAlone: {
+    ...tr('Survives, if enough TiFlash nodes are elsewhere'),
+    short: tr('TiFlash’s location is unknown'),
+  },
+  overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
+};
+
+/** The warnings in a few words, for a lens. */
+const shortWarnings: Partial<Record<Cause, Template>> = {
+  'no-tiproxy': tr('Survives, but not TiProxy'),
+  'no-tiflash': tr('Survives, but not TiFlash'),
+  busy: tr('Survives with little reserve'),
+  'repair-off': tr('Survives, but repair is off'),
+  'no-room': tr('Survives, no room to repair'),
+  'fills-disk': tr('Survives, repair fills a disk'),
+};
+
+/** One loss with the words of the command that asks about it. Each list of headlines has the fullest wording first. */
+export interface WordedLoss {
+  readonly after: AfterLoss;
+  /** The headlines where the loss breaks nothing: `Survives the loss of zone z1`. */
+  readonly survives: readonly Message[];
+  /** Returns the headlines of a breach that failed or is unknown. */
+  readonly breaks: (breach: Breach) => readonly Message[];
+  /** Among losses that fail, the heaviest makes the headline. */
+  readonly weight?: number;
+}
+
+/** Returns one condition for each part of the cluster that a loss can break. The worst loss decides each. */
+export function lossChecks(cluster: Description, losses: readonly WordedLoss[]): Check[] {
+  const weightOf = ({ status }: Breach, { weight = 0 }: WordedLoss) => (status === 'failed' ? weight : 0);
+  const found = losses
+    .flatMap((loss) =>
+      breachesOf(cluster, loss.after).map((breach) => ({ loss, breach, weight: weightOf(breach, loss) })),
+    )
+    .sort(
+      (a, b) =>
+        (a.breach.status === b.breach.status ? b.weight - a.weight : 0) ||
+        worstBreachFirst(a.breach, b.breach),
+    );
+  const isThere = (what: LossCondition) =>
+    (what !== 'tiflash' && what !== 'tiproxy') || cluster.nodes.some(({ role }) => role === what);
+  return lossConditions.filter(isThere).map((what) => {
+    const own = found.filter(({ breach }) => breach.what === what);
+    const open = own.find(({ breach }) => breach.status === 'unknown')?.breach;
+    const gap =
+      open && (open.cause === 'unknown-cores' ? { sources: ['hardware'] } : locationAssumption(cluster));
+    const rests = [...(gap && what !== 'quorums' ? [gap] : []), ...assumptionsOf(cluster, what, losses)];
+    const [worst] = own;
+    if (worst === undefined) return { what, rests };
+    const { breach, loss, weight } = worst;
+    if (breach.cause === 'overload' && overfullDisks(cluster).length > 0)
+      return {
+        what,
+        rests,
+        trouble: { ...trouble('failed', message(messages.overfull)), weight: Number.POSITIVE_INFINITY },
+      };
+    const headlines = headlinesOf(breach, loss);
+    // An outage says more than an overload, and a blocked repair more than a busy node.
+    return {
+      what,
+      rests,
+      trouble: {
+        status: breach.status,
+        headlines,
+        weight: breach.cause === 'busy' ? -1 : isOutage(breach) ? weight : 0,
+      },
+    };
+  });
+}
+
+function headlinesOf(breach: Breach, { survives, breaks }: WordedLoss): readonly Message[] {
+  const { status, cause, why } = breach;
+  const worded = (whole: Template, alone: Template) => [
+    ...survives.map((headline) => message(whole, { headline, why })),
+    message(alone, { why }),
+  ];
+  if (status === 'warning')
+    return worded(messages.but, { ...messages.butAlone, short: shortWarnings[cause] ?? messages.butAlone });
+  return cause === 'no-tiflash' ? worded(messages.elsewhere, messages.elsewhereAlone) : breaks(breach);
+}
+
+function assumptionsOf(
+  cluster: Description,
+  what: LossCondition,
+  losses: readonly WordedLoss[],
+): Assumption[] {
+  switch (what) {
+    case 'quorums':
+      return quorumAssumptions(cluster);
+    case 'pd':
+      return pdAssumptions(cluster);
+    case 'tidb':
+      return tidbAssumptions(cluster);
+    case 'tiproxy':
+      return [];
+    case 'tiflash':
+      return tiflashAssumptions(cluster);
+    case 'load':
+      return loadAssumption(
+        cluster,
+        losses.map(({ after }) => after.service),
+      );
+    case 'repair':
+      return roomAssumptions(cluster);
+  }
+}

@@ -1,0 +1,126 @@
+/** The state that a simulation leaves, in the form that `breachesOf` judges. */
+
+import type { Role } from '../../base/facts/roles';
+import { loadAfter } from '../../model/capacity/serving-load';
+import { knowsFill } from '../../model/description/fill';
+import { busiestFirst } from '../../model/results/overload';
+import type { SimulateResult } from '../../model/results/results';
+import type { Service } from '../../model/results/service';
+import type { OutageResult } from '../../model/results/simulation/lasting';
+import { nodesIn, silences } from '../../simulator/simulation/script/script';
+import type { AfterLoss } from '../conditions/breaches';
+import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditions/placement';
+import { tiflashAfter } from '../conditions/tiflash';
+import { repairStop } from '../survive/held-up';
+import { afterNamedLoss } from '../survive/losses';
+import { perhapsFailed } from '../survive/unknown-location';
+import type { Ending } from './ending';
+import { recoveryHeadline } from './recovery';
+
+type Played = Pick<SimulateResult, 'unavailable' | 'outage' | 'load' | 'repair'>;
+
+/**
+ * Returns the state after a play. A single lasting loss gets the state that every other command gives it, because a sample of
+ * Regions could put a disk on the other side of a limit. Any other script is judged by the worst that happened in it.
+ */
+export function afterPlay(ending: Ending, played: Played): AfterLoss {
+  const { start, steps, writing } = ending.script;
+  const [step, other] = steps;
+  const isOneLoss = step?.kind === 'fail' && silences(step) && other === undefined && writing === undefined;
+  return (isOneLoss && afterNamedLoss(start, step.domains)) || worstOf(ending, played);
+}
+
+function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played): AfterLoss {
+  const { script, stage, last, failures } = ending;
+  const cluster = script.start;
+  const undecided = undecidedRoles(ending);
+  // After an unsafe recovery, what it has lost matters more than the outage that it has ended.
+  const worst = recoveryHeadline(ending) !== undefined && outage?.toMs !== null ? undefined : outage;
+  const offline = worst?.what === 'quorums' ? worst.share : unavailable.at(-1)?.share || last.noQuorum;
+  const [domain, ...others] = failures.flatMap(({ domains }) => domains);
+  const stores = domain?.nodes.filter(({ role }) => role === 'tikv').length ?? 0;
+  const onlyIf =
+    domain && others.length === 0 ? placementDoubt(cluster, stores, levelOfPath(domain.path)) : undefined;
+  const tiflash = stage.periods.map(({ members, serving, domains }) => {
+    const nodes = members.filter(({ role }) => role === 'tiflash');
+    const lost = new Set(nodes.filter((node) => !serving.includes(node)));
+    return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')));
+  });
+  const noRoom = knowsFill(ending)
+    ? repair?.blockedBy.find(({ reason }) => reason === 'low-space')
+    : undefined;
+  const lacksStore = nodesIn(last.domains).some(({ role }) => role === 'tikv');
+  const setting = lacksStore ? repairStop(ending.cluster)?.setting : undefined;
+  return {
+    quorums: {
+      offline: onlyIf !== undefined && labelsMayPreventOutage(cluster) ? 0 : offline,
+      lost: 0,
+      unwritable: 0,
+      mostOffline: undecided.includes('tikv') ? 1 : offline,
+      onlyIf,
+    },
+    service: serviceOf(ending, worst?.what),
+    tiflash:
+      tiflash.find((state) => state === 'fails') ?? tiflash.find((state) => state === 'unknown') ?? 'serves',
+    load: {
+      busy: busiestFirst(load.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
+      open: overloadedIfLost(ending),
+    },
+    repair: setting
+      ? { cause: 'repair-off', component: 'tikv', setting }
+      : noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },
+  };
+}
+
+/** A component counts as gone if it is gone at the end, or caused the worst outage. Short gaps are left to `requests`. */
+function serviceOf({ stage, last }: Ending, outage: OutageResult['what'] | undefined): Service {
+  const all = stage.periods.map(({ service }) => service);
+  const worst = (
+    what: 'pd' | 'tidb' | 'tiproxy',
+    isGone: (one: Service) => boolean,
+    mayBeGone: (one: Service) => boolean,
+  ) =>
+    (outage === what ? all : [last.service]).find(isGone) ??
+    all.find((one) => mayBeGone(one) && !isGone(one)) ??
+    last.service;
+  const { pd } = worst(
+    'pd',
+    (one) => one.pd === 'lost',
+    (one) => one.pd === 'unknown',
+  );
+  const { tidb, tidbUnknown = 0 } = worst(
+    'tidb',
+    (one) => one.tidb === 0 && !one.tidbUnknown,
+    (one) => one.tidb === 0,
+  );
+  const { tiproxy = 1, tiproxyUnknown = 0 } = worst(
+    'tiproxy',
+    (one) => one.tiproxy === 0 && !one.tiproxyUnknown,
+    (one) => one.tiproxy === 0,
+  );
+  return { ...last.service, pd, tidb, tidbUnknown, tiproxy, tiproxyUnknown };
+}
+
+/** Returns the components with nodes of unknown location, whose failure with the rest would change the answer. */
+export function undecidedRoles(ending: Ending): Role[] {
+  const roles = ending.stage.periods.flatMap(({ service, domains }): Role[] => {
+    const isUnplaced = (role: Role) => perhapsFailed(domains, role).length > 0;
+    return [
+      ...(service.pd === 'unknown' ? (['pd'] as const) : []),
+      ...(['tidb', 'tiproxy'] as const).filter((role) => service[role] === 0 && isUnplaced(role)),
+      ...(['tikv'] as const).filter(isUnplaced),
+    ];
+  });
+  return [...new Set([...roles, ...overloadedIfLost(ending)])];
+}
+
+/** Returns the roles that are overloaded at some moment if their nodes of unknown location have failed too. */
+function overloadedIfLost({ stage, script: { cluster } }: Ending): Role[] {
+  const roles = stage.periods.flatMap(({ domains, serving }) => {
+    const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
+    return perhaps.size === 0
+      ? []
+      : loadAfter(cluster, new Set(cluster.nodes.filter((node) => !serving.includes(node))), perhaps).open;
+  });
+  return [...new Set(roles)];
+}

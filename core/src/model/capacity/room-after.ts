@@ -1,0 +1,124 @@
+/** Whether the disks have room for the copies of lost stores. This is the only place that decides it by formulas. */
+
+import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import { outOfService } from '../description/absent-nodes';
+import { tiflashCopiesOf } from '../description/data';
+import type { Description } from '../description/describe';
+import type { Node } from '../description/nodes';
+import { storeDisks } from '../description/store-disks';
+import { componentOf } from '../sizing/components';
+import type { Demand, Outlook } from '../sizing/demand';
+import { diskOf, foreignBytesOf, groupsWith } from './fleet';
+import { fleetWithOtherBytes } from './other-bytes';
+import { crowdedCopies, type Placed, placedCopies } from './placed-copies';
+import type { Stores } from './spread';
+import { isBeyond } from './usage';
+
+export type StoreComponent = 'tikv' | 'tiflash';
+
+export interface RepairRoom {
+  /**
+   * `ample`: no disk comes near `low-space-ratio`, or PD has no store to rebuild on. `tight`: the formulas are too close
+   * to call. `fills`: a disk reaches the ratio, and the other copies go elsewhere. `short`: some copies find no disk.
+   */
+  readonly state: 'ample' | 'tight' | 'fills' | 'short';
+  /** The share of all remaining disks together that is used once PD has rebuilt what fits. */
+  readonly meanFill: number;
+  /** The same before the repair. */
+  readonly meanFillBefore: number;
+}
+
+/** PD stops a little before the ratio, because it counts the copies that are on their way. */
+const stopMargin = 0.01;
+
+/** The formulas and PD's checkers differ by less than this share of a disk. */
+const formulaError = 0.05;
+
+/** A store counts as a target of the repair if it gains more than this share of its copies. */
+const leastGain = 1e-3;
+
+const today: Outlook = { month: 0, end: 'mid' };
+
+/**
+ * Returns the room for the copies of the `lost` nodes and of those that are out of service already. Undefined where the
+ * amount of data or the size of a disk is unknown.
+ */
+export function roomAfter(
+  cluster: Description,
+  lost: ReadonlySet<Node>,
+  component: StoreComponent,
+  outlook = today,
+): RepairRoom | undefined {
+  const stores = cluster.stores.filter(({ node }) => componentOf(node) === component);
+  const copyBytes = copyBytesOf(cluster, component) * growthOf(cluster.demand, component, outlook);
+  if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
+  const { lowSpaceRatio } = cluster.view.config.schedule;
+  const { groups, rules } = fleetWithOtherBytes(cluster);
+  const absent = new Set(outOfService(cluster));
+  const left = groupsWith(
+    groups,
+    stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
+  );
+  const filling = { copyBytes, lowSpaceRatio };
+  const before = heldByNode(placedCopies(groups, rules, filling));
+  const heldBefore = ({ group, process: one }: Stores) => before.get(group.machines[0]?.[one.index]) ?? 0;
+  const bytesOn = ({ group, process: one }: Stores, held: number) =>
+    held * copyBytes + foreignBytesOf(group, one);
+  const fullest = (placed: readonly Placed[]) =>
+    Math.max(
+      0,
+      ...placed
+        .filter((one) => one.held > heldBefore(one) * (1 + leastGain))
+        .map((one) => bytesOn(one, one.held) / diskOf(one.group, one.process)),
+    );
+  const after = placedCopies(left, rules, filling);
+  const total = (amount: (one: Placed) => number) => sum(after.map((one) => one.group.count * amount(one)));
+  const mean = (held: (one: Placed) => number) =>
+    total((one) => bytesOn(one, held(one))) / (total((one) => diskOf(one.group, one.process)) || 1);
+  const meanFillBefore = Math.min(1, mean(heldBefore));
+  const means = {
+    meanFillBefore,
+    meanFill: Math.max(
+      meanFillBefore,
+      Math.min(
+        lowSpaceRatio,
+        mean(({ held }) => held),
+      ),
+    ),
+  };
+  const [fill, stop] = [fullest(after), lowSpaceRatio - stopMargin];
+  if (!isBeyond(fill, stop))
+    return { ...means, state: fill < lowSpaceRatio - formulaError ? 'ample' : 'tight' };
+  return { ...means, state: isBeyond(fullest(crowdedCopies(left, rules)), stop) ? 'short' : 'fills' };
+}
+
+const heldByNode = remembered((placed: readonly Placed[]) => {
+  const held = new Map<Node | undefined, number>();
+  for (const { group, process: one, held: copies } of placed)
+    for (const nodes of group.machines) held.set(nodes[one.index], copies);
+  return held;
+});
+
+/** Returns the bytes of one copy of all data today, or 0 where they are unknown. */
+function copyBytesOf(cluster: Description, component: StoreComponent): number {
+  const { data, classes, stores } = cluster;
+  if (data.isAssumed) return 0;
+  if (component === 'tikv') return data.regions * data.copyBytes;
+  const disks = stores.flatMap(
+    ({ node }) => (componentOf(node) === component && storeDisks(cluster).get(node.id)) || [],
+  );
+  const copies = tiflashCopiesOf(classes, disks.length);
+  if (copies === 0) return 0;
+  if (data.tiflashCopyBytes !== undefined) return data.regions * data.tiflashCopyBytes;
+  return disks.every(({ isMeasured }) => isMeasured)
+    ? sum(disks.map(({ ownBytes }) => ownBytes)) / copies
+    : 0;
+}
+
+/** Returns the factor by which the data of `outlook` exceeds today's middle estimate. */
+function growthOf({ works, subject }: Demand, component: StoreComponent, outlook: Outlook): number {
+  const work = works.find((one) => one.component === component && one.resource === 'disk-space');
+  if (work === undefined || outlook === today) return 1;
+  return work.amount(outlook, subject.stores) / work.amount(today, subject.stores);
+}

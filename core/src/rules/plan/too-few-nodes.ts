@@ -1,0 +1,129 @@
+/** What `size` and `survive` find too few of today, where no line of `objectives` reports it. */
+
+import { breachesOf } from '../../answers/conditions/breaches';
+import { ordersOf } from '../../answers/size/needs';
+import type { Order } from '../../answers/size/order';
+import { guessesOf, orderTrouble } from '../../answers/size/outcome';
+import { wholeSteps } from '../../answers/size/verdict/order-headline';
+import { wantedLosses } from '../../answers/survive/losses';
+import type { Language } from '../../base/messages/catalogues';
+import { localized, render, tr } from '../../base/messages/message';
+import type { Cluster } from '../../input/cluster/cluster';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import { onStatedDisks } from '../../model/capacity/stated-disks';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { partName } from '../../model/results/names';
+import type { Component, Resource } from '../../model/results/resource';
+import { roleOf } from '../../model/sizing/components';
+import { hasTiFlashTables } from '../../model/sizing/subject';
+import type { Rule, Violation } from '../rule';
+import { countPlace } from '../settings';
+import { replicasExceedNodes } from '../tiflash/replicas-exceed-nodes';
+import { openObjectives } from './judged';
+import { moreNodesFix } from './more-nodes';
+
+const messages = {
+  order: tr('{order}. `regionwise size` shows the figures.'),
+  loss: tr('If {failure} fails, {why}. Add a node, or put one elsewhere.'),
+};
+
+/** Other rules report too few nodes of the other components, where only their number is the reason. */
+const counted: readonly Component[] = ['tiproxy', 'ticdc'];
+
+/** Other rules report a lack of these in more detail. */
+const reportedElsewhere: readonly unknown[] = ['disk-space', 'regions', 'memory'] satisfies Resource[];
+
+export const tooFewNodes: Rule = {
+  code: 'plan/too-few-nodes',
+  severity: 'warning',
+  title: tr('A component has too few nodes for the plan'),
+  check: function* (cluster, context) {
+    const { plan, clusters } = context;
+    if (plan === undefined || cluster.fragment) return;
+    const described = describeCluster(cluster, plan);
+    const isLoadReported = openObjectives(cluster, plan).some(
+      ({ status, cause }) => status === 'missed' && cause === 'capacity',
+    );
+    const due = mayLackNodes(described, isLoadReported)
+      ? ordersOf(described, 0).filter((order) => isDue(order, isLoadReported))
+      : [];
+    for (const order of due) {
+      const headline = (language: Language) =>
+        orderTrouble([order], wholeSteps([order]), guessesOf(described), language);
+      if (headline('en')?.status !== 'failed') continue;
+      const fix = moreNodesFix(described, [order], clusters);
+      yield {
+        at: countPlace(cluster, roleOf(order.component)),
+        template: messages.order,
+        args: {
+          order: localized(
+            (language) =>
+              headline(language)
+                ?.headlines.slice(0, 1)
+                .map((one) => render(one, language))
+                .join() ?? '',
+          ),
+        },
+        fixes: fix === undefined ? [] : [fix],
+      };
+    }
+    // A plan that only describes the hardware asks for no spare TiFlash.
+    const isAsked =
+      plan.objectives.survive !== undefined || hasTiFlashTables(plan) || plan.proxy !== undefined;
+    if (isAsked && [...replicasExceedNodes.check(cluster, context)].length === 0)
+      yield* lostRoles(cluster, described, due);
+  },
+};
+
+/** Counting the nodes takes a search, so a quick look at today's limits comes first. */
+function mayLackNodes(cluster: Description, isLoadReported: boolean): boolean {
+  const { demand } = cluster;
+  const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), onStatedDisks(demand), {
+    month: 0,
+    end: 'mid',
+  });
+  return (
+    (!isLoadReported &&
+      shortfalls.some((one) => needsNodes(one) && !reportedElsewhere.includes(one.resource))) ||
+    tooFew.some(({ component }) => counted.includes(component)) ||
+    (demand.sheet.value('pd_count')?.mid ?? 0) > demand.subject.shapes.pd.count
+  );
+}
+
+function isDue({ component, present, short, because }: Order, isLoadReported: boolean): boolean {
+  if (short === null || component === 'monitoring') return false;
+  if (component === 'pd') return present >= 3;
+  return because === 'failures'
+    ? counted.includes(component)
+    : !isLoadReported && !reportedElsewhere.includes(because);
+}
+
+/** Returns a finding for TiFlash and for TiProxy, where a loss that must be survived leaves none that serves. */
+function* lostRoles(
+  cluster: Cluster,
+  described: Description,
+  ordered: readonly Order[],
+): Generator<Violation> {
+  for (const role of ['tiflash', 'tiproxy'] as const) {
+    if (
+      !described.nodes.some((node) => node.role === role) ||
+      ordered.some(({ component }) => roleOf(component) === role)
+    )
+      continue;
+    const [found] = wantedLosses(described, 'formulas')
+      .toReversed()
+      .flatMap(({ losses }) => losses)
+      .flatMap(({ domains: [{ path }], after }) =>
+        breachesOf(described, after).flatMap(({ what, status, why }) =>
+          what === role && status !== 'unknown' ? { path, why } : [],
+        ),
+      );
+    if (found === undefined) continue;
+    yield {
+      at: countPlace(cluster, role),
+      template: messages.loss,
+      args: { failure: partName(found.path, { withLevel: true }), why: found.why },
+    };
+  }
+}

@@ -1,0 +1,131 @@
+/** Asks `check`, `size`, `survive`, `simulate` and `why` about one cluster, and lists where their JSON disagrees. */
+
+import { strict as assert } from 'node:assert';
+import { render } from '#core/base/messages/message';
+import type { Result } from '#core/base/result';
+import { check } from '#core/check/check';
+import { simulate } from '#core/commands/simulate';
+import { size } from '#core/commands/size';
+import { survive } from '#core/commands/survive';
+import { why } from '#core/commands/why';
+import type { AnswerOutcome, OutcomeStatus } from '#core/model/results/outcome';
+import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/results/results';
+import type { SizeResult } from '#core/model/results/size-result';
+import { isWorse } from '#core/model/results/verdict';
+import { filesOf, type Realistic } from './realistic';
+
+const options = { language: 'en' } as const;
+
+/** The conditions that a loss decides. */
+const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'];
+
+/** Two samples of the Regions fill a disk this differently. */
+const fillTolerance = 0.06;
+
+function resultOf<T>(answer: Result<T>): T {
+  assert.ok(answer.ok, answer.ok ? '' : render(answer.problem, 'en'));
+  return answer.result;
+}
+
+function statusOf({ conditions }: AnswerOutcome, what: string): OutcomeStatus {
+  return conditions.find((condition) => condition.what === what)?.status ?? 'ok';
+}
+
+const isBroken = (status: OutcomeStatus) => status === 'warning' || status === 'failed';
+
+/** Returns a line for each contradiction. */
+export function contradictions(drawn: Realistic): string[] {
+  const files = filesOf(drawn);
+  const survived = resultOf(survive(files, { ...options, all: true }));
+  const sized = resultOf(size(files, { ...options, horizon: 0 }));
+  const findings = check(files, options).files.flatMap((file) => file.findings);
+  const codes = findings.flatMap(({ severity, code }) =>
+    severity === 'error' || severity === 'warning' ? code : [],
+  );
+  // Without an objective `size` and `check` judge the loss of a machine, and `survive` that of a zone too.
+  const judged = singleFailures(survived, drawn.objective === 'zone' ? undefined : 'zone');
+  const asked = drawn.objective === 'host' ? judged : singleFailures(survived, undefined);
+  const failure = asked[drawn.pick % asked.length];
+  assert.ok(failure !== undefined);
+  const fail = failure.domains.join();
+  const simulated = resultOf(simulate(files, { ...options, fail, seed: 1 }));
+  const explained = resultOf(why(files, { ...options, fail }));
+  const found = lossConditions.flatMap((what) => {
+    const [ofSurvive, ofSize, ofSimulate, ofWhy] = [survived, sized, simulated, explained].map(
+      ({ outcome }) => statusOf(outcome, what),
+    );
+    assert.ok(ofSurvive && ofSize && ofSimulate && ofWhy);
+    const said = `${what}: survive ${ofSurvive}, size ${ofSize}; for ${fail} simulate ${ofSimulate}, why ${ofWhy}`;
+    const agree =
+      (drawn.objective === undefined ? !isWorse(ofSize, ofSurvive) : ofSize === ofSurvive) &&
+      ofSimulate === ofWhy &&
+      !isWorse(ofSimulate, judged.includes(failure) ? ofSize : ofSurvive);
+    return agree ? [] : [said];
+  });
+  const isShort = sized.needs.some(({ short }) => short !== null);
+  const isTroubled = isShort || lossConditions.some((what) => isBroken(statusOf(sized.outcome, what)));
+  if (isTroubled && codes.length === 0)
+    found.push(`check is silent, and size says: ${sized.outcome.headline}`);
+  if (codes.includes('resources/no-room-after-loss') && statusOf(sized.outcome, 'repair') === 'ok')
+    found.push('check finds no room for a repair, and size does');
+  if (sized.outcome.status === 'ok' && drawn.objective !== undefined && survived.outcome.status !== 'ok')
+    found.push(`size gives a tick, and survive says: ${survived.outcome.headline}`);
+  return [...found, ...marksAgainstFigures(simulated, fail), ...figures(failure, simulated, sized)];
+}
+
+/** Returns the single failures of all levels but one. */
+function singleFailures({ levels }: SurviveResult, leftOut: string | undefined): FailureResult[] {
+  return levels
+    .filter(({ level }) => leftOut === undefined || !level.endsWith(leftOut))
+    .flatMap(({ failures }) => failures.filter(({ domains }) => domains.length === 1));
+}
+
+/** The mark of a repair is that of the shared judge, so it is held against what the simulation itself did. */
+function marksAgainstFigures(
+  { outcome, repair, lowSpaceRatio = 1, stores, failed }: SimulateResult,
+  fail: string,
+): string[] {
+  const status = statusOf(outcome, 'repair');
+  // A setting that stops all repair is a warning at any fill.
+  const isOff = outcome.conditions.some(({ reason }) => reason?.includes('stops all repair'));
+  const isBlocked = repair?.blockedBy.some(({ reason, regions }) => reason === 'low-space' && regions > 9);
+  const fills = stores
+    .filter(({ role, address }) => role === 'tikv' && !failed.includes(address))
+    .map(({ after, otherBytes = 0, capacityBytes }) => (after.usedBytes + otherBytes) / capacityBytes);
+  const isRoomy = Math.max(...fills) < lowSpaceRatio - fillTolerance && repair?.blockedBy.length === 0;
+  if (status === 'ok' && isBlocked && statusOf(outcome, 'quorums') === 'ok')
+    return [`${fail}: simulate runs out of room below a tick`];
+  return status === 'warning' && isRoomy && !isOff
+    ? [`${fail}: simulate warns of a repair that ends at ${Math.max(...fills)}`]
+    : [];
+}
+
+function figures(failure: FailureResult, simulated: SimulateResult, sized: SizeResult): string[] {
+  const found: string[] = [];
+  const compare = (what: string, one: number | undefined, other: number | undefined, tolerance: number) => {
+    if (one !== undefined && other !== undefined && Math.abs(one - other) > tolerance)
+      found.push(`${what}: ${one} and ${other}`);
+  };
+  const fail = failure.domains.join();
+  compare(
+    `${fail}: offline in survive and simulate`,
+    failure.unavailable,
+    simulated.unavailable.at(-1)?.share,
+    1e-3 + (failure.spread ?? 0),
+  );
+  for (const { scope, resource, at } of failure.overloaded.filter((one) => one.resource === 'cpu')) {
+    const peak = simulated.load.find((one) => one.scope === scope && one.resource === resource)?.peak;
+    compare(`${fail}: CPU of ${scope} in survive and simulate`, at, peak, 0.01);
+  }
+  const tikv = simulated.stores.filter(({ role }) => role === 'tikv');
+  const fullest = Math.max(
+    ...tikv.map(
+      ({ before, otherBytes = 0, capacityBytes }) => (before.usedBytes + otherBytes) / capacityBytes,
+    ),
+  );
+  const planned = sized.uses.find(
+    ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
+  )?.use;
+  compare('the fullest disk today in size and simulate', planned, fullest, fillTolerance);
+  return found;
+}

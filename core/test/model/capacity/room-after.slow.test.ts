@@ -1,0 +1,84 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { roomAfter } from '#core/model/capacity/room-after';
+import { type Description, describeCluster } from '#core/model/description/describe';
+import { Refill } from '#core/simulator/pd/refill';
+import { openWorkspace } from '#core/workspace/workspace';
+
+function clusterOf(zones: readonly number[], full: number, isolated = false, replicas = 3): Description {
+  const stores = zones.flatMap((count, zone) =>
+    Array.from(
+      { length: count },
+      (_, at) =>
+        `  - { host: 10.0.${zone}.${at}, config: { server.labels: { zone: z${zone}, host: h${zone}-${at} } } }\n`,
+    ),
+  );
+  const text = `server_configs:
+  pd:
+    replication.location-labels: [zone, host]
+    replication.max-replicas: ${replicas}
+    replication.isolation-level: ${isolated ? 'zone' : '""'}
+tikv_servers:
+${stores.join('')}`;
+  const plan = `hardware: { tikv: { disk: 1 TB } }\nobserved: { regions: 9000, storeUsed: ${full * 10} GB }\n`;
+  const { clusters, plans } = openWorkspace(
+    [
+      { path: 'a.yaml', text },
+      { path: 'a.plan.yaml', text: plan },
+    ],
+    {},
+  );
+  const [cluster] = clusters;
+  assert.ok(cluster !== undefined);
+  return describeCluster(cluster, plans.get(cluster));
+}
+
+function roomWithout(cluster: Description, lost: readonly number[]) {
+  return roomAfter(cluster, new Set(lost.flatMap((place) => cluster.stores[place]?.node ?? [])), 'tikv')
+    ?.state;
+}
+
+describe('the room for a repair', () => {
+  const cases = [
+    // stores in each zone, % full, isolated, lost stores, room
+    [[1, 1, 1], 78, false, [0], 'ample'],
+    [[2, 2, 2], 35, false, [0], 'ample'],
+    [[2, 2, 2], 38, false, [0], 'tight'],
+    [[2, 2, 2], 45, false, [0], 'fills'],
+    [[2, 2, 2], 45, true, [0], 'short'],
+    [[2, 2, 2], 70, false, [0], 'short'],
+    [[2, 2, 2], 45, false, [0, 1], 'ample'],
+    [[2, 2, 2], 55, false, [0, 1], 'short'],
+    [[2, 2, 2], 70, true, [0, 1], 'ample'],
+  ] as const;
+  for (const [zones, full, isolated, lost, room] of cases)
+    it(`is ${room} without ${lost.length} of ${zones.join('+')} stores at ${full} %${isolated ? ', isolated by zone' : ''}`, () => {
+      assert.equal(roomWithout(clusterOf(zones, full, isolated), lost), room);
+    });
+
+  it('is found by PD’s checkers wherever the formulas call it ample', () => {
+    let ample = 0;
+    fc.assert(
+      fc.property(
+        fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 4 }),
+        fc.integer({ min: 20, max: 78 }),
+        fc.boolean(),
+        fc.constantFrom(2, 3),
+        fc.constantFrom<readonly number[]>([0], [0, 1], [0, 3]),
+        (sizes, full, isolated, replicas, lost) => {
+          const cluster = clusterOf(sizes, full, isolated, replicas);
+          if (cluster.stores.length <= Math.max(...lost) || roomWithout(cluster, lost) !== 'ample') return;
+          ample++;
+          const { lacking, world } = new Refill(cluster).after(lost, new Set([0]));
+          const before = new Refill(cluster).after([], new Set([0])).world;
+          const isFilled = cluster.stores.some(
+            (_, place) => !lost.includes(place) && world.isFull(place) && !before.isFull(place),
+          );
+          assert.ok(!isFilled, `a disk fills, and ${lacking.length} Regions lack a copy`);
+        },
+      ),
+      { numRuns: 60, seed: 1 },
+    );
+    assert.ok(ample > 10);
+  });
+});
