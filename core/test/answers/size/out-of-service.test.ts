@@ -57,19 +57,19 @@ describe('size with nodes that are out of service', () => {
       const { outcome, answer } = result;
       assert.equal(`${outcome.status}: ${outcome.headline}`, expected);
       assert.equal(answer.includes('Bring back'), expected.includes('Bring back'));
+      // The lens and the table mark the count. The risk of one more loss is a condition of its own.
+      const status = expected === atRisk ? 'warning' : outcome.status;
       const count = Object.keys(states).length;
       if (count === 0) return assert.equal(lens, undefined);
       assert.match(
         lens ?? '',
-        new RegExp(
-          `^${statusMarks[expected === atRisk ? 'warning' : outcome.status]} Needs \\d+, has \\d+ \\(\\+${count} out\\)$`,
-        ),
+        new RegExp(`^${statusMarks[status]} Needs \\d+, has \\d+ \\(\\+${count} out\\)$`),
       );
       const cells = sizeSummary(result, { language: 'en' }).table?.rows.flat() ?? [];
       const marks = cells.flatMap((cell) =>
         typeof cell !== 'string' && cell.note?.endsWith(' out') ? [cell.status ?? 'ok'] : [],
       );
-      assert.deepEqual(marks, [outcome.status]);
+      assert.deepEqual(marks, [status]);
     });
 
   it('names the store that is down in the next step, beside the order', () => {
