@@ -6,6 +6,14 @@ const onlyIn = (name, module, folder) => ({
   to: { path: `node_modules/${module}(/|$)` },
 });
 
+/** Only these files may use a model that decides what a loss does. All others ask the judge in `answers/judge`. */
+const onlyJudgeUses = (name, model, ...others) => ({
+  name: `one-judge-of-${name}`,
+  severity: 'error',
+  from: { path: '^core/src/', pathNot: ['answers/judge/', ...others].map((path) => `^core/src/${path}`) },
+  to: { path: `^core/src/${model}` },
+});
+
 /** The folders of the core. Each imports only those before it. */
 const layers = [
   'base',
@@ -99,6 +107,25 @@ module.exports = {
       from: { path: '^core/src/engines/elections/' },
       to: { path: '^core/src/engines/', pathNot: '^core/src/engines/(elections|raft)/' },
     },
+    onlyJudgeUses('room', 'model/capacity/room-after'),
+    onlyJudgeUses('placed-copies', 'model/capacity/(placed-copies|balance|shares)', 'model/capacity/'),
+    // `why` plays the checkers to explain their decisions, and takes its marks from the judge.
+    onlyJudgeUses('repairs', 'simulator/pd/refill', 'answers/why/(aftermath|supposed)'),
+    // `survive` prints the figures of each failure, and its hover derives them.
+    onlyJudgeUses(
+      'quorums',
+      'answers/judge/(copies/|damage|healing)',
+      'answers/survive/',
+      'editor/hover/survival-derivation',
+    ),
+    // A simulation asks for the load at each of its moments.
+    onlyJudgeUses(
+      'load',
+      'model/capacity/serving-load',
+      'model/capacity/',
+      'answers/(conditions|simulate)/',
+      'simulator/writes/gates',
+    ),
     onlyIn('yaml', 'yaml', 'core/src/base/text'),
     onlyIn('toml', 'toml-eslint-parser', 'core/src/base/text'),
     onlyIn('quickselect', 'quickselect', 'core/src/engines/formula'),

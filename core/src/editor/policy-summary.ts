@@ -1,6 +1,6 @@
 /** What a policy makes of a table's replicas, and the loss of which place they survive, in sentences for a hover. */
 
-import { ruleWords } from '../answers/survive/rule-text';
+import { ruleWords } from '../answers/judge/rule-text';
 import { spareMembers } from '../base/facts/majority';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import { peerRoleOf, type Rule } from '../engines/placement/model/rule';

@@ -7,7 +7,7 @@ import { type ChangeStep, interrupts } from '../../model/results/change-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
-import { listed } from '../survive/messages';
+import { listed } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
 import { apiAssumptions } from './procedures/api-version';
 import type { Runbook } from './runbook';

@@ -18,8 +18,8 @@ import type { Operation, Script } from '../../simulator/simulation/script/script
 import type { Access, Action, ClusterState, Command, Loss } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
 import { pdRead } from '../actions/pd-ctl';
+import { listed } from '../conditions/name-lists';
 import { type Subject, subjectOf } from '../diagnosis/advice/subject';
-import { listed } from '../survive/messages';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import type { PassingFlaw } from './judge/flaw';

@@ -4,7 +4,6 @@ import { type Role, roleName } from '../../base/facts/roles';
 import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
-import type { StoreComponent } from '../../model/capacity/room-after';
 import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
@@ -46,7 +45,7 @@ export interface Quorums {
 
 export interface RepairObstacle {
   readonly cause: 'repair-off' | 'no-room' | 'fills-disk';
-  readonly component: StoreComponent;
+  readonly component: 'tikv' | 'tiflash';
   /** The setting that turns the repair off. */
   readonly setting?: string;
 }

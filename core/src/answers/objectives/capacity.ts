@@ -3,9 +3,9 @@
 import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { isHardLimit } from '../../model/capacity/hard-limits';
 import type { Capacity, Shortfall } from '../../model/capacity/judge';
 import { needsNodes } from '../../model/capacity/judge';
-import { isHardLimit } from '../../model/capacity/serving-load';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { levelWord, partName } from '../../model/results/names';

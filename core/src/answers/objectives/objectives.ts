@@ -6,7 +6,7 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
-import { type Depth, survivalWanted } from '../survive/losses';
+import { type Depth, survivalWanted } from '../judge/losses';
 import { safetyQuestion } from '../survive/question';
 import { examiningSafety } from '../survive/survive';
 import { isOverload, judgeReserve, judgeShortfalls } from './capacity';

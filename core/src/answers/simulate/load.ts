@@ -4,13 +4,8 @@ import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import {
-  byScope,
-  isHardLimit,
-  overfullDisks,
-  servingLoad,
-  usualLoad,
-} from '../../model/capacity/serving-load';
+import { isHardLimit } from '../../model/capacity/hard-limits';
+import { byScope, overfullDisks, servingLoad, usualLoad } from '../../model/capacity/serving-load';
 import { fillOf } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { DescribedStore } from '../../model/description/stores';

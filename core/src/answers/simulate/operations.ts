@@ -6,7 +6,7 @@ import type { Action } from '../../input/formats/scenario/scenario';
 import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
 import type { Progress } from '../../simulator/simulation/operations';
-import { listed } from '../survive/messages';
+import { listed } from '../conditions/name-lists';
 import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';
 

@@ -12,7 +12,7 @@ import { type OutageResult, worstLasting } from '../../model/results/simulation/
 import { hasMajority } from '../../simulator/pd/outage';
 import type { SharePoint } from '../../simulator/simulation/shares';
 import type { Period } from '../../simulator/simulation/stage';
-import { listed } from '../survive/messages';
+import { listed } from '../conditions/name-lists';
 import type { Ending } from './ending';
 
 const headlines = {

@@ -16,7 +16,7 @@ import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { thinned } from '../../simulator/simulation/shares';
 import { withSetup } from '../diagnosis/advice/next-steps';
-import { withOutageFirst } from '../survive/outage-first';
+import { withOutageFirst } from '../judge/outage-first';
 import { undecidedRoles } from './after-play';
 import { assumptionsOf } from './assumptions';
 import { type Ending, namesOf } from './ending';

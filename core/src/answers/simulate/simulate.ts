@@ -11,7 +11,7 @@ import { brokenInvariants } from '../../simulator/simulation/invariants';
 import { failureScript, type OneFailure } from '../../simulator/simulation/script/failure';
 import { daysMost, nodesIn, type Script, silences } from '../../simulator/simulation/script/script';
 import { runningSimulation, simulatedRegions } from '../../simulator/simulation/simulation';
-import { expectedOutage, preparingOutages } from '../survive/outage';
+import { expectedOutage, preparingOutages } from '../judge/outage';
 import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';
 import { resultOf } from './result';

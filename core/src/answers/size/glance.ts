@@ -6,7 +6,7 @@ import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import type { Description } from '../../model/description/describe';
 import type { SizeGlance } from '../../model/results/size-result';
 import { fillSheet } from '../../model/sizing/sheet';
-import { withOutageFirst } from '../survive/outage-first';
+import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, usualHorizon as horizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';

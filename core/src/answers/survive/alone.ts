@@ -1,8 +1,8 @@
 import { kinds, loneDomains } from '../../model/description/failures/levels';
 import type { LoneResult } from '../../model/results/results';
+import type { SurvivalModel } from '../judge/model';
 import { Classes } from './classes';
 import { countedMax, type Judge } from './matrix';
-import type { SurvivalModel } from './model';
 
 /**
  * Every domain, machine and process by itself, for a drawing in which each can be chosen. Equivalent ones are judged once; in steps of

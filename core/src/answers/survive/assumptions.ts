@@ -2,9 +2,9 @@ import { type Language, message, render, tr } from '../../base/messages/message'
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
 import { domainOf, type Node } from '../../model/description/nodes';
-import type { RulePart } from './copies/rule-parts';
-import { type AddAssumption, listed, nameOf } from './messages';
-import type { SurvivalModel, SurvivalModels } from './model';
+import { type AddAssumption, listed, nameOf } from '../conditions/name-lists';
+import type { RulePart } from '../judge/copies/rule-parts';
+import type { SurvivalModel, SurvivalModels } from '../judge/model';
 import { noteClasses, notePlacement } from './placement-assumptions';
 
 const messages = {

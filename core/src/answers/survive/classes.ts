@@ -1,6 +1,6 @@
 import { append } from '../../base/collections/maps';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import type { Equivalence, Footing } from './equivalence';
+import type { Equivalence, Footing } from '../judge/equivalence';
 
 /** Equivalent failures: one stands for all. */
 export interface FailureClass {

@@ -6,10 +6,10 @@ import {
 } from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
+import { type Damage, damageOf } from '../judge/damage';
+import type { SurvivalModel } from '../judge/model';
 import { Classes, type FailureClass } from './classes';
-import { type Damage, damageOf } from './judge';
 import type { JudgedClass } from './matrix';
-import type { SurvivalModel } from './model';
 
 /**
  * The smallest sets of domains, up to pairs, whose failure leaves Regions without a quorum or stops the

@@ -2,9 +2,9 @@ import type { FailureDomain, FailureLevel } from '../../model/description/failur
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, LevelResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
+import type { Judgement } from '../judge/damage';
+import type { Equivalence } from '../judge/equivalence';
 import { Classes, countPairs, everyPair, type FailureClass } from './classes';
-import type { Equivalence } from './equivalence';
-import type { Judgement } from './judge';
 
 export interface MatrixOptions {
   /** Lists every failure by itself instead of one for each class of equivalent ones. */

@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 import { kinds } from '../../model/description/failures/levels';
 import { levelWord } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
-import type { SurvivalModel } from './model';
+import type { SurvivalModel } from '../judge/model';
 
 const messages = {
   hosts: tr('Add the {level} of {nodes} to the plan, as labels of their hosts.'),

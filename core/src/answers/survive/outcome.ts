@@ -6,7 +6,6 @@ import type { Language } from '../../base/messages/catalogues';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-objective';
-import { loadAfter } from '../../model/capacity/serving-load';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
@@ -21,8 +20,16 @@ import { scopeName } from '../../model/sizing/components';
 import { locationAssumption } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
-import type { Models } from './after-loss';
-import { judgingLevels, type Loss, type LossLevel, levelIndex, levelsFrom, survivalWanted } from './losses';
+import type { Models } from '../judge/after-loss';
+import { overloadToday } from '../judge/after-loss';
+import {
+  judgingLevels,
+  type Loss,
+  type LossLevel,
+  levelIndex,
+  levelsFrom,
+  survivalWanted,
+} from '../judge/losses';
 
 const messages = {
   survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
@@ -156,9 +163,7 @@ function harm(
       return message(messages.noProxy, args);
     case 'overload': {
       const [worst] = load.busy;
-      const already = loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(
-        ({ at }) => at > 1,
-      );
+      const already = overloadToday(cluster);
       return message(already ? messages.overloaded : messages.overload, {
         level,
         scope: scopeName((already ?? worst)?.scope ?? ''),

@@ -3,12 +3,12 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Language, message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import type { RulePart } from './copies/rule-parts';
-import { spreadOf } from './copies/steady';
+import { type AddAssumption, listed, nameOf } from '../conditions/name-lists';
+import type { RulePart } from '../judge/copies/rule-parts';
+import { spreadOf } from '../judge/copies/steady';
+import type { SurvivalModel, SurvivalModels } from '../judge/model';
+import { ruleWords } from '../judge/rule-text';
 import { countedMax } from './matrix';
-import { type AddAssumption, listed, nameOf } from './messages';
-import type { SurvivalModel, SurvivalModels } from './model';
-import { ruleWords } from './rule-text';
 
 const messages = {
   classes: tr(

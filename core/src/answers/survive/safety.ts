@@ -11,10 +11,10 @@ import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/service';
 import { type AfterLoss, type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
 import { placementDoubt } from '../conditions/placement';
-import { afterLoss, type Models } from './after-loss';
-import { nodesLost } from './judge';
-import { judgingLosses } from './losses';
-import type { SurvivalModel } from './model';
+import { afterLoss, type Models } from '../judge/after-loss';
+import { nodesLost } from '../judge/damage';
+import { judgingLosses } from '../judge/losses';
+import type { SurvivalModel } from '../judge/model';
 import type { SafetyQuestion } from './question';
 import { unknownLocation } from './unknown-location';
 

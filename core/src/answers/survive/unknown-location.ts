@@ -6,7 +6,7 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
-import { listed } from './messages';
+import { listed } from '../conditions/name-lists';
 
 const messages = {
   plan: tr('the {level} of {names} is unknown. Add labels to the hosts in the plan'),

@@ -10,8 +10,8 @@ import { levelName, partName } from '../../model/results/names';
 import { overloadMessage, overloadOf } from '../../model/results/overload';
 import { stoppedPart } from '../../model/results/service';
 import { recoveryOf } from '../../model/results/state';
+import type { SurvivalModel } from '../judge/model';
 import type { JudgedClass } from './matrix';
-import type { SurvivalModel } from './model';
 import { unknownLocation } from './unknown-location';
 
 /** A level with its failures, worst first, single domains before pairs. */

@@ -17,7 +17,7 @@ import {
 } from '../conditions/assumptions';
 import type { Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
-import { afterNamedLoss } from '../survive/losses';
+import { afterNamedLoss } from '../judge/losses';
 import type { Supposed } from './supposed';
 
 const messages = {

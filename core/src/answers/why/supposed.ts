@@ -14,8 +14,8 @@ import { hasMajority, isLost } from '../../simulator/pd/outage';
 import { usualLayout } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
 import type { Circumstances } from '../diagnosis/want';
-import { expectedOutage } from '../survive/outage';
-import { type OutageNow, outageNow } from '../survive/outage-now';
+import { expectedOutage } from '../judge/outage';
+import { type OutageNow, outageNow } from '../judge/outage-now';
 
 /** Nothing fails, and no file shows a PD member as down. */
 const served: Service = { pd: 'quorum', tidb: 1, ok: true };

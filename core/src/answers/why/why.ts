@@ -19,7 +19,7 @@ import { Explainer } from '../diagnosis/explainer';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
-import { withOutageFirst } from '../survive/outage-first';
+import { withOutageFirst } from '../judge/outage-first';
 import { dumpSteps, leaderlessOn } from './dump-steps';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';

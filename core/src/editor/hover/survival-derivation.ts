@@ -1,10 +1,10 @@
-import { type Hit, hitOf } from '../../answers/survive/copies/hit';
-import type { PlacementNode } from '../../answers/survive/copies/placement-tree';
-import type { RulePart } from '../../answers/survive/copies/rule-parts';
-import { breaking } from '../../answers/survive/copies/shares';
-import { damageOf } from '../../answers/survive/judge';
-import { type SurvivalModel, survivalModel } from '../../answers/survive/model';
-import { ruleWords } from '../../answers/survive/rule-text';
+import { type Hit, hitOf } from '../../answers/judge/copies/hit';
+import type { PlacementNode } from '../../answers/judge/copies/placement-tree';
+import type { RulePart } from '../../answers/judge/copies/rule-parts';
+import { breaking } from '../../answers/judge/copies/shares';
+import { damageOf } from '../../answers/judge/damage';
+import { type SurvivalModel, survivalModel } from '../../answers/judge/model';
+import { ruleWords } from '../../answers/judge/rule-text';
 import { majority } from '../../base/facts/majority';
 import { type Format, formatIn, type Language, type Message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';

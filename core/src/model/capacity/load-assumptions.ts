@@ -4,7 +4,8 @@ import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../description/describe';
 import { roleOf, scopeName } from '../sizing/components';
-import { isHardLimit, usualLoad } from './serving-load';
+import { isHardLimit } from './hard-limits';
+import { usualLoad } from './serving-load';
 
 const messages = {
   shared: tr(

@@ -15,7 +15,7 @@ import { crowdedCopies, type Placed, placedCopies } from './placed-copies';
 import type { Stores } from './spread';
 import { isBeyond } from './usage';
 
-export type StoreComponent = 'tikv' | 'tiflash';
+type StoreComponent = 'tikv' | 'tiflash';
 
 export interface RepairRoom {
   /**

@@ -8,27 +8,15 @@ import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
 import type { Overload } from '../results/overload';
 import { busiestFirst } from '../results/overload';
-import type { Component, Resource } from '../results/resource';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/demand';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
+import { hardLimits, holdsUpQueries, isHardLimit } from './hard-limits';
 import { judgeCapacity } from './judge';
 import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
-
-/** Requests wait or fail when one of these is used up. The other limits are advice. */
-const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'connections'];
-
-export function isHardLimit({ component, resource }: Pick<Work, 'component' | 'resource'>): boolean {
-  return holdsUpQueries(component) && hardLimits.includes(resource);
-}
-
-/** PD's use is only an estimate. A TiCDC that is short of something falls behind, and no query waits for it. */
-function holdsUpQueries(component: Component): boolean {
-  return component !== 'pd' && component !== 'ticdc';
-}
 
 const now: Outlook = { month: 0, end: 'mid' };
 

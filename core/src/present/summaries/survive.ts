@@ -1,6 +1,6 @@
 /** The summary of `survive`: one row for each kind of failure. */
 
-import { listed } from '../../answers/survive/messages';
+import { listed } from '../../answers/conditions/name-lists';
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';

@@ -1,11 +1,11 @@
 /** What `size` and `survive` find too few of today, where no line of `objectives` reports it. */
 
 import { breachesOf } from '../../answers/conditions/breaches';
+import { wantedLosses } from '../../answers/judge/losses';
 import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
 import { wholeSteps } from '../../answers/size/verdict/order-headline';
-import { wantedLosses } from '../../answers/survive/losses';
 import type { Language } from '../../base/messages/catalogues';
 import { localized, render, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';

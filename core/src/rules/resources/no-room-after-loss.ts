@@ -1,5 +1,5 @@
-import { repairAfter } from '../../answers/survive/after-loss';
-import { modelsToJudge, wantedLosses } from '../../answers/survive/losses';
+import { repairAfter } from '../../answers/judge/after-loss';
+import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { partName } from '../../model/results/names';

@@ -1,5 +1,5 @@
-import { outageWords } from '../../answers/survive/outage-first';
-import { type OutageNow, outageNow } from '../../answers/survive/outage-now';
+import { outageWords } from '../../answers/judge/outage-first';
+import { type OutageNow, outageNow } from '../../answers/judge/outage-now';
 import { message, tr } from '../../base/messages/message';
 import { shownStateOf } from '../../input/cluster/as-running';
 import { type Cluster, isTiKV } from '../../input/cluster/cluster';

@@ -1,7 +1,7 @@
-import { failedCopies } from '#core/answers/survive/copies/failed-copies';
-import { hitOf } from '#core/answers/survive/copies/hit';
-import { placementTree } from '#core/answers/survive/copies/placement-tree';
-import { Spreads } from '#core/answers/survive/copies/spread';
+import { failedCopies } from '#core/answers/judge/copies/failed-copies';
+import { hitOf } from '#core/answers/judge/copies/hit';
+import { placementTree } from '#core/answers/judge/copies/placement-tree';
+import { Spreads } from '#core/answers/judge/copies/spread';
 import { isolationKey, pairScore } from '#core/engines/placement/location';
 
 export type Locations = readonly (readonly string[])[];

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { failureKeyOf, type Judgement, judge } from '#core/answers/judge/damage';
+import { type SurvivalModel, survivalModel } from '#core/answers/judge/model';
 import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
-import { failureKeyOf, type Judgement, judge } from '#core/answers/survive/judge';
 import { judgingLevel } from '#core/answers/survive/matrix';
-import { type SurvivalModel, survivalModel } from '#core/answers/survive/model';
 import { toEnd } from '#core/base/steps';
 import type { FailureDomain } from '#core/model/description/failures/levels';
 import { runs } from '../../../../tools/mocha/runs';

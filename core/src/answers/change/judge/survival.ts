@@ -6,7 +6,7 @@ import { toEnd } from '../../../base/steps';
 import type { Description } from '../../../model/description/describe';
 import { withStores } from '../../../model/description/with-stores';
 import type { ClusterState } from '../../actions/action';
-import { survivalClasses } from '../../survive/data-classes';
+import { survivalClasses } from '../../judge/data-classes';
 import { followRules, isOfPolicy, partsOf, withParts } from '../parts';
 import type { Runbook } from '../runbook';
 import { sqlEntries } from '../state';

@@ -3,7 +3,7 @@
 import { type Language, message, render, tr, translate } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import type { ChangeResult, ChangeStep } from '../../../model/results/change-result';
-import { listed } from '../../survive/messages';
+import { listed } from '../../conditions/name-lists';
 import type { Runbook, StepRollback } from '../runbook';
 import { printedCommands } from '../step-result';
 

@@ -5,8 +5,8 @@ import { message, tr } from '../../../base/messages/message';
 import { grows } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
-import { repairAfter } from '../../survive/after-loss';
-import { type LossLevel, modelsToJudge, wantedLosses } from '../../survive/losses';
+import { repairAfter } from '../../judge/after-loss';
+import { type LossLevel, modelsToJudge, wantedLosses } from '../../judge/losses';
 import { levelChecks, lossName } from '../../survive/outcome';
 
 const messages = {

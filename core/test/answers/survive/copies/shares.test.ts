@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { anyPlacement, looseRangeOf, rangeOf, sharesOf } from '#core/answers/survive/copies/shares';
+import { anyPlacement, looseRangeOf, rangeOf, sharesOf } from '#core/answers/judge/copies/shares';
 import { runs } from '../../../../../tools/mocha/runs';
 import { answer } from '../brute-force';
 

@@ -8,8 +8,8 @@ import type { Description } from '../../model/description/describe';
 import { headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
+import { listed } from '../conditions/name-lists';
 import { stepsFrom } from '../diagnosis/advice/reached';
-import { listed } from './messages';
 import { type OutageNow, outageNow } from './outage-now';
 
 const headlines = {

@@ -6,8 +6,8 @@ import type { Description } from '../../model/description/describe';
 import { membersAmong } from '../../model/description/failures/levels';
 import { withStores } from '../../model/description/with-stores';
 import type { ExpectedOutage } from '../../simulator/simulation/reweighting';
+import { sharesWithout } from './damage';
 import { survivalClasses } from './data-classes';
-import { sharesWithout } from './judge';
 import { type SurvivalModel, survivalModels } from './model';
 import { beyondReach, refusedPart } from './reach';
 

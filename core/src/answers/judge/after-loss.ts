@@ -17,8 +17,8 @@ import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditio
 import { tiflashAfter } from '../conditions/tiflash';
 import { boundsOf } from './copies/rule-parts';
 import { breaking } from './copies/shares';
+import { lossOf, nodesLost } from './damage';
 import { lacksRoom, repairStop } from './held-up';
-import { lossOf, nodesLost } from './judge';
 import type { SurvivalModel } from './model';
 
 type Failed = readonly FailureDomain[];
@@ -134,4 +134,9 @@ export function repairAfter(
     return state === 'fills' ? [{ cause: 'fills-disk', component }] : [];
   });
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
+}
+
+/** Returns the resource that is overloaded even if nothing more fails. */
+export function overloadToday(cluster: Description): Overload | undefined {
+  return loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(({ at }) => at > 1);
 }

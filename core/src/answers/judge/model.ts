@@ -34,7 +34,7 @@ import {
   type StoresByState,
   signsOf,
   tornMachines,
-} from './marks';
+} from './store-signs';
 
 /** A cluster made ready for questions on what the data of one class survives. */
 export interface SurvivalModel extends StoresByState {

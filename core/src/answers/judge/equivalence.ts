@@ -1,7 +1,7 @@
 import { type FailureDomain, kinds, type Members } from '../../model/description/failures/levels';
 import { type Hit, hitOf, markOf } from './copies/hit';
 import type { PlacementNode, PlacementTree } from './copies/placement-tree';
-import type { MemberSigns } from './marks';
+import type { MemberSigns } from './store-signs';
 
 /** Bounds of what a pair's key packs into 53 bits; what lies beyond is described in full. */
 const keysMax = 2 ** 16;

@@ -1,4 +1,4 @@
-/** Names and sentences of the assumptions of an answer. */
+/** Lists the names of nodes in a sentence. */
 
 import {
   type Language,

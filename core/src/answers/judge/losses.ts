@@ -13,8 +13,8 @@ import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
 import type { Models } from './after-loss';
 import { afterLoss, mayLoseQuorum } from './after-loss';
+import { failureKeyOf } from './damage';
 import { survivalClasses } from './data-classes';
-import { failureKeyOf } from './judge';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
 import { beyondReach, refusedPart } from './reach';
 

@@ -1,3 +1,5 @@
+/** What one failure does to the Regions, the service and the load: the figures of the table of `survive`. */
+
 import type { Language } from '../../base/messages/message';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, overfullDisks } from '../../model/capacity/serving-load';

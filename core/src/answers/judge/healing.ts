@@ -15,9 +15,9 @@ import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
 import { copiesWithStores } from './copies/stores-shared';
 import { type HeldUp, heldUp } from './held-up';
-import { isTorn } from './marks';
 import type { SurvivalModel } from './model';
 import { ruleWords } from './rule-text';
+import { isTorn } from './store-signs';
 
 /** A failure as far as it is judged. */
 export interface JudgedFailure {
