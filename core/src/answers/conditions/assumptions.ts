@@ -9,7 +9,7 @@ import { podsInTurn } from '../../input/formats/operator/domains';
 import { cpuUnchecked } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { type Fact, factSources } from '../../model/description/facts';
-import { arePodsApart } from '../../model/description/pods-apart';
+import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
 import type { Assumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
@@ -69,7 +69,7 @@ export function tidbAssumptions(cluster: Description): Assumption[] {
 /** Pods whose Node no file names count as machines of their own. */
 function nodeAssumptions(cluster: Description, role: Role): Assumption[] {
   return cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
-    !arePodsApart(cluster, role)
+    !mustPodsBeApart(cluster, role)
     ? [
         {
           sources: [podsSource],

@@ -122,9 +122,12 @@ function placeRefused({ rule, stores }: RuleTargets, isPassing: boolean): Blocke
   const nearest = asked
     .filter(({ refusals }) => refusals.length === fewest)
     .sort((a, b) => b.distinctScore - a.distinctScore || a.storeId - b.storeId);
-  const reason = nearest[0]?.refusals[0]?.code;
+  // More room on a store does not help where `isolation-level` forbids it too.
+  const causeOf = (verdict: TargetVerdict) =>
+    has('isolation')(verdict) ? 'isolation' : verdict.refusals[0]?.code;
+  const reason = nearest[0] && causeOf(nearest[0]);
   if (reason === undefined) return blocked('unexplained');
-  const same = nearest.filter(({ refusals }) => refusals[0]?.code === reason);
+  const same = nearest.filter((verdict) => causeOf(verdict) === reason);
   return { ...blocked(reason), isTemporary: isTemporary(reason), stores: same };
 }
 

@@ -1,6 +1,7 @@
 /** The end of a play as the JSON of `simulate`. */
 
 import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
 import { render } from '../../base/messages/message';
 import { joinSentences } from '../../base/messages/punctuation';
@@ -141,9 +142,11 @@ function storesOf(ending: Ending): SimulatedStore[] {
   const { script, cluster, stage, last } = ending;
   const { world, ledger } = stage;
   const offline = offlineByStore(ending);
-  const disks = groupBy(cluster.stores, ({ disk }) => disk);
+  const disks = groupBy(cluster.stores.keys(), (place) => cluster.stores[place]?.disk);
   const holding = cluster.stores.map(({ node, state, store, disk }, place): SimulatedStore => {
-    const [first, second] = disks.get(disk) ?? [];
+    const sharing = disks.get(disk) ?? [place];
+    const onDisk = (usedBytes: (at: number) => number) =>
+      sum(sharing.map((at) => usedBytes(at) + (world.otherBytes[at] ?? 0)));
     const noQuorum = offline.get(store.id) ?? 0;
     const otherBytes = world.otherBytes[place] ?? 0;
     const fullAtMs = ledger.fullAtMs[place] ?? Number.NaN;
@@ -153,7 +156,13 @@ function storesOf(ending: Ending): SimulatedStore[] {
       capacityBytes: world.capacityOf(place),
       ...(store.capacityBytes === 0 ? { isCapacityAssumed: true } : {}),
       ...(otherBytes > 0 ? { otherBytes } : {}),
-      ...(first && second ? { sharedDisk: first.node.id } : {}),
+      ...(sharing.length > 1 && {
+        sharedDisk: cluster.stores[sharing[0]]?.node.id ?? node.id,
+        diskBytes: {
+          before: onDisk((at) => stage.before[at]?.usedBytes ?? 0),
+          after: onDisk((at) => world.momentOf(at).usedBytes),
+        },
+      }),
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },
       after: { state, ...world.momentOf(place), ...(state === 'Tombstone' ? empty : {}) },
       ...(noQuorum > 0 && { noQuorum }),

@@ -1,6 +1,7 @@
 /** The use of the deciding resource over the coming months. The judge of the orders gives every point. */
 
 import type { Language } from '../../base/messages/message';
+import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import {
   type Deciding,
   decidingOf,
@@ -43,8 +44,9 @@ export function limitCurve(
   // On shared machines several components lack the same cores, and more of one of them are enough.
   const short = counted.filter((counter) => orderOf(counter)?.short);
   if (short.length === 0 && hasUnknownDisks(demand)) return null;
+  const asked = short.length > 0 ? short : counted;
   const deciding = decidingOf(
-    (short.length > 0 ? short : counted).map((counter) => judgedWith(counter)),
+    asked.map((counter) => judgedWith(counter)),
     demand,
   );
   if (deciding === undefined || guessBehind(cluster, deciding.usage) !== undefined) return null;
@@ -63,7 +65,18 @@ export function limitCurve(
   });
   const date = dateAfter(today, deciding.month);
   const when = { date, name: monthName({ month: deciding.month ?? 0, date }) };
-  const curve = { ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, when), points };
+  const isRepair = usage.resource === 'disk-space' && usage.failure !== undefined && deciding.month !== null;
+  const order = isRepair
+    ? decidingOf(
+        asked.map((counter) => judgedWith(counter, undefined, judgedUsages)),
+        demand,
+      )
+    : deciding;
+  const curve = {
+    orderMonth: order?.month ?? null,
+    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, when),
+    points,
+  };
   if (!withSequel) return curve;
   const sequel = halfYearsAfter(points.at(-1)?.month ?? 0).map((month) => ({
     month,
@@ -76,8 +89,15 @@ function halfYearsAfter(last: number): number[] {
   return Array.from({ length: (monthsMost - last) / 6 }, (_, at) => last + 6 * (at + 1));
 }
 
-function judgedWith(counter: Counter, counts = counter.search.today): Counter & Judged {
-  return { ...counter, usages: (demand, outlook) => counter.search.usages(counts, demand, outlook) };
+function judgedWith(
+  counter: Counter,
+  counts = counter.search.today,
+  usagesOf = placedUsages,
+): Counter & Judged {
+  return {
+    ...counter,
+    usages: (demand, outlook) => counter.search.usages(counts, demand, outlook, usagesOf),
+  };
 }
 
 /** Whole years that reach past the horizon and the limit. The months on both sides of the limit are among them. */

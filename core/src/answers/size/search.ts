@@ -7,9 +7,9 @@ import { sum } from '../../base/collections/sum';
 import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
   judgeCapacity,
+  type judgedUsages,
   lacksNodes,
   needsNodes,
-  placedUsages,
   type Shortfall,
   type TooFew,
 } from '../../model/capacity/judge';
@@ -74,9 +74,9 @@ export class Search {
     return [...shortfalls.filter(needsNodes), ...tooFew].filter(this.isOurs);
   }
 
-  /** Returns the usages among which `lacks` finds its shortfalls, and how full PD makes the disks in a repair. */
-  usages(counts: Counts, demand: Demand, outlook: Outlook): Shortfall[] {
-    return placedUsages(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
+  /** Returns the usages of a fleet with these counts. `judgedUsages` gives those among which `lacks` finds its shortfalls. */
+  usages(counts: Counts, demand: Demand, outlook: Outlook, usagesOf: typeof judgedUsages): Shortfall[] {
+    return usagesOf(this.fleetWith(counts), this.partOf(demand), outlook).filter(this.isOurs);
   }
 
   private readonly isOurs = ({ component }: { readonly component: Component }) =>

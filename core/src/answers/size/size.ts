@@ -168,7 +168,7 @@ export function judgeOrders(
   const objectives = toEnd(judgingObjectives(described, horizon, { only, depth: 'sample' })).filter(
     ({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'),
   );
-  const losses = names.includes('survive') ? sizeLossChecks(described, horizon) : [];
+  const losses = sizeLossChecks(described, horizon);
   return {
     outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, losses, language),
     uses,

@@ -15,7 +15,7 @@ const messages = {
 };
 
 /** The conditions of `size` that are about the nodes being enough. */
-const ofCapacity = ['nodes', 'machines', 'memory', 'disks'];
+const ofCapacity = ['nodes', 'machines', 'memory', 'disks', 'repair'];
 
 export interface Lasting {
   /** The first month beyond a limit: 0 today, and Infinity if none is found. Undefined where it is unknown. */
@@ -29,13 +29,13 @@ export interface Lasting {
   readonly lacksNodes?: boolean;
 }
 
-/** The first limit, as the curve of `size` has it. A condition of the verdict that is worse than the curve outranks it. */
+/** Returns the month of the first order of `size`. A condition of the verdict that is worse than the curve outranks it. */
 export function lastingOf({ size, sizeProblem = '' }: Capacity, language: Language): Lasting {
   const format = formatIn(language);
   const short = { month: 0, text: format(messages.short), status: 'failed' } as const;
   if (size === null) return { ...short, detail: sizeProblem };
   const { curve, outcome, uses } = size;
-  if (curve?.month === 0) return { ...short, detail: curve.sentence, lacksNodes: true };
+  if (curve?.orderMonth === 0) return { ...short, detail: curve.sentence, lacksNodes: true };
   const conditions = outcome.conditions.filter(({ what }) => ofCapacity.includes(what));
   const failed = conditions.find(({ status }) => status === 'failed');
   if (failed !== undefined)
@@ -47,7 +47,7 @@ export function lastingOf({ size, sizeProblem = '' }: Capacity, language: Langua
   }
   // The curve has only what more nodes would mend, so a hot Region or the PD leader may be at its limit earlier.
   const month = Math.min(
-    curve.month ?? Number.POSITIVE_INFINITY,
+    curve.orderMonth ?? Number.POSITIVE_INFINITY,
     ...uses.flatMap((use) => (use.resource === 'memory' ? [] : (use.month ?? []))),
   );
   const warning = conditions.find(({ what, status }) => status === 'warning' && what !== 'nodes');

@@ -81,6 +81,9 @@ export function* accept(
     ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
   );
   if (isStuck) return { cause: 'other', reason: ordered };
+  const repair = outcome.conditions.find(({ what, status }) => what === 'repair' && status === 'warning');
+  if (repair !== undefined)
+    return { cause: 'other', reason: localized(() => repair.reason ?? ''), needsStores: true };
   const slow = tooSlow(cluster);
   if (slow !== undefined) return { cause: 'p99', reason: slow };
   // `check` holds the objectives against a whole year. `size` has judged them for a shorter horizon.

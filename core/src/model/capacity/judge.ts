@@ -114,8 +114,30 @@ export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
   ];
 }
 
-/** The same with the disks as full as PD makes them. A count of nodes relies on PD to use all room, which it does only last. */
+/** The same with the disks as full as PD makes them in a repair. A count of nodes relies on all room, which PD uses only last. */
 export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
+  const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) =>
+    placedDisks(fleet, survivors, situation(), demand, outlook).map((usage) => ({
+      ...usage,
+      failure: domain,
+    })),
+  );
+  return [...judgedUsages(fleet, demand, outlook), ...afterRepairs];
+}
+
+/** Returns the use of the disks where PD puts the copies with all nodes up. */
+export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook): Usage[] {
+  return placedDisks(fleet, coarsened(fleet).groups, allUp(fleet), demand, outlook);
+}
+
+/** `situation` is that of the `serving` groups. */
+function placedDisks(
+  fleet: Fleet,
+  serving: readonly Group[],
+  situation: Situation,
+  demand: Demand,
+  outlook: Outlook,
+): Usage[] {
   const { groups, rules } = coarsened(fleet);
   const disks = loadsOf(
     demand.works.filter(({ resource }) => resource === 'disk-space'),
@@ -123,22 +145,19 @@ export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
     outlook,
   );
   const tikv = disks.find(({ work }) => work.component === 'tikv');
-  const { lowSpaceRatio } = demand.subject.cluster.replication;
   const filling = {
     copyBytes: tikv ? tikv.amount / tikv.work.copies : 0,
-    lowSpaceRatio: lowSpaceRatio.value,
+    lowSpaceRatio: demand.subject.cluster.replication.lowSpaceRatio.value,
   };
-  const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) => {
-    const held = groupBy(placedCopies(survivors, rules, filling), ({ group }) => group);
-    const placedOn = (group: Group, index: number) =>
-      held.get(group)?.find(({ process: one }) => one.index === index)?.held ?? 0;
-    const placed = situation().map(({ group, shares }) => ({
-      group,
-      shares: shares.map((share) => ({ ...share, room: placedOn(group, share.index) })),
-    }));
-    return usagesOf(placed, disks).map((usage) => ({ ...usage, failure: domain }));
-  });
-  return [...judgedUsages(fleet, demand, outlook), ...afterRepairs];
+  const held = groupBy(placedCopies(serving, rules, filling), ({ group }) => group);
+  const placed = situation.map(({ group, shares }) => ({
+    group,
+    shares: shares.map((share) => ({
+      ...share,
+      room: held.get(group)?.find(({ process: one }) => one.index === share.index)?.held ?? 0,
+    })),
+  }));
+  return usagesOf(placed, disks);
 }
 
 /** A snapshot is restored into a cluster that has all of its nodes. */

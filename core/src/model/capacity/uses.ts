@@ -10,7 +10,7 @@ import { roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { idleMemoryBudgets } from '../sizing/memory/machines';
 import { placedFleetOf } from './assumed-domains';
-import { usagesAllUp } from './judge';
+import { placedAllUp, usagesAllUp } from './judge';
 import { hotLeaderUse } from './limit/hot-region';
 import { measuredStep } from './other-bytes';
 import { onStatedDisks } from './stated-disks';
@@ -24,7 +24,7 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
   const usagesIn = (month: number) =>
     cached(months, month, () =>
       usagesAllUp(placedFleetOf(cluster), demand, { month, end: 'mid' }).map((usage) =>
-        withLimits(withHotRegion(withMeasuredFill(usage, cluster), demand, month), overcommitted),
+        withLimits(withHotRegion(withActualFill(usage, cluster, month), demand, month), overcommitted),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit }, at): Use[] => {
@@ -63,13 +63,28 @@ function withLimits(usage: Usage, overcommitted: ReturnType<typeof overcommitted
   return { ...usage, use: worst.use, scope: isAlone ? roleOf(component) : `machine=${scope}` };
 }
 
-/** A dump can show one disk fuller than PD's balancing would leave it. */
-function withMeasuredFill(usage: Usage, cluster: Description): Usage {
-  const { component, resource, use } = usage;
+/**
+ * The judge of capacity assumes that PD has used the room of all disks alike. Today the fullest disk is the one that a dump shows,
+ * or else the one that PD's score fills most.
+ */
+function withActualFill(usage: Usage, cluster: Description, month: number): Usage {
+  const { component, resource, use, limit } = usage;
   if (resource !== 'disk-space' || (component !== 'tikv' && component !== 'tiflash')) return usage;
   const absent = outOfService(cluster);
-  const fullest = fullestMeasured(cluster, component, (node) => !absent.includes(node));
-  return fullest !== undefined && fullest.use > use + measuredStep ? { ...usage, ...fullest } : usage;
+  const measured = fullestMeasured(cluster, component, (node) => !absent.includes(node));
+  const isToday = month === 0 && component === 'tikv';
+  const fullest = measured ?? (isToday ? fullestPlaced(cluster, limit) : undefined);
+  if (fullest === undefined || Math.abs(fullest.use - use) <= measuredStep) return usage;
+  return fullest.use > use || (isToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
+}
+
+/** Returns the fullest TiKV disk with all nodes up. PD keeps a small disk at its `limit` until the large ones get there too. */
+function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> | undefined {
+  const demand = onStatedDisks(cluster.demand);
+  const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).find(
+    ({ component }) => component === 'tikv',
+  );
+  return placed && { ...placed, use: Math.min(placed.use, limit) };
 }
 
 /** The CPU of the store that leads the Region which takes all inserts; more stores take nothing off it. */

@@ -1,20 +1,37 @@
 /** Whether a manifest keeps the Pods of each component on different Nodes. */
 
 import type { Role } from '../../base/facts/roles';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { Scheduling } from '../../input/cluster/pod-set';
 import type { Description } from './describe';
 
+/** The components that a loss can break. */
+const roles: readonly Role[] = ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'];
+
 /**
- * Returns whether a required anti-affinity gives each Pod a Node of its own among the Pods of its component. The loss of a
- * Node then takes at most one Pod of each. Without `role`, that must hold for every component that a loss can break.
+ * Returns whether the loss of a Node takes at most one Pod of each component. A strict spread over the Nodes counts too. It
+ * needs as many Nodes as Pods, which the answers list as an assumption.
  */
-export function arePodsApart({ demand }: Description, role?: Role): boolean {
+export function arePodsApart(cluster: Description): boolean {
+  return roles.every((role) =>
+    holds(
+      cluster,
+      role,
+      ({ mustBeApart, spread }) =>
+        mustBeApart ||
+        spread.some(({ topologyKey, maxSkew }) => isMachineLevel(topologyKey) && maxSkew === 1),
+    ),
+  );
+}
+
+/** Returns whether a required anti-affinity gives each Pod of the role a Node of its own, however few Nodes there are. */
+export function mustPodsBeApart(cluster: Description, role: Role): boolean {
+  return holds(cluster, role, ({ mustBeApart }) => mustBeApart);
+}
+
+function holds({ demand }: Description, role: Role, isApart: (scheduling: Scheduling) => boolean): boolean {
   const sets = demand.subject.cluster.kubernetes?.podSets ?? [];
-  const roles: readonly Role[] = role === undefined ? ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'] : [role];
-  return roles.every((wanted) => {
-    // Anti-affinity keeps only the Pods of one set apart.
-    const [set, other] = sets.filter((one) => one.role === wanted && one.instances.length > 0);
-    return (
-      other === undefined && (set === undefined || set.instances.length === 1 || set.scheduling.mustBeApart)
-    );
-  });
+  // The rules of a set keep only its own Pods apart.
+  const [set, other] = sets.filter((one) => one.role === role && one.instances.length > 0);
+  return other === undefined && (set === undefined || set.instances.length === 1 || isApart(set.scheduling));
 }

@@ -2,7 +2,7 @@ import type { SimulatedStore, SimulateResult } from './results';
 
 /** How full the store's disk is, 0..1. Other files count, as they do for PD. */
 export function diskFill(store: SimulatedStore, when: 'before' | 'after'): number {
-  return (store[when].usedBytes + (store.otherBytes ?? 0)) / store.capacityBytes;
+  return (store.diskBytes?.[when] ?? store[when].usedBytes + (store.otherBytes ?? 0)) / store.capacityBytes;
 }
 
 /** False where the amount of data or the size of a disk is assumed: a fill would pretend to know them. */

@@ -365,6 +365,8 @@ export interface SimulatedStore {
   readonly otherBytes?: number;
   /** Where several stores are on one disk: the address of the first. Each then has the whole disk as its capacity. */
   readonly sharedDisk?: string;
+  /** With `sharedDisk`: the bytes of all its stores and other files together. */
+  readonly diskBytes?: { readonly before: number; readonly after: number };
   readonly before: StoreMoment;
   readonly after: StoreMoment;
   /** The share of its Regions that are without a quorum at the end. Absent where none is. */

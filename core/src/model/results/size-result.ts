@@ -173,6 +173,8 @@ export interface Bottleneck extends Use {
 }
 
 export interface LimitCurve extends DecidingLimit {
+  /** The first month in which the nodes are too few. It is later than `month` where a repair first fills a disk and then goes on elsewhere. */
+  readonly orderMonth: number | null;
   /** From today on; only today where nothing grows. `ordered` is `use.mid` with the nodes that `needs` adds. */
   readonly points: readonly {
     readonly month: number;

@@ -9,6 +9,7 @@ import { wholeSteps } from '../../answers/size/verdict/order-headline';
 import type { Language } from '../../base/messages/catalogues';
 import { localized, render, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import { onStatedDisks } from '../../model/capacity/stated-disks';
@@ -41,6 +42,13 @@ export const tooFewNodes: Rule = {
   check: function* (cluster, context) {
     const { plan, clusters } = context;
     if (plan === undefined || cluster.fragment) return;
+    // A plan that only describes the hardware asks for nothing.
+    if (
+      !asksForSpares(plan) &&
+      Object.keys(plan.observed).length === 0 &&
+      (plan.workload.data ?? plan.workload.qps) === undefined
+    )
+      return;
     const described = describeCluster(cluster, plan);
     const isLoadReported = openObjectives(cluster, plan).some(
       ({ status, cause }) => status === 'missed' && cause === 'capacity',
@@ -68,10 +76,7 @@ export const tooFewNodes: Rule = {
         fixes: fix === undefined ? [] : [fix],
       };
     }
-    // A plan that only describes the hardware asks for no spare TiFlash.
-    const isAsked =
-      plan.objectives.survive !== undefined || hasTiFlashTables(plan) || plan.proxy !== undefined;
-    if (isAsked && [...replicasExceedNodes.check(cluster, context)].length === 0)
+    if (asksForSpares(plan) && [...replicasExceedNodes.check(cluster, context)].length === 0)
       yield* lostRoles(cluster, described, due);
   },
 };
@@ -126,4 +131,8 @@ function* lostRoles(
       args: { failure: partName(found.path, { withLevel: true }), why: found.why },
     };
   }
+}
+
+function asksForSpares(plan: Plan): boolean {
+  return plan.objectives.survive !== undefined || hasTiFlashTables(plan) || plan.proxy !== undefined;
 }

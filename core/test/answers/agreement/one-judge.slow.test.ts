@@ -2,9 +2,48 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { runs } from '../../../../tools/mocha/runs';
 import { contradictions } from './one-judge';
-import { realistic } from './realistic';
+import { type Realistic, realistic } from './realistic';
+
+const usual: Realistic = {
+  platform: 'tiup',
+  zones: [2, 2, 2],
+  storesPerMachine: 1,
+  replicas: 3,
+  isolation: false,
+  setting: '',
+  fill: 0.7,
+  largeMachine: undefined,
+  dump: undefined,
+  cpu: { tidb: 0.2, tikv: 0.2 },
+  tidb: [0, 1, 2],
+  tiflash: [],
+  tiproxy: [],
+  objective: 'zone',
+  pick: 0,
+};
+
+const rare: Readonly<Record<string, Partial<Realistic>>> = {
+  'one disk is twice as large': { zones: [3, 3], fill: 0.65, largeMachine: 0 },
+  'two stores share a disk': {
+    zones: [3, 3],
+    storesPerMachine: 2,
+    fill: 0.2,
+    dump: { other: 0.2, last: 'Up' },
+  },
+  'the dump is more even than the rules': { zones: [3, 1, 1], dump: { other: 0.05, last: 'Down' } },
+  'isolation-level forbids the stores that are also full': {
+    isolation: true,
+    largeMachine: 0,
+    dump: { other: 0.2, last: 'Up' },
+  },
+};
 
 describe('one judge', () => {
+  for (const [name, parts] of Object.entries(rare))
+    it(`gives the same marks and figures where ${name}`, () => {
+      assert.deepEqual(contradictions({ ...usual, ...parts }), []);
+    });
+
   it('check, size, survive, simulate and why give the same marks and figures', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(

@@ -8,6 +8,7 @@ import { simulate } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
+import { diskFill } from '#core/model/results/disk-fill';
 import type { AnswerOutcome, OutcomeStatus } from '#core/model/results/outcome';
 import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/results/results';
 import type { SizeResult } from '#core/model/results/size-result';
@@ -91,7 +92,7 @@ function marksAgainstFigures(
   const isBlocked = repair?.blockedBy.some(({ reason, regions }) => reason === 'low-space' && regions > 9);
   const fills = stores
     .filter(({ role, address }) => role === 'tikv' && !failed.includes(address))
-    .map(({ after, otherBytes = 0, capacityBytes }) => (after.usedBytes + otherBytes) / capacityBytes);
+    .map((store) => diskFill(store, 'after'));
   const isRoomy = Math.max(...fills) < lowSpaceRatio - fillTolerance && repair?.blockedBy.length === 0;
   if (status === 'ok' && isBlocked && statusOf(outcome, 'quorums') === 'ok')
     return [`${fail}: simulate runs out of room below a tick`];
@@ -118,11 +119,7 @@ function figures(failure: FailureResult, simulated: SimulateResult, sized: SizeR
     compare(`${fail}: CPU of ${scope} in survive and simulate`, at, peak, 0.01);
   }
   const tikv = simulated.stores.filter(({ role }) => role === 'tikv');
-  const fullest = Math.max(
-    ...tikv.map(
-      ({ before, otherBytes = 0, capacityBytes }) => (before.usedBytes + otherBytes) / capacityBytes,
-    ),
-  );
+  const fullest = Math.max(...tikv.map((store) => diskFill(store, 'before')));
   const planned = sized.uses.find(
     ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
   )?.use;

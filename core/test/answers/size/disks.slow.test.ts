@@ -101,8 +101,9 @@ describe('the headline of size on disks', () => {
       [9, [], []],
     );
     const bytes = tikv?.each.diskBytes ?? 0;
-    assert.equal(sized(workload, disks(`${bytes} B`)).outcome.status, 'ok');
-    assert.equal(sized(workload, disks(`${0.9 * bytes} B`)).outcome.status, 'warning');
+    const nodesWith = (size: number) =>
+      sized(workload, disks(`${size} B`)).outcome.conditions.find(({ what }) => what === 'nodes')?.status;
+    assert.deepEqual([nodesWith(bytes), nodesWith(0.9 * bytes)], ['ok', 'warning']);
   });
 
   it('derives each part of the budget', () => {

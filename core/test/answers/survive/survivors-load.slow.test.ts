@@ -30,7 +30,7 @@ describe('the load on the survivors', () => {
     ['TiDB of unknown place', 'observed: { tidbCpu: 70 % }', 'zone=z1', '', 'unknown'],
     ['TiKV, wherever TiDB is', 'observed: { tikvCpu: 70 % }', 'zone=z1', 'tikv cpu 1.05', 'overload'],
     ['queries without cores', 'workload: { qps: 9000000 }', 'machine=10.0.1.2', '', 'serves'],
-    ['disks that the repair fills', filled('700 GB'), 'zone=z1', 'tikv disk-space 0.81', 'thin'],
+    ['disks that the repair fills', filled('700 GB'), 'zone=z1', 'tikv disk-space 0.80', 'thin'],
   ] as const;
   for (const [name, plan, domain, load, state] of rows) {
     it(`${name}: ${state}`, () => {

@@ -83,7 +83,7 @@ describe('what limits writes', () => {
 
   it('names the gain of AUTO_RANDOM that a simulation with it has', () => {
     const { verdict } = simulated({ workload: table('primary: auto_increment'), scenario: load('50 MB/s') });
-    assert.match(verdict.next[0]?.title ?? '', /accepts 1[78]\d GB instead of 90\.0 GB/);
+    assert.match(verdict.next[0]?.title ?? '', /accepts 1[78]\d GB instead of 90 GB/);
   });
 });
 

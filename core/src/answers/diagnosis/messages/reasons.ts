@@ -53,9 +53,10 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
       all: all.length,
     });
   }
-  const sentences = stores.map(({ refusals }) =>
-    refusals[0] === undefined ? '' : explainer.refusal(refusals[0]).sentence,
-  );
+  const sentences = stores.map(({ refusals }) => {
+    const refusal = refusals.find(({ code }) => code === reason);
+    return refusal === undefined ? '' : explainer.refusal(refusal).sentence;
+  });
   const [why = ''] = sentences;
   if (why === '') return message(messages.unexplained);
   const alike = stores.filter((_, at) => sentences[at] === why).slice(0, namedMost);

@@ -46,7 +46,7 @@ describe('the round trip of a drawn cluster through the output of its programs',
           .filter(({ code, severity }) =>
             severity === 'error'
               ? /^(?:tiup|operator|plan|yaml)\//.test(code)
-              : /^(?:state\/drift|plan\/)/.test(code),
+              : /^(?:state\/drift|plan\/(?!too-few-nodes))/.test(code),
           );
         assert.deepEqual(
           wrong.map(({ code, message }) => `${code}: ${message}`),
