@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CancellationTokenSource } from 'vscode-jsonrpc/node';
-import type { CodeLens } from 'vscode-languageserver';
+import { type CodeLens, LSPErrorCodes } from 'vscode-languageserver';
 import type {
   NewScenarioAnswer,
   ScenariosAnswer,
@@ -202,7 +202,7 @@ describe('language server: scenarios', () => {
       scenario: uriOf('scenarios/second-failure.scenario.yaml'),
       workDoneToken: 1,
     };
-    const answer = await client.request('regionwise/simulate', params, source.token).catch(() => null);
-    assert.deepEqual([answer, source.token.isCancellationRequested], [null, true]);
+    const answer = client.request('regionwise/simulate', params, source.token);
+    await assert.rejects(answer, { code: LSPErrorCodes.RequestCancelled });
   });
 });
