@@ -16,7 +16,7 @@ const { values: flags, positionals: names } = parseArgs({
   allowPositionals: true,
 });
 const { production = false, out: folder = 'dist' } = flags;
-const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'));
+const { version, repository } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'));
 
 const shared = {
   bundle: true,
@@ -75,7 +75,11 @@ async function buildAll(bundles) {
     REGIONWISE_REPORT_SCRIPT: await buildReportScript(),
     REGIONWISE_BRIDGE: await buildBridge(),
   };
-  const values = { REGIONWISE_VERSION: { text: version, inputs: [] }, ...scripts };
+  const values = {
+    REGIONWISE_VERSION: { text: version, inputs: [] },
+    REGIONWISE_REPOSITORY: { text: repository.url.replace(/\.git$/, ''), inputs: [] },
+    ...scripts,
+  };
   const define = Object.fromEntries(
     Object.entries(values).map(([name, { text }]) => [name, JSON.stringify(text)]),
   );

@@ -6,7 +6,6 @@ import { translate } from '#core/base/messages/message';
 import { severityName } from '#core/check/print-page';
 import { readPage } from '#core/check/read-page';
 import { documented } from '#core/rules/documented';
-import { rulePage } from '#server/lsp/rule-page';
 import { pageOf } from '#server/rule-pages/page-of';
 import { pageText } from '#server/rule-pages/page-text';
 import { pageFile, rulePages } from './pages';
@@ -80,21 +79,4 @@ describe('the rule reference', () => {
       assert.ok(readFileSync(path, 'utf8') === text, 'run `npm run docs:rules`');
     });
   }
-
-  it('has the heading that each finding links to', () => {
-    const headings = new Map<string | undefined, string>(
-      pages.flatMap(([path, text]) =>
-        [...text.matchAll(/^## (.+)$/gm)].map(([, heading = '']) => [
-          `${path}#${heading.toLowerCase().replace(/[/.]/g, '')}`,
-          heading,
-        ]),
-      ),
-    );
-    for (const language of ['en', 'zh-cn'] as const) {
-      for (const { code } of documented) {
-        const link = rulePage(code, { rulePages: undefined }, language);
-        assert.equal(headings.get(link?.split('/blob/main/')[1]), code);
-      }
-    }
-  });
 });

@@ -1,10 +1,15 @@
 /** The JSON Schemas of our own files, by file name, for editors and tools that do not run Regionwise. */
+import { readFileSync } from 'node:fs';
 import { planTree } from '#core/input/formats/plan/keys';
 import { scenarioTree } from '#core/input/formats/scenario/keys';
 import { settingsTree } from '#core/input/formats/settings/keys';
 import { jsonSchema } from './json-schema';
 
-const home = 'https://raw.githubusercontent.com/regionwise/regionwise/main/schemas';
+const { repository }: { repository: { url: string } } = JSON.parse(readFileSync('package.json', 'utf8'));
+/** Only a name for the schemas: nothing is fetched from there. */
+const home = repository.url
+  .replace('github.com', 'raw.githubusercontent.com')
+  .replace(/\.git$/, '/main/schemas');
 
 export function schemas(): ReadonlyMap<string, string> {
   const files = [

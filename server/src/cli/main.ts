@@ -6,8 +6,6 @@ import { words } from './messages';
 import { run } from './run';
 import { processTerminal } from './terminal';
 
-const issues = 'https://github.com/regionwise/regionwise/issues';
-
 const argv = process.argv.slice(2);
 
 const terminal = processTerminal((error) => fail(message(words.outputBroken, { reason: reasonOf(error) })));
@@ -25,7 +23,7 @@ function fail(message: Message): void {
 /** Whatever slips through: said in a sentence, never as a stack trace, and never as a finding's exit code. */
 function crashed(error: unknown): void {
   const reason = error instanceof Error ? error.message : String(error);
-  fail(message(words.crashed, { reason, url: issues }));
+  fail(message(words.crashed, { reason }));
   if (process.env.REGIONWISE_DEBUG && error instanceof Error) terminal.err(`${error.stack}\n`);
 }
 

@@ -54,6 +54,6 @@ export const words = {
     '{path}: not fixed, because it contains bytes that are not UTF-8 and would be lost. Save it as UTF-8 first.',
   ),
   crashed: tr(
-    'something went wrong inside Regionwise: {reason}\nThe files were not touched. Please report this, with the file if you may share it: {url}\n(REGIONWISE_DEBUG=1 prints where it happened.)',
+    'something went wrong inside Regionwise: {reason}\nThe files were not touched. Please report this to the maintainers of Regionwise, with the file if you may share it.\n(REGIONWISE_DEBUG=1 prints where it happened.)',
   ),
 };

@@ -200,7 +200,7 @@ describe('a fault of Regionwise itself', () => {
     const { code, out, err } = desk.run(['check', 'good.yaml'], { env, alone: true });
     assert.deepEqual([code, out], [2, '']);
     assert.match(err, /^regionwise: something went wrong inside Regionwise: the clock stands still\n/);
-    assert.match(err, /Please report this.*https:\/\/github\.com\/regionwise\/regionwise\/issues/);
+    assert.match(err, /Please report this to the maintainers/);
     assert.doesNotMatch(err, /\n {4}at /);
   });
 

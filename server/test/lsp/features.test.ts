@@ -142,7 +142,7 @@ spec:
     const position = client.position(uri, 'h2s');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
-    assert.match(text, /`labels\/value-slip`.*Source: .*\(https:.*en\.md#labelsvalue-slip\)/);
+    assert.match(text, /`labels\/value-slip`.*Source: .*`regionwise explain labels\/value-slip`/);
   });
 
   it('explains a rule', async () => {

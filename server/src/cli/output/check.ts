@@ -3,7 +3,7 @@ import { type CheckResult, severities, toJson } from '#core/model';
 import { sarif } from '#core/present';
 import { documented } from '#core/rules';
 import { pageOf } from '../../rule-pages/page-of';
-import { version } from '../../version';
+import { repository, version } from '../../version';
 import { checkedCount, checkText, countOf, notUnderstoodLines, type Print } from './check-text';
 import { countFiles, countSeverity, words } from './messages';
 import { repeatsLine } from './repeats';
@@ -38,12 +38,10 @@ export function printCheck(
   }
 }
 
-const project = 'https://github.com/regionwise/regionwise';
-
 function sarifTool(language: Language) {
   return {
     version,
-    informationUri: project,
+    informationUri: repository,
     rules: documented.map((rule) => ({
       code: rule.code,
       severity: rule.severity,

@@ -26,7 +26,7 @@ const tags = { deprecated: DiagnosticTag.Deprecated, unnecessary: DiagnosticTag.
 export function toDiagnostic(finding: Finding, context: DiagnosticContext): Diagnostic {
   const { client, language, reading } = context;
   const related = client.hasRelatedInformation ? relatedOf(finding, context) : [];
-  const page = rulePage(finding.code, client, language);
+  const page = rulePage(finding.code, client);
   return {
     range: toRange(finding.at, reading.lines),
     severity: severities[finding.severity],

@@ -26,7 +26,9 @@ function reason(rule: Described, client: Client, language: Language): string {
   const page = pageOf(rule, language);
   const title = `**${translate(rule.title, language)}** · \`${rule.code}\``;
   const sources = page.sources.map((source) => `${translate(messages.source, language)}: ${source}`);
-  const link = `[${translate(messages.ruleLink, language)}](${rulePage(rule.code, client, language)})`;
+  const [label, address] = [translate(messages.ruleLink, language), rulePage(rule.code, client)];
+  const link =
+    address === undefined ? `${label}: \`regionwise explain ${rule.code}\`` : `[${label}](${address})`;
   const [why = ''] = page.why.split('\n\n');
   return [title, why, sources.join('  \n'), link].join('\n\n');
 }

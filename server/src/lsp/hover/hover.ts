@@ -1,5 +1,5 @@
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
-import { absolute, type Place, sanitize } from '#core/base';
+import { absolute, type Place, sanitize, translate } from '#core/base';
 import {
   figureParagraphs,
   hoverContextAt,
@@ -10,14 +10,15 @@ import {
 } from '#core/editor';
 import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
+import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { verdictLines } from '../lenses/cluster-row';
 import { sizedIn, sizeRows } from '../lenses/sizing';
 import { survivalOf } from '../lenses/survival';
+import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { findingHover } from './finding';
-import { linksTo } from './links';
 import { plain } from './markdown';
 import { ownFileHover } from './own-file';
 import { settingHover } from './setting';
@@ -91,7 +92,9 @@ async function survivalHover(
     isIn(key, document.path) && toRange(key, reading.lines).start.line === line;
   if (here === undefined || here.cluster.sections.some(isOnLine)) return [];
   const survival = await survivalOf(session, document, here.index, token);
-  return survival === undefined ? [] : [`${survival.markdown}\n\n${linksTo(session, document, 'failures')}`];
+  return survival === undefined
+    ? []
+    : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];
 }
 
 /** On the host or a label of a store: what keeps PD from placing copies there; silent where nothing does. */
@@ -127,7 +130,7 @@ function sizingHover(session: Session, document: OpenDocument, position: Positio
   const paragraphs = [sectionParagraphs, settingParagraphs].flatMap((of) => of(session, document, position));
   return paragraphs.length === 0
     ? []
-    : [[...paragraphs, linksTo(session, document, 'capacity')].join('\n\n')];
+    : [[...paragraphs, ...reportLink(session, document, 'capacity')].join('\n\n')];
 }
 
 function sectionParagraphs(session: Session, document: OpenDocument, { line }: Position): string[] {
@@ -151,4 +154,15 @@ function settingParagraphs(session: Session, document: OpenDocument, position: P
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
   if (context?.cluster === undefined || unanswerable(context.cluster, analysis) !== undefined) return [];
   return memoryHover(context, document.path, offset);
+}
+
+/** Returns the last line of a hover: a link to the tab of the report, where the editor follows links to commands. */
+function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | 'failures'): string[] {
+  if (!session.client.runsCommands) return [];
+  const title = tab === 'capacity' ? messages.openCapacity : messages.openFailures;
+  // A bracket in the file's name would end the link.
+  const args = encodeURIComponent(JSON.stringify([uri, tab]))
+    .replaceAll('(', '%28')
+    .replaceAll(')', '%29');
+  return [`[${translate(title, languageOf(session, uri))}](command:${commands.showReport}?${args})`];
 }

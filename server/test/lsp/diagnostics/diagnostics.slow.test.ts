@@ -29,7 +29,13 @@ describe('language server: diagnostics', () => {
     const found = (await client.diagnostics(uri, 1)).find(({ code }) => code === 'labels/value-slip');
     assert.ok(found !== undefined);
     assert.equal(line(found), '30:39-42 warning labels/value-slip');
-    assert.match(found.codeDescription?.href ?? '', /^https:.*docs\/rules\/en\.md#labelsvalue-slip$/);
+    // This client shows no pages, so the hover names the command that prints the page.
+    assert.equal(found.codeDescription, undefined);
+    const hover = await client.request('textDocument/hover', {
+      textDocument: { uri },
+      position: found.range.start,
+    });
+    assert.match(JSON.stringify(hover), /`regionwise explain labels\/value-slip`/);
     assert.ok((found.relatedInformation ?? []).every(({ location }) => location.uri === uri));
     assert.notEqual(found.relatedInformation?.length ?? 0, 0);
   });

@@ -94,13 +94,10 @@ describe('language server: sizing', () => {
     return Object(hover?.contents).value ?? '';
   };
 
-  it('explains a section in a short hover: its meaning, its own figures, a link', async () => {
+  it('explains a section in a short hover: its meaning, its own figures', async () => {
     client.edit(plan, 'qps: 10000', 'qps: 90000');
     const text = await hoverOn(uri, 'tikv_servers');
-    assert.match(
-      text,
-      /^\*\*tikv_servers\*\* — .*\*\*Disk .*\*\*Memory .*\[How it is calculated\]\(\S+size\.md\)$/s,
-    );
+    assert.match(text, /^\*\*tikv_servers\*\* — .*\*\*Disk .*\*\*Memory /s);
     assert.doesNotMatch(text, /\d TiDB|```/);
     assert.ok(text.split('\n').filter((line) => line !== '').length <= 15, text);
   });
