@@ -2,8 +2,9 @@
 
 import { majority } from '../../base/facts/majority';
 import { nearest } from '../../base/findings/nearest';
-import { type Arguments, message, type Template, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { refused } from '../../base/result';
 import type { Key } from '../../engines/placement/model/key';
 import type { Peer, PeerRole, Region } from '../../engines/placement/model/region';
 import type { KeyRange } from '../../engines/placement/ranges';
@@ -45,7 +46,7 @@ export function findRegion(cluster: Description, text: string): Result<Region> {
   if (!/^\d+$/.test(trimmed)) return describedRegion(cluster, trimmed);
   const value = cluster.regions?.find(Number(trimmed));
   if (value !== undefined) return { ok: true, result: value };
-  return refuse(messages.noRegions, { id: trimmed, example: exampleOf(cluster) });
+  return refused(messages.noRegions, { id: trimmed, example: exampleOf(cluster) });
 }
 
 function describedRegion(cluster: Description, text: string): Result<Region> {
@@ -55,11 +56,11 @@ function describedRegion(cluster: Description, text: string): Result<Region> {
   const described: DescribedPeer[] = [];
   for (const item of list.split(',')) {
     const found = describedPeer(cluster, item.trim(), described.length + 1);
-    if (found === undefined) return refuse(messages.notARegion, { text, example: exampleOf(cluster) });
+    if (found === undefined) return refused(messages.notARegion, { text, example: exampleOf(cluster) });
     if (!found.ok) return found;
     const { storeId } = found.result.peer;
     if (described.some(({ peer }) => peer.storeId === storeId))
-      return refuse(messages.twice, { store: item.trim() });
+      return refused(messages.twice, { store: item.trim() });
     described.push(found.result);
   }
   const marked = (mark: string) =>
@@ -118,7 +119,7 @@ function rangeOf({ rules }: Description, group: string | undefined): Result<KeyR
   const found = group === undefined ? ranges[0] : ranges.find((range) => groupsOf(range).includes(group));
   if (found !== undefined) return { ok: true, result: found };
   const known = [...new Set(ranges.flatMap(groupsOf))].join(', ');
-  return refuse(messages.noRange, { group: group ?? '', known });
+  return refused(messages.noRange, { group: group ?? '', known });
 }
 
 /** The first stores of TiKV, as many as copies are wanted. */
@@ -128,10 +129,6 @@ function exampleOf({ stores, view }: Description): string {
     .slice(0, view.config.replication.maxReplicas)
     .map(({ node }, at) => `${node.id}${at === 0 ? '*' : ''}`)
     .join(',');
-}
-
-function refuse<T>(template: Template, args: Arguments): Result<T> {
-  return { ok: false, problem: message(template, args) };
 }
 
 /** The key ranges whose placement rules differ; the whole key space if rules are off. */

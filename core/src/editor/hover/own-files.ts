@@ -1,13 +1,14 @@
 /** Hover in our own files: what a key means, and what its value is in every unit. */
+
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import type { MapNode, Pair, ParsedFile, Place, YamlNode } from '../../base/text/tree/node';
-import { absolute } from '../../base/text/tree/place';
 import { asMap, resolve } from '../../base/text/tree/walk';
 import { printBytes, printInterval } from '../../base/units/print';
 import { isExact, type Quantity } from '../../base/units/quantity';
 import { readAmount } from '../../input/formats/schema/amount';
 import { childOf, type KeyNode, type KeySpec } from '../../input/formats/schema/key-spec';
 import { codesOf } from '../../input/formats/schema/messages';
+import { holds } from '../context/path-at';
 
 export interface Hover {
   readonly at: Place;
@@ -59,11 +60,6 @@ function within(value: YamlNode | undefined, node: KeyNode, offset: number): Fou
   if (found.kind !== 'sequence') return undefined;
   const item = found.items.find((one) => holds(one, offset));
   return item === undefined || node.item === undefined ? undefined : within(item, node.item, offset);
-}
-
-function holds(place: Place, offset: number): boolean {
-  const { from, to } = absolute(place);
-  return offset >= from && offset <= to;
 }
 
 function linesOf(pair: Pair, spec: KeySpec, language: Language): string[] {

@@ -1,7 +1,8 @@
 /** Answers to the questions about a new cluster, read one by one. */
 
-import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { refused } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { isNameFor } from '../../workspace/names';
 import { type Names, platforms, replicas, type Survival, survivals, type Wishes } from './wishes';
@@ -29,10 +30,6 @@ const messages = {
   ),
   data: tr('“{text}” is not an amount of data. Write it like 500 GB.'),
 };
-
-function refused(template: Template, args: Message['args'] = {}): Result<never> {
-  return { ok: false, problem: message(template, args) };
-}
 
 export function readPlatform(text: string): Result<Wishes['platform']> {
   const value = platforms.find((platform) => platform === text.trim().toLowerCase());

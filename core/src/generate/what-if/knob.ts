@@ -1,6 +1,6 @@
 /** A value of a cluster that *What if* can change. */
 
-import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
+import type { Message, Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Edit } from '../../base/text/tree/node';
 import type { PlanEntry } from '../../input/formats/plan/entries';
@@ -45,9 +45,4 @@ export interface Knob {
 /** A value that can be written. */
 export function written(writing: Writing): Result<Writing> {
   return { ok: true, result: writing };
-}
-
-/** A value that cannot. */
-export function refused(template: Template, args?: Arguments): Result<never> {
-  return { ok: false, problem: message(template, args) };
 }

@@ -8,6 +8,7 @@ import { type Counts, sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
+import { refused } from '../../base/result';
 import { editsOverlap } from '../../base/text/edit/edit';
 import { removeEntries } from '../../base/text/edit/remove-entries';
 import { flowText } from '../../base/text/edit/render';
@@ -20,7 +21,7 @@ import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { componentNames, instancesOf } from '../../model/sizing/components';
 import { type Draft, textIn } from './draft';
-import { type Knob, type nodeKeys, refused, type Writing, written } from './knob';
+import { type Knob, type nodeKeys, type Writing, written } from './knob';
 import { leaving, type NodeStep, nodeSteps } from './node-steps';
 import { overruled, ownedByTiUP, storesDump } from './refusals';
 

@@ -2,12 +2,13 @@
 
 import { tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { refused } from '../../base/result';
 import { changeBetween, checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { changedFiles, type InputFile } from '../../workspace/files';
 import { type Draft, reopened, textIn } from './draft';
-import { nodeKeys, refused, type Wanted, type WhatIfKey, type Writing, workloadKeys } from './knob';
+import { nodeKeys, type Wanted, type WhatIfKey, type Writing, workloadKeys } from './knob';
 import { knobOf } from './knobs';
 import { unwanted } from './read-back';
 

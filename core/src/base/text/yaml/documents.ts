@@ -1,3 +1,5 @@
+import { behindLine } from './lexical';
+
 /** Where one YAML document of a text lies. */
 export interface DocumentSpan {
   readonly from: number;
@@ -28,7 +30,7 @@ export function splitDocuments(text: string): readonly DocumentSpan[] {
     spans.push({ from: bare ? from : Math.min(from, marker), to });
   };
   for (const { 0: mark, index: at } of text.matchAll(markers)) {
-    const end = endOfLine(text, at);
+    const end = behindLine(text, at);
     if (mark === '...') {
       close(at);
       from = end;
@@ -45,12 +47,6 @@ export function splitDocuments(text: string): readonly DocumentSpan[] {
   }
   close(text.length);
   return spans;
-}
-
-/** The offset behind the line break of the line that `at` is in. */
-function endOfLine(text: string, at: number): number {
-  const end = text.indexOf('\n', at);
-  return end < 0 ? text.length : end + 1;
 }
 
 function unmarked(text: string, from: number, to: number): readonly DocumentSpan[] {

@@ -108,3 +108,9 @@ export function indentOf(text: string, from: number, end: number): number {
   while (at < end && text.charCodeAt(at) === 32) at++;
   return at - from;
 }
+
+/** Returns the offset behind the line break of the line that holds `at`. */
+export function behindLine(text: string, at: number): number {
+  const end = text.indexOf('\n', at);
+  return end < 0 ? text.length : end + 1;
+}

@@ -4,7 +4,7 @@ import type { Finding, Fix } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
-import { lineStart } from '../../../base/text/yaml/lexical';
+import { behindLine, lineStart } from '../../../base/text/yaml/lexical';
 import { configComponents } from '../../schemas/config/catalogue';
 import { schemaOf } from '../../schemas/operator/schema';
 import { components } from '../../schemas/operator/tidb-cluster';
@@ -144,10 +144,4 @@ function moveUnder(pair: Pair, spec: MapNode): Fix[] {
       ],
     },
   ];
-}
-
-/** The offset behind the line break of the line that holds `at`. */
-function behindLine(text: string, at: number): number {
-  const end = text.indexOf('\n', at);
-  return end < 0 ? text.length : end + 1;
 }

@@ -5,6 +5,7 @@ import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
+import { firstDocumentPlace } from '../../../base/text/tree/place';
 import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
 import { profiles } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
@@ -36,13 +37,8 @@ export interface PlanFile {
 
 /** Reads the first document of a file that is known to be a plan (`detectPlan`). */
 export function readPlan(parsed: ParsedFile): PlanFile {
-  const [document] = parsed.documents;
-  const root = asMap(document?.root);
-  const place = document?.place ?? {
-    block: { path: parsed.path, text: parsed.text, start: 0 },
-    from: 0,
-    to: 0,
-  };
+  const root = asMap(parsed.documents[0]?.root);
+  const place = firstDocumentPlace(parsed);
   const at = new Reader(root, planTree);
   const formulas = readFormulas(at.below('formulas').map);
   const catalogueName = at.text('catalogue');
@@ -75,7 +71,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     formulas,
   };
   const findings = [
-    ...validate(document?.root, planTree, planCodes, 'plan'),
+    ...validate(parsed.documents[0]?.root, planTree, planCodes, 'plan'),
     ...checkStatements(plan, planCodes),
     ...checkCatalogue(root, planCodes),
     ...checkContradictions(plan, planCodes),

@@ -4,6 +4,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
+import { firstDocumentPlace } from '../../../base/text/tree/place';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
 import type { DimensionName } from '../../../base/units/dimension';
@@ -45,13 +46,8 @@ export interface ScenarioFile {
 
 /** Reads the first document of a file that is known to be a scenario (`isScenario`). */
 export function readScenario(parsed: ParsedFile): ScenarioFile {
-  const [document] = parsed.documents;
-  const root = asMap(document?.root);
-  const place = document?.place ?? {
-    block: { path: parsed.path, text: parsed.text, start: 0 },
-    from: 0,
-    to: 0,
-  };
+  const root = asMap(parsed.documents[0]?.root);
+  const place = firstDocumentPlace(parsed);
   const items = itemsOf(root, 'events');
   const isTooLong = items.length > limits.events;
   const events = isTooLong ? [] : items.map(readEvent);
@@ -78,7 +74,7 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
     return { scenario, findings: [schemaError(scenarioCodes.value, at, messages.tooMany, args)] };
   }
   const findings = [
-    ...validate(document?.root, scenarioTree, scenarioCodes, 'scenario'),
+    ...validate(parsed.documents[0]?.root, scenarioTree, scenarioCodes, 'scenario'),
     ...(scenario.topology === undefined && root !== undefined
       ? [schemaError(scenarioCodes.value, root.pairs[0]?.key ?? root, messages.noTopology)]
       : []),

@@ -79,7 +79,8 @@ export function endOfQuoted(text: string, from: number, quote: string): number {
   return text.length;
 }
 
-function matchLength(pattern: RegExp, text: string, at: number): number {
+/** Returns the length of what a sticky pattern matches at an offset, or 0. */
+export function matchLength(pattern: RegExp, text: string, at: number): number {
   pattern.lastIndex = at;
   return pattern.test(text) ? pattern.lastIndex - at : 0;
 }

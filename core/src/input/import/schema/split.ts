@@ -1,6 +1,6 @@
 /** Splits a text into statements as the `mysql` client does. What a client, a shell or a person wrote between them is text. */
 
-import { endOfQuoted, tokensOf } from '../../formats/sql/tokens';
+import { endOfQuoted, matchLength, tokensOf } from '../../formats/sql/tokens';
 import { sqlPrompt } from '../terminal/lines';
 import { otherLine, type ReadTerms, readTerms } from './terms';
 
@@ -38,7 +38,7 @@ export function* piecesOf(text: string): Generator<Piece> {
   let delimiter = ';';
   let lineEnd = -1;
   for (let from = 0; from < text.length; ) {
-    const skipped = lengthAt(gap, text, from) || (text.startsWith(delimiter, from) ? delimiter.length : 0);
+    const skipped = matchLength(gap, text, from) || (text.startsWith(delimiter, from) ? delimiter.length : 0);
     if (skipped > 0) {
       from += skipped;
       continue;
@@ -84,9 +84,9 @@ function pieceAt(position: Position): Piece {
     const read = readTerms(text, from, delimiter);
     return { kind: 'schema', from, to: read?.end ?? text.length, read };
   }
-  if ((routineObjects.test(object) && !/^DROP/i.test(line)) || lengthAt(block, text, from) > 0)
+  if ((routineObjects.test(object) && !/^DROP/i.test(line)) || matchLength(block, text, from) > 0)
     return { kind: 'routine', from, to: endOfRoutine(position) };
-  if (routineObjects.test(object) || otherObjects.test(object) || lengthAt(otherVerb, text, from) > 0)
+  if (routineObjects.test(object) || otherObjects.test(object) || matchLength(otherVerb, text, from) > 0)
     return { kind: 'other', from, to: endOfOther(position) };
   const cell = cellStart.exec(line);
   if (cell === null) return { kind: 'text', from, to: lineEnd };
@@ -128,7 +128,7 @@ function endOfOther({ text, from, delimiter }: Position, isBody = false): number
     const { 0: found, 1: end, index } = mark;
     if (end !== undefined || found === '\\G' || found === '\\g') return marks.lastIndex;
     if (found === '\n') {
-      if (lengthAt(isBody ? /DELIMITER /iy : otherLine, text, index + 1) > 0) return index;
+      if (matchLength(isBody ? /DELIMITER /iy : otherLine, text, index + 1) > 0) return index;
     } else if (found === '#' || found === '--') marks.lastIndex = endOf('\n', text, index);
     else if (found === '/*') marks.lastIndex = endOf('*/', text, index + 2) + 2;
     else if (found.length === 1) {
@@ -162,7 +162,7 @@ function endOfRoutine(position: Position): number {
 }
 
 function isRoutine(word: string, text: string, from: number): boolean {
-  if (word === 'BEGIN') return lengthAt(block, text, from) > 0;
+  if (word === 'BEGIN') return matchLength(block, text, from) > 0;
   return word === 'CREATE' && routineObjects.test(objectAt(text, from));
 }
 
@@ -173,9 +173,4 @@ function unescaped(line: string): string {
 function endOf(mark: string, text: string, from: number): number {
   const at = text.indexOf(mark, from);
   return at < 0 ? text.length : at;
-}
-
-function lengthAt(pattern: RegExp, text: string, at: number): number {
-  pattern.lastIndex = at;
-  return pattern.test(text) ? pattern.lastIndex - at : 0;
 }
