@@ -28,7 +28,7 @@ describe('language server: what keeps PD from a store, in its hover', () => {
 
   it('tells of the disk that the plan fills beyond the low-space line', async () => {
     const said = await hover(healthy, '10.1.1.11', disks('3 TB'));
-    assert.match(said, /PD places no peer on 10\.1\.1\.11:20160: low space \(83\.3 % of 3\.00 TB used/);
+    assert.match(said, /PD places no peer on 10\.1\.1\.11:20160: low space \(83\.3 % of 3 TB used/);
   });
 
   it('is silent where all is well', async () => {
