@@ -78,7 +78,8 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   );
   add(isDisaggregated(cluster), assumed.disaggregated);
   const counted = shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
-  add(counted, assumed.tiflashTables);
+  add(counted && measured.tiflashBytes === undefined, assumed.tiflashTables);
+  add(measured.tiflashBytes !== undefined, assumed.tiflashCounted);
   if (physical) messages.push(...computeNotes(subject, sheet));
   add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
   add(profile === 'textbook', assumed.slip);

@@ -3,10 +3,8 @@
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { outOfService } from '../description/absent-nodes';
-import { tiflashCopiesOf } from '../description/data';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { storeDisks } from '../description/store-disks';
 import { componentOf } from '../sizing/components';
 import type { Demand, Outlook } from '../sizing/demand';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
@@ -101,19 +99,9 @@ const heldByNode = remembered((placed: readonly Placed[]) => {
 });
 
 /** Returns the bytes of one copy of all data today, or 0 where they are unknown. */
-function copyBytesOf(cluster: Description, component: StoreComponent): number {
-  const { data, classes, stores } = cluster;
+function copyBytesOf({ data }: Description, component: StoreComponent): number {
   if (data.isAssumed) return 0;
-  if (component === 'tikv') return data.regions * data.copyBytes;
-  const disks = stores.flatMap(
-    ({ node }) => (componentOf(node) === component && storeDisks(cluster).get(node.id)) || [],
-  );
-  const copies = tiflashCopiesOf(classes, disks.length);
-  if (copies === 0) return 0;
-  if (data.tiflashCopyBytes !== undefined) return data.regions * data.tiflashCopyBytes;
-  return disks.every(({ isMeasured }) => isMeasured)
-    ? sum(disks.map(({ ownBytes }) => ownBytes)) / copies
-    : 0;
+  return data.regions * (component === 'tikv' ? data.copyBytes : (data.tiflashCopyBytes ?? 0));
 }
 
 /** Returns the factor by which the data of `outlook` exceeds today's middle estimate. */

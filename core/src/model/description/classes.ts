@@ -36,13 +36,16 @@ interface Building {
   readonly startKeys: string[];
 }
 
-/** Ranges under equal rules are one class. */
+/**
+ * Returns one class for all ranges under equal rules. `dataBytesOf` returns the amount of all data. A measured amount depends
+ * on the number of copies, so it gets the classes as if the tables were all data.
+ */
 export function classesOf(
   set: RuleSet | undefined,
   config: Config,
   tables: readonly TableAtHand[],
   placement: Placement | undefined,
-  dataBytes = 0,
+  dataBytesOf: (byTables: readonly DataClass[]) => number,
 ): ClassesAt {
   const usual = defaultRules(config.replication, config.schedule.enableWitness);
   const found = new Map<string, Building>();
@@ -56,17 +59,17 @@ export function classesOf(
     found.set(key, known);
   });
   const classes = [...found.values()];
-  const shares = sharesOf(classes, tables, dataBytes);
   const usualNames = classes[0]?.names ?? new Set();
-  return {
-    classes: classes.map(({ names, rules, range }, at) => ({
+  const withShares = (shares: readonly number[] | undefined) =>
+    classes.map(({ names, rules, range }, at) => ({
       names: at === 0 ? [] : [...names].filter((name) => !usualNames.has(name)),
       rules,
       range,
       share: shares?.[at] ?? 1 / classes.length,
-    })),
-    areSharesAssumed: shares === undefined,
-  };
+    }));
+  const byTables = sharesOf(classes, tables, 0);
+  const shares = byTables && sharesOf(classes, tables, dataBytesOf(withShares(byTables)));
+  return { classes: withShares(shares), areSharesAssumed: shares === undefined };
 }
 
 /** By the tables of the plan; undefined where one of a class has no size. */

@@ -12,7 +12,7 @@ export interface Data {
   readonly regions: number;
   /** Room of one copy on disk, the mean. Bytes. */
   readonly copyBytes: number;
-  /** The same in TiFlash, where the plan gives the sizes of its tables. */
+  /** The same in TiFlash, where a dump has measured it or the plan gives the sizes of its tables. */
   readonly tiflashCopyBytes?: number;
   /** Nothing tells the amount: the disks are taken to be as full as `assumedFill` says. */
   readonly isAssumed: boolean;
@@ -22,11 +22,7 @@ export interface Data {
 export const assumedDiskBytes = 1.5e12;
 
 /** `splitBytes`: the size at which TiKV splits a Region. */
-export function dataOf(
-  { subject, sheet: planned }: Demand,
-  classes: readonly DataClass[],
-  splitBytes: number,
-): Data {
+export function dataOf({ subject, sheet: planned }: Demand, splitBytes: number): Data {
   const { cluster, plan, copies } = subject;
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
 
@@ -38,8 +34,7 @@ export function dataOf(
       // What was measured is there whatever the rules say; the formulas count all that they ask for.
       const { peers, usedBytes } = subject.measured;
       const held = usedBytes === undefined ? subject.replicas : copies;
-      const tiflashCopyBytes =
-        (sheet.value('tiflash_storage')?.mid ?? 0) / (count * tiflashCopiesOf(classes));
+      const tiflashCopyBytes = (sheet.value('tiflash_storage')?.mid ?? 0) / (count * subject.tiflashCopies);
       return {
         ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
         regions: Math.max(1, Math.round(count)),

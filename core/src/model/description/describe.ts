@@ -22,9 +22,10 @@ import { memberOf } from '../../input/formats/pd/match';
 import type { Plan } from '../../input/formats/plan/plan';
 import { repairsSurplusAsNow } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
-import { isWholeDump } from '../sizing/measured';
+import { isWholeDump, measuredOf } from '../sizing/measured';
 import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
+import { logicalData } from '../sizing/workload';
 import { applicationOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
@@ -141,18 +142,15 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
   const isLabelled = standings.storeLabels !== 'unknown' && cluster.placement !== undefined;
   const ruled = rulesOf(cluster, tables, asked, isLabelled ? labelledStores(cluster) : []);
   const { config, rules, open } = knownIsolation(asked, ruled.set, unknown);
-  const { classes, areSharesAssumed } = classesOf(
-    rules,
-    config,
-    tables,
-    cluster.placement,
-    plan?.workload.data?.value.mid,
-  );
+  const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
+  const tikvCount = nodes.filter(({ role }) => role === 'tikv').length;
+  const { classes, areSharesAssumed } = classesOf(rules, config, tables, cluster.placement, (byTables) => {
+    const held = copiesOf(byTables, tikvCount) || 1;
+    return logicalData(plan, measuredOf(cluster, plan, tikvCount, held), splitBytes, held)?.value.mid ?? 0;
+  });
   const dump = cluster.running?.state.regions;
   const isWhole = dump !== undefined && isWholeDump(dump, cluster.running?.state.stores ?? []);
-  const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
-
-  const copies = copiesOf(classes, nodes.filter(({ role }) => role === 'tikv').length);
+  const copies = copiesOf(classes, tikvCount);
   const subject = subjectOf(
     withMonitorPods(cluster),
     plan,
@@ -160,11 +158,12 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
       wanted: copiesOf(classes),
       held: copies,
       tiflash: tiflashCopiesOf(classes),
+      tiflashHeld: tiflashCopiesOf(classes, nodes.filter(({ role }) => role === 'tiflash').length),
     },
     applicationOf(plan, nodes, classes),
   );
   const demand = demandOf(subject, plan?.profile?.value ?? 'physical');
-  const data = dataOf(demand, classes, splitBytes);
+  const data = dataOf(demand, splitBytes);
   const at = storesOf(cluster, {
     nodes,
     data,

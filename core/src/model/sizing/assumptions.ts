@@ -39,6 +39,9 @@ export const assumed = {
   tiflashTables: tr(
     'The plan does not say which tables have TiFlash replicas (workload.tables[].tiflash). TiFlash is counted as in the topology.',
   ),
+  tiflashCounted: tr(
+    'TiFlash’s data is what its stores report to PD, not what follows from the plan’s tables.',
+  ),
   disaggregated: tr(
     'TiFlash is disaggregated: its data is in S3. Write and Compute Nodes are counted as in the topology.',
   ),

@@ -48,7 +48,7 @@ export interface MeasuredOn {
 
 /** The textbook profile models use its own way: it takes only what PD itself counts. */
 export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profile: Profile): Override[] {
-  const { regions, peers, usedBytes } = measured;
+  const { regions, peers, usedBytes, tiflashBytes } = measured;
   const overrides: Override[] = [];
   const add = (name: string, expression: Override['expression'], source: Override['source']) =>
     overrides.push({ name, expression, source });
@@ -56,6 +56,10 @@ export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profi
   if (peers !== undefined) add('peers_per_store', `${peers / stores}`, sources.counted);
   if (profile === 'physical' && ingest !== undefined) {
     add('write_rate', constant(ingest, 'B/s'), sources.measured);
+  }
+  if (tiflashBytes !== undefined) {
+    for (const name of ['tiflash_storage', 'tiflash_live_data'])
+      add(name, `${tiflashBytes} B`, sources.counted);
   }
   if (usedBytes === undefined || (profile === 'textbook' && !usedBytes.isCounted)) return overrides;
   const source = sourceOf(usedBytes);

@@ -3,10 +3,12 @@
  * starts from it.
  */
 
+import { sum } from '../../base/collections/sum';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Cluster } from '../../input/cluster/cluster';
 import { peerRoles, type RunningRegions, type RunningStore } from '../../input/cluster/running';
 import type { Plan } from '../../input/formats/plan/plan';
+import { componentOf } from './components';
 
 export interface Measurement {
   readonly value: Interval;
@@ -23,6 +25,8 @@ export interface Measured {
   readonly usedBytes?: Measurement;
   /** One copy of all data before compression, as PD counts it. Bytes. */
   readonly dataBytes?: number;
+  /** On the disks of all TiFlash stores together, as they report it to PD. Bytes. */
+  readonly tiflashBytes?: number;
 }
 
 const mib = 1024 ** 2;
@@ -43,6 +47,17 @@ export function measuredOf(
   };
 }
 
+/** Returns what TiFlash's stores hold. Write Nodes are left out: they report their own disks, and not their data in S3. */
+export function measuredTiflash({ instances, running }: Cluster): Measured {
+  const tiflashBytes = sum(
+    instances.map((instance) => {
+      const store = componentOf(instance) === 'tiflash' ? running?.storeOf.get(instance) : undefined;
+      return store?.regions ? (store.usedBytes?.value ?? 0) : 0;
+    }),
+  );
+  return tiflashBytes > 0 ? { tiflashBytes } : {};
+}
+
 function observed({ low, mid, high }: Interval, times: number): Measurement {
   return { value: { low: low * times, mid: mid * times, high: high * times }, isCounted: false };
 }
@@ -53,15 +68,13 @@ function countedOf({ instances, running }: Cluster, copies: number): Measured {
   const stores = instances.flatMap((instance) =>
     instance.role === 'tikv' ? (running.storeOf.get(instance) ?? []) : [],
   );
-  const sum = (figure: (store: RunningStore) => number | undefined) =>
-    stores.reduce((total, store) => total + (figure(store) ?? 0), 0);
-  const peers = sum((store) => store.regions);
-  const usedBytes = sum((store) => store.usedBytes?.value);
+  const peers = sum(stores.map((store) => store.regions ?? 0));
+  const usedBytes = sum(stores.map((store) => store.usedBytes?.value ?? 0));
   if (peers === 0 || usedBytes === 0) return {};
   const { regions, stores: all = [] } = running.state;
   const isListed = regions !== undefined && regions.count > 0 && isWholeDump(regions, all);
   const count = isListed ? regions.count : Math.max(1, Math.round(peers / Math.max(1, copies)));
-  const dataBytes = (sum(({ status }) => status.regionSizeMib) * mib * count) / peers;
+  const dataBytes = (sum(stores.map(({ status }) => status.regionSizeMib ?? 0)) * mib * count) / peers;
   return {
     regions: { value: exactly(count), isCounted: true },
     peers,

@@ -8,7 +8,7 @@ import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-si
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
-import { type Measured, measuredOf } from './measured';
+import { type Measured, measuredOf, measuredTiflash } from './measured';
 import { machineCaches } from './memory/block-cache';
 import { cacheBytes } from './memory/cache-bytes';
 import { usualStoreSettings } from './usual-settings';
@@ -27,6 +27,7 @@ export interface Subject {
   readonly replicas: number;
   /** Copies of a Region that are there, the mean: fewer than replicas where there are too few stores. */
   readonly copies: number;
+  /** The copies of a Region that `tiflash_storage` covers, the mean. A measurement covers only those that exist. */
   readonly tiflashCopies: number;
   readonly measured: Measured;
   readonly regionBytes: number;
@@ -51,7 +52,9 @@ export interface Copies {
   /** On TiKV: those that the rules ask for, and those that the stores can hold. */
   readonly wanted: number;
   readonly held: number;
+  /** The same on TiFlash. */
   readonly tiflash: number;
+  readonly tiflashHeld: number;
 }
 
 export function subjectOf(
@@ -65,7 +68,12 @@ export function subjectOf(
   const stores = shapes.tikv.count || Math.ceil(replicas);
   const regionBytes = regionSplitBytes(cluster);
   const held = copies.held || replicas;
-  const measured = measuredOf(cluster, plan, stores, held);
+  // Without the number of TiFlash's replicas, its bytes do not tell what the loss of a node moves.
+  const knowsReplicas = copies.tiflash > 0 || hasTiFlashTables(plan);
+  const measured = {
+    ...measuredOf(cluster, plan, stores, held),
+    ...(knowsReplicas && measuredTiflash(cluster)),
+  };
   const domains = domainsOf(cluster);
   return {
     cluster,
@@ -77,7 +85,7 @@ export function subjectOf(
     stores,
     replicas,
     copies: held,
-    tiflashCopies: copies.tiflash,
+    tiflashCopies: measured.tiflashBytes === undefined ? copies.tiflash : copies.tiflashHeld,
     measured,
     regionBytes,
     blockCacheBytes: sum(

@@ -37,7 +37,7 @@ export function workloadInputs(
   const assumptions: Message[] = [];
   const give = (name: string, value: Interval, source: Template) =>
     given.set(name, { value: plain(value), source });
-  const data = dataOf(plan, measured, regionBytes, copies);
+  const data = logicalData(plan, measured, regionBytes, copies);
   if (data !== undefined) {
     give('data', data.value, data.source);
     assumptions.push(message(data.template));
@@ -80,8 +80,8 @@ interface Data {
   readonly template: Template;
 }
 
-/** As PD counts it, else as given; else from the tables, else from what was measured. */
-function dataOf(
+/** Returns one copy of all data before compression: as PD counts it, as given, from the tables, or from what was measured. */
+export function logicalData(
   plan: Plan | undefined,
   { dataBytes, regions, usedBytes }: Measured,
   regionBytes: number,
@@ -97,10 +97,12 @@ function dataOf(
       : { value: data.value, source: sources.converted, template: otherSizes[dataFrom].assumption };
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
-  if (sizes.length > 0 && sizes.every((size) => size !== undefined)) {
-    return { value: add(sizes), source: sources.plan, template: assumed.dataFromTables };
+  const listed = sizes.length > 0 && sizes.every((size) => size !== undefined) ? add(sizes) : undefined;
+  // If the stores hold more than the tables would take uncompressed, the tables are only a part of the data.
+  if (listed !== undefined && (usedBytes?.value.low ?? 0) <= listed.high * copies) {
+    return { value: listed, source: sources.plan, template: assumed.dataFromTables };
   }
-  if (regions !== undefined) {
+  if (regions !== undefined && listed === undefined) {
     const value = times(regions.value, exactly(regionBytes));
     return { value, source: sourceOf(regions), template: assumed.dataFromRegions };
   }

@@ -182,7 +182,9 @@ const tables: readonly KeySpec[] = [
   {
     path: 'workload.tables',
     type: { kind: 'list' },
-    description: tr('The large tables; their sum is used if `data` is not given.'),
+    description: tr(
+      'The large tables. Their sum is used if `data` is not given, unless the stores are measured to hold more.',
+    ),
   },
   {
     path: 'workload.tables[]',
