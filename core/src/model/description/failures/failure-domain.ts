@@ -67,7 +67,9 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
     return refuse(message(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
   }
   const written = splitPath(path, kinds);
-  const steps = written.map(({ kind, value }) => ({ kind: fullLevelName(kind, kinds), value }));
+  const steps = written.map(({ kind, value }) =>
+    asMachine(nodes, { kind: fullLevelName(kind, kinds), value }),
+  );
   const unknown = steps.find(
     ({ kind }) => !kinds.some((known) => known.toLowerCase() === kind.toLowerCase()),
   );
@@ -94,6 +96,15 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
   const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
   const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
   return { ok: true, result: [{ path: fullPath, nodes: inside, perhaps }] };
+}
+
+/** Reads `host=ADDRESS` and `pod=NAME` as `machine=…`. A label of that name and value comes first. */
+function asMachine(nodes: readonly Node[], step: Step): Step {
+  const isPod = step.kind.toLowerCase() === 'pod' && nodes.some(({ address }) => address === undefined);
+  if (!(isPod || isMachineLevel(step.kind)) || nodes.some((node) => isIn(node, step))) return step;
+  const machine = { kind: 'machine', value: step.value };
+  const isLabel = valuesOf(nodes, step.kind).length > 0;
+  return isLabel && !nodes.some((node) => isIn(node, machine)) ? step : machine;
 }
 
 /** The domains with a name such as `us-east-1a`. Those that hold the same nodes count as one. */

@@ -24,6 +24,12 @@ const rows: readonly { readonly fail: string; readonly ids?: string; readonly pr
   { fail: 'TOPOLOGY.kubernetes.io/zone=Z2/rack=r1', ids: 'tikv 10.0.0.2:20160' },
   { fail: 'topology.kubernetes.io/zone=z1/rack=r1/host=h1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160' },
   { fail: 'machine=10.0.0.1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160' },
+  { fail: 'host=10.0.0.9', ids: 'tidb 10.0.0.9:4000' },
+  { fail: 'zone=z1/Host=10.0.0.1', ids: 'pd 10.0.0.1:2379, tikv 10.0.0.1:20160' },
+  { fail: 'node=10.0.0.2', ids: 'tikv 10.0.0.2:20160' },
+  { fail: 'host=h7', problem: /no host “h7”. Available: h1/ },
+  { fail: 'node=10.0.0.7', problem: /no machine “10.0.0.7”/ },
+  { fail: 'pod=10.0.0.1', problem: /“pod” is not a kind/ },
   { fail: 'store=10.0.0.2:20160', ids: 'tikv 10.0.0.2:20160' },
   { fail: 'pd=pd-a,tidb=10.0.0.9:4000', ids: 'pd 10.0.0.1:2379, tidb 10.0.0.9:4000' },
   { fail: 'pd=10.0.0.1:2379', ids: 'pd 10.0.0.1:2379' },
@@ -48,6 +54,29 @@ describe('a label that PD was not told of', () => {
       ['10.0.0.2:20160'],
     );
   });
+});
+
+describe('a machine without labels', () => {
+  const bare = 'tikv_servers: [{ host: 10.0.0.1 }, { host: 10.0.0.2 }]';
+  const manifest = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: db }
+spec: { pd: { replicas: 3 }, tikv: { replicas: 3 }, tidb: { replicas: 2 } }`;
+  for (const [file, fail, id] of [
+    [bare, 'host=10.0.0.2', '10.0.0.2:20160'],
+    [manifest, 'pod=db-tikv-0', 'db-tikv-0'],
+    [manifest, 'Pod=db-pd-2', 'db-pd-2'],
+    [manifest, 'host=db-tidb-1', 'db-tidb-1'],
+  ] as const) {
+    it(`fails as ${fail}`, () => {
+      const found = resolveFailure(describedBy(file), fail);
+      assert.ok(found.ok);
+      assert.deepEqual(
+        found.result.flatMap(({ nodes, perhaps }) => [...nodes, ...perhaps].map((node) => node.id)),
+        [id],
+      );
+    });
+  }
 });
 
 describe('failure domains', () => {
