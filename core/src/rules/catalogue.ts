@@ -84,6 +84,7 @@ import { ruleTwoPlaces } from './placement-rules/two-places';
 import { ruleUnknownLabel } from './placement-rules/unknown-label';
 import { hotDataTooLarge } from './plan/hot-data-too-large';
 import { idleKey } from './plan/idle-key';
+import { labelConflict } from './plan/label-conflict';
 import { objectiveMissed } from './plan/objective-missed';
 import { objectiveUnknown } from './plan/objective-unknown';
 import { p99TooLow } from './plan/p99-too-low';
@@ -394,6 +395,7 @@ export const catalogue: readonly Rule[] = [
   hotDataTooLarge,
   objectiveMissed,
   tooFewNodes,
+  labelConflict,
   objectiveUnknown,
   rpoNotKept,
 ];
