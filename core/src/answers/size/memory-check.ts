@@ -35,12 +35,15 @@ const causes: Readonly<Record<string, Template>> = {
 /**
  * Fails where a machine or Pod has too little memory today. It warns where that comes within `horizon` months, or where
  * the processes allow themselves more than there is. A memory that no file gives is listed, and changes no verdict.
+ * A process that is killed today comes before an order, unless nodes are ordered for their memory (`isOrdered`).
  */
-export function memoryCheck(cluster: Description, horizon: number): Check {
+export function memoryCheck(cluster: Description, horizon: number, isOrdered: boolean): Check {
   const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
   const roles = unknown.flatMap(({ components }) => components.map(roleOf));
   const sources = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
-  return { what: 'memory', trouble: troubleOf(cluster, horizon), rests: [{ sources }] };
+  const found = troubleOf(cluster, horizon);
+  const weight = found?.status === 'failed' && !isOrdered ? 1 : 0;
+  return { what: 'memory', trouble: found && { ...found, weight }, rests: [{ sources }] };
 }
 
 function troubleOf(cluster: Description, horizon: number): Trouble | undefined {

@@ -101,7 +101,11 @@ export function sizeOutcome(
             : guess && trouble('unknown', message(messages[guess.missing ?? 'places'])),
       rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
-    memoryCheck(cluster, horizon),
+    memoryCheck(
+      cluster,
+      horizon,
+      needs.some(({ short, because }) => short !== null && because === 'memory'),
+    ),
     diskCheck(
       cluster,
       horizon,

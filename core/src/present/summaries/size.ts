@@ -21,6 +21,7 @@ const messages = {
   sentence: tr('{due}.'),
   horizon: tr('for the next {months} months'),
   profile: tr('profile {profile}'),
+  memoryFirst: tr('Add memory, lower the caches, or move a process.'),
   role: tr('Role'),
   has: tr('Has'),
   needs: tr('Needs'),
@@ -235,6 +236,9 @@ function nextSteps(
   // The counts take the nodes that are down for present.
   const due = replacement(needs, language)?.sentence;
   const titles = [...orders, ...(due ? [format(messages.sentence, { due })] : [])];
+  const memory = outcome.conditions.find(({ what }) => what === 'memory');
+  if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
+    return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
   if (lacksLoad && measureNext.length === 0)
     return [{ title: answer, commands: [], keys: ['workload.data', 'workload.qps'] }];

@@ -3,10 +3,15 @@ import { sum } from '#core/base/collections/sum';
 import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
 
-function sized(workload: string, cache: string, pd = '16 GiB'): SizeResult {
+function sized(
+  workload: string,
+  cache: string,
+  pd = '16 GiB',
+  tidb = '{ host: d1 }, { host: d2 }',
+): SizeResult {
   const text = `server_configs: { tikv: { storage.block-cache.capacity: ${cache} } }
 pd_servers: [{ host: p1 }, { host: p2 }, { host: p3 }]
-tidb_servers: [{ host: d1 }, { host: d2 }]
+tidb_servers: [${tidb}]
 tikv_servers: [{ host: k1 }, { host: k2 }, { host: k3 }]
 cdc_servers: [{ host: c1 }]`;
   const plan = `version: v8.5.0
@@ -47,6 +52,12 @@ describe('memory in the verdict of size', () => {
       assert.equal(outcome.status, status);
     });
   }
+
+  it('comes before an order for redundancy only where a process is killed today', () => {
+    const headline = (cache: string) => sized('', cache, '16 GiB', '{ host: d1 }').outcome.headline;
+    assert.match(headline('60GB'), /^k1 needs/);
+    assert.match(headline('50GB'), /^Add 1 TiDB/);
+  });
 
   it('warns of a machine that becomes too small later', () => {
     const { outcome } = sized('growth: 1000 %/year', '28GB', '1530 MiB');
