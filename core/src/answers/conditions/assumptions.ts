@@ -56,8 +56,9 @@ export function pdAssumptions(cluster: Description): Assumption[] {
   return [...assumedFacts(cluster, 'memberStates'), ...nodeAssumptions(cluster, 'pd')];
 }
 
-/** A cluster that lists no TiDB is taken to have one that stays up. */
+/** A cluster that needs TiDB and lists none is taken to have one that stays up. */
 export function tidbAssumptions(cluster: Description): Assumption[] {
+  if (cluster.demand.subject.isTikvAlone) return [];
   const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
   const source = cluster.isKubernetes ? podsSource : factSources.serverStates;
   const states = isListed

@@ -35,6 +35,7 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   add(!hasWorkload(subject), assumed.noPlan);
   add(plan !== undefined && !workload.knowsData, assumed.noData);
   add(hasWorkload(subject) && !workload.knowsQueries, assumed.noQps);
+  add(subject.isTikvAlone, assumed.tikvAlone);
   add(shapes.tikv.count === 0, assumed.noStores, { count: stores });
   add(workload.knowsData && !subject.statesRegionSize, assumed.regionSize, {
     size: printBytes(regionBytes, 'binary'),
@@ -93,10 +94,11 @@ function computeNotes(subject: Subject, sheet: Sheet): Message[] {
   const { tidbCpu, tikvCpu } = plan.observed;
   const wanted = plan.objectives.p99?.value;
   const notes: Message[] = [];
-  if (workload.knowsQueries && (tidbCpu === undefined || tikvCpu === undefined)) {
+  const modelsTidb = tidbCpu === undefined && !subject.isTikvAlone;
+  if (workload.knowsQueries && (modelsTidb || tikvCpu === undefined)) {
     const { costPerQuery, autocommit } = plan.workload;
     notes.push(message(assumed.statements));
-    if (!costPerQuery && !tidbCpu)
+    if (!costPerQuery && modelsTidb)
       notes.push(message(assumed.costPerQuery, { most: queryFactors.unknown.tidb.high }));
     if (!autocommit && sheet.value('write_share')?.high) notes.push(message(assumed.autocommit));
   }

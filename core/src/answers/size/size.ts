@@ -191,7 +191,8 @@ export function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, s
   return derivation === undefined ? [] : [figure(context, `${row.name}${suffix}`, row.scope, derivation)];
 }
 
-function isKnown({ needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
+function isKnown({ name, needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
+  if (subject.isTikvAlone && name.startsWith('tidb.')) return false;
   if (needs === undefined) return true;
   switch (needs) {
     case 'data':

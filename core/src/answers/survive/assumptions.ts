@@ -2,6 +2,7 @@ import { type Language, message, render, tr } from '../../base/messages/message'
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
 import { domainOf, type Node } from '../../model/description/nodes';
+import { assumed } from '../../model/sizing/assumptions';
 import { type AddAssumption, listed, nameOf } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel, SurvivalModels } from '../judge/model';
@@ -68,7 +69,8 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   noteLabels(model, note, language);
   noteLocations(model, note, language);
   if (where.pd.length === 0) note(messages.noPd);
-  note(where.tidb.length === 0 ? messages.noTidb : messages.balancer);
+  if (cluster.demand.subject.isTikvAlone) note(assumed.tikvAlone);
+  else note(where.tidb.length === 0 ? messages.noTidb : messages.balancer);
   for (const { template, args } of loadAssumptions(cluster)) note(template, args);
   if (model.refill() === undefined) note(messages.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));

@@ -190,9 +190,11 @@ function tooFewOf(fleet: Fleet, { subject }: Demand, failures: readonly SingleFa
   if (sets.some((own) => placesFor(own) < sum(own.map(({ count }) => count))))
     result.push({ component: 'tikv' });
   const companions = companionRoles.filter((role) => isLoaded(subject, role));
-  const allLost = (['tidb', ...companions] as const).flatMap((component) => {
-    const fatal = failures.find(({ survivors }) => nodeCount(survivors, component) === 0);
-    return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
-  });
+  const allLost = (subject.isTikvAlone ? companions : (['tidb', ...companions] as const)).flatMap(
+    (component) => {
+      const fatal = failures.find(({ survivors }) => nodeCount(survivors, component) === 0);
+      return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
+    },
+  );
   return [...allLost, ...result];
 }

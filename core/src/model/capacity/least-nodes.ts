@@ -15,8 +15,8 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
   const least = new Map<Component, number>([
     ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
-    ['tidb', Math.max(1 + spare, closeReaders(subject))],
   ]);
+  if (!subject.isTikvAlone) least.set('tidb', Math.max(1 + spare, closeReaders(subject)));
   const tiflash = Math.max(
     1 + spare,
     ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),

@@ -37,8 +37,12 @@ export function loadAssumptions(cluster: Description): Message[] {
 
 /** The components whose CPU use is not known. */
 export function cpuUnchecked(cluster: Description): SizedRole[] {
-  const hasTiflash = cluster.nodes.some(({ role }) => role === 'tiflash');
-  return roles.filter((role) => (role !== 'tiflash' || hasTiflash) && !knowsCpu(cluster, role));
+  const isThere = {
+    tidb: !cluster.demand.subject.isTikvAlone,
+    tikv: true,
+    tiflash: cluster.nodes.some(({ role }) => role === 'tiflash'),
+  };
+  return roles.filter((role) => isThere[role] && !knowsCpu(cluster, role));
 }
 
 /** Names those components. */

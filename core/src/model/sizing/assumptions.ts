@@ -25,6 +25,7 @@ export const assumed = {
   ),
   noWrites: tr('The write rate is unknown, so old versions of rows are not counted.'),
   headroom: tr('Headroom of 20 % is assumed.'),
+  tikvAlone: tr('The cluster has no TiDB, so its clients are assumed to use TiKV directly.'),
   noStores: tr('The topology has no TiKV: {count} stores are assumed.'),
   shape: tr('{role} nodes are assumed to have {machine} each.'),
   diskClass: tr(

@@ -120,7 +120,7 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
           ...tiflashWorks(source),
           ...companionWorks(source),
         ]),
-  ];
+  ].filter(({ component }) => component !== 'tidb' || !subject.isTikvAlone);
 }
 
 /** By default a work follows the queries, and may take 80 %. Nothing where there is none or it is not known. */

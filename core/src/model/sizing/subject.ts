@@ -2,6 +2,7 @@
 
 import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
+import type { Role } from '../../base/facts/roles';
 import type { Cluster } from '../../input/cluster/cluster';
 import { mergeBytes } from '../../input/config/merge-size';
 import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-size';
@@ -37,6 +38,8 @@ export interface Subject {
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
   readonly application: Application | undefined;
+  /** The clients use TiKV's own API, as JuiceFS does, so the cluster needs no TiDB. */
+  readonly isTikvAlone: boolean;
 }
 
 /** An application that uses the TiDB servers of its own zone. */
@@ -79,6 +82,7 @@ export function subjectOf(
     cluster,
     plan,
     application,
+    isTikvAlone: isTikvAlone(cluster, plan),
     shapes,
     domains,
     wanted: wantedDomains(cluster, plan, domains),
@@ -99,6 +103,17 @@ export function subjectOf(
       copies: held,
     }),
   };
+}
+
+/** Returns whether the files list PD and TiKV, and have no sign of SQL. An import may only have missed the TiDB servers. */
+function isTikvAlone({ instances, shown }: Cluster, plan: Plan | undefined): boolean {
+  const has = (wanted: Role) => instances.some(({ role }) => role === wanted);
+  const { proxy, workload, observed, hardware } = plan ?? {};
+  const hasSql =
+    (['tidb', 'tiflash', 'tiproxy'] as const).some(has) ||
+    (proxy ?? workload?.tables[0] ?? workload?.connections ?? observed?.tidbCpu ?? hardware?.get('tidb')) !==
+      undefined;
+  return has('pd') && has('tikv') && !hasSql && shown?.unseen.has('tidb') !== true;
 }
 
 /** TiKV's default is 10,000 keys for each MiB of the Region size. */
