@@ -42,6 +42,9 @@ const messages = {
   cdc: tr('How many changed rows a second does TiCDC read?'),
   cdcChip: tr('TiCDC load ?'),
   allWrites: tr('All writes'),
+  inserts: tr('Which share of the writes are inserts?'),
+  insertsChip: tr('inserts ?'),
+  noShare: tr('Type a share from 0 to 100 %, such as 30 %.'),
   ceiling: tr('How many rows a second can one Region take?'),
   ceilingChip: tr('{rows} rows/s a Region'),
   noRows: tr('Type a number above 0, such as 30000.'),
@@ -140,6 +143,19 @@ function dataRows({ demand: { subject, sheet } }: Description): Row[] {
       isOpen: workload.knowsData && plan?.observed.ingest === undefined,
       // With queries, the write rate follows from them.
       topics: workload.knowsQueries ? [] : ['capacity'],
+    },
+    {
+      id: 'formulas.insert_share',
+      title: messages.inserts,
+      label: messages.insertsChip,
+      choices: ['0 %', '50 %', '100 %'],
+      example: '30 %',
+      isOpen: workload.tables.length > 0 && !isOwn('insert_share'),
+      topics: [],
+      entries: (answer) =>
+        readRatio(answer) <= 1
+          ? writes({ path: ['formulas', 'insert_share'], yaml: String(readRatio(answer)) })
+          : { ok: false, problem: message(messages.noShare) },
     },
     {
       id: 'formulas.hot_region_rows',

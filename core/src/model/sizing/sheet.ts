@@ -92,6 +92,9 @@ function unknown({ plan, shapes, workload }: Subject): Override[] {
       overrides.push({ name: 'write_rate', expression: 'new_data', source: sources.assumption });
     }
   }
+  // Only a growth or a measured ingest suggests that some writes overwrite rows.
+  if ((plan?.workload.growth ?? plan?.observed.ingest) === undefined)
+    overrides.push({ name: 'insert_share', expression: '100 %', source: sources.assumption });
   if (!workload.knowsData || !keepsBackups(plan))
     overrides.push({ name: 'backup_cost', expression: '0 USD/month', source: sources.assumption });
   if ((plan === undefined || plan.objectives.survive?.unit === 'nothing') && shapes.pd.count > 0) {

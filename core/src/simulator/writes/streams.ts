@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { areWritesInserts } from '../../model/capacity/limit/hot-region';
 import type { Description } from '../../model/description/describe';
 import type { Costs } from './costs';
 import type { Pieces, Range } from './pieces';
@@ -52,7 +51,7 @@ export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, cos
 
 /**
  * The plan between two times. Its growth is inserted, each table getting as much as it has of the data at the start.
- * What it writes beyond that overwrites rows. Without a growth, the writes to a table whose keys rise are inserts, as in `size`.
+ * What it writes beyond that overwrites rows. A table whose keys rise gets at least `insert_share` of its writes as inserts, as in `size`.
  */
 export function planStreams(
   { demand }: Description,
@@ -72,7 +71,11 @@ export function planStreams(
   const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
   const all = sum(pieces.ranges.map(({ part }) => part.bytes));
   const tables = [...groupBy(live, ({ part }) => part.table ?? part.dataClass).values()];
-  const rolling = areWritesInserts(subject.plan) ? tables.filter((own) => own.some(isRising)) : [];
+  const rollingShare = Math.min(
+    1,
+    (written * costs.figure('insert_share') - inserts) / (written - inserts) || 0,
+  );
+  const rolling = rollingShare > 0 ? tables.filter((own) => own.some(isRising)) : [];
   const updates = evenStreams(written - inserts, 'update', pieces, costs);
   const isAmong = (own: readonly Range[]) => (one: Stream) =>
     one.targets.some(({ range }) => own.includes(range));
@@ -80,10 +83,17 @@ export function planStreams(
     ...tables.map((own) =>
       insertStream((inserts * sum(own.map(({ part }) => part.bytes))) / (all || 1), own, costs),
     ),
-    ...updates.filter((one) => !rolling.some((own) => isAmong(own)(one))),
+    ...updates.flatMap((one) => {
+      if (!rolling.some((own) => isAmong(own)(one))) return one;
+      return rollingShare < 1 ? { ...one, offered: one.offered * (1 - rollingShare) } : [];
+    }),
     ...rolling.map(
       (own): Stream => ({
-        ...insertStream(sum(updates.filter(isAmong(own)).map(({ offered }) => offered)), own, costs),
+        ...insertStream(
+          rollingShare * sum(updates.filter(isAmong(own)).map(({ offered }) => offered)),
+          own,
+          costs,
+        ),
         kind: 'rolling',
       }),
     ),

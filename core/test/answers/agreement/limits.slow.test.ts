@@ -48,10 +48,15 @@ const conditionOf = ({ conditions }: AnswerOutcome, name: string) =>
 
 const rising = 'primary: auto_increment';
 const measured = 'formulas: { hot_region_rows: 5000/1 s }';
+const inserts = (share: number) => `formulas: { hot_region_rows: 5000/1 s, insert_share: ${share} }`;
 const loads = {
   'a hot table': { qps: 8000, key: rising, rest: measured },
   'a hot table that grows': { qps: 8000, key: rising, workload: 'growth: 69 GB/day', rest: measured },
-  'updates of such a table': { qps: 8000, key: rising, workload: 'growth: 1 GB/day', rest: measured },
+  'writes of unknown kind': { qps: 8000, key: rising, workload: 'growth: 0', rest: measured },
+  'few writes of unknown kind': { qps: 4000, key: rising, workload: 'growth: 0', rest: measured },
+  'updates of such a table': { qps: 8000, key: rising, workload: 'growth: 1 GB/day', rest: inserts(0) },
+  'half of them inserts': { qps: 8000, key: rising, workload: 'growth: 0', rest: inserts(0.5) },
+  'inserts beside deletes': { qps: 8000, key: rising, workload: 'growth: 0', rest: inserts(0.9) },
   'a hot table, not measured': { qps: 40_000, key: rising },
   'slow disks': { qps: 5000, row: '20 kB', speed: 'bandwidth: 100 MB/s' },
   'few IOPS': { qps: 5000, row: '20 kB', speed: 'iops: 400' },
@@ -67,7 +72,11 @@ const loads = {
 const table = [
   ['a hot table', 'hot-region', 'failed', 'hot-region'],
   ['a hot table that grows', 'hot-region', 'failed', 'hot-region'],
+  ['writes of unknown kind', 'hot-region', 'unknown', null],
+  ['few writes of unknown kind', 'hot-region', 'ok', null],
   ['updates of such a table', 'hot-region', 'ok', null],
+  ['half of them inserts', 'hot-region', 'ok', null],
+  ['inserts beside deletes', 'hot-region', 'failed', 'hot-region'],
   ['a hot table, not measured', 'hot-region', 'unknown', 'hot-region'],
   ['slow disks', 'disk-speed', 'failed', 'disk-bandwidth'],
   ['few IOPS', 'disk-speed', 'failed', 'disk-bandwidth'],
@@ -116,13 +125,17 @@ describe('the limits under load', () => {
     assert.equal(conditionOf(tiny.outcome, 'least-machines')?.status, 'warning');
   });
 
-  it('names the cure that fits the key, and what a tick assumes', () => {
+  it('names the cure that fits the key, and asks where the kind of the writes decides', () => {
     const headline = (key: string) =>
       resultOf(size(filesOf({ ...loads['a hot table'], key }))).outcome.headline;
     assert.match(headline(rising), /events.*AUTO_RANDOM/);
     assert.match(headline('clustered: false'), /events.*SHARD_ROW_ID_BITS/);
-    const { assumes } = resultOf(size(filesOf(loads['updates of such a table']))).outcome;
-    assert.match(assumes ?? '', /events beyond its growth are updates/);
+    const open = conditionOf(resultOf(size(filesOf(loads['writes of unknown kind']))).outcome, 'hot-region');
+    assert.match(
+      open?.reason ?? '',
+      /events are inserts.* 8,000 a second and takes 5,000, with [\d.]+\s% of/,
+    );
+    assert.deepEqual(open?.rests, ['formulas.insert_share']);
   });
 
   it('names a life time of old versions that fills the disks, and a profile that is not simulated', () => {

@@ -185,6 +185,16 @@ export const traffic: readonly Formula[] = [
     source: 'TiDB documentation: troubleshoot-hot-spot-issues',
   },
   {
+    name: 'insert_share',
+    unit: 'share',
+    expression: '0 %',
+    title: tr('Share of the writes that are inserts'),
+    explanation: tr(
+      'The growth is inserted in any case. A table whose old rows are deleted takes more inserts than its growth shows.',
+    ),
+    source: assumed,
+  },
+  {
     name: 'hot_region_rows',
     unit: '/s',
     expression: { low: '10000/1 s', mid: '25000/1 s', high: '200000/1 s' },

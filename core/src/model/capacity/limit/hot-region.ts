@@ -3,7 +3,6 @@
 import { sum } from '../../../base/collections/sum';
 import { monthMs } from '../../../base/units/print';
 import type { Values } from '../../../engines/formula/sheet';
-import type { Plan } from '../../../input/formats/plan/plan';
 import type { Demand } from '../../sizing/demand';
 import type { End } from '../../sizing/growing';
 import { indexCount, indexEntryBytes } from '../../sizing/tables/bytes';
@@ -14,8 +13,6 @@ export interface HotRegion {
   readonly table: SizedTable;
   /** Inserts a second. */
   readonly rows: number;
-  /** The same if no write were an update. */
-  readonly rowsMost: number;
   /** Rows a second that the Region takes, by the middle of the range and by its upper end. */
   readonly ceiling: number;
   readonly ceilingMost: number;
@@ -27,13 +24,15 @@ export function regionCeiling(sheet: Values, entryBytes: number, end: End = 'mid
   return Math.min(most('hot_region_bytes'), most('hot_region_rows') * entryBytes);
 }
 
-/** A plan with a growth inserts that, and overwrites rows with the rest. So does one with a measured ingest. */
-export function areWritesInserts(plan: Plan | undefined): boolean {
-  return (plan?.workload.growth ?? plan?.observed.ingest) === undefined;
-}
-
-/** The Region that is nearest to its ceiling in that month. Each table is written as much as it has of the data. */
-export function hotRegionOf({ subject, sheet, growing }: Demand, month: number): HotRegion | undefined {
+/**
+ * Returns the Region that is nearest to its ceiling in that month. Each table is written as much as it has of the data.
+ * `insertShare` replaces the plan's share of inserts among the writes.
+ */
+export function hotRegionOf(
+  { subject, sheet, growing }: Demand,
+  month: number,
+  insertShare?: number,
+): HotRegion | undefined {
   const { tables } = subject.workload;
   const hot = hotTables(tables);
   if (hot.length === 0) return undefined;
@@ -42,7 +41,7 @@ export function hotRegionOf({ subject, sheet, growing }: Demand, month: number):
   const described = Math.min(1, sum(tables.map(bytesOf)) / mid('data') || 1);
   const written = mid('write_rate') * growing.queries(month, 'mid');
   const grown = mid('data') * (growing.data(month + 1, 'mid') - growing.data(month, 'mid'));
-  const inserted = areWritesInserts(subject.plan) ? written : grown / (monthMs / 1000);
+  const inserted = Math.max(grown / (monthMs / 1000), written * (insertShare ?? mid('insert_share')));
   return hot
     .map((table) => {
       const entryBytes = Math.max(1, table.rows.entryBytes ?? mid('row_bytes'));
@@ -51,7 +50,6 @@ export function hotRegionOf({ subject, sheet, growing }: Demand, month: number):
       return {
         table,
         rows: inserted * perByte,
-        rowsMost: Math.max(inserted, written) * perByte,
         ceiling: regionCeiling(sheet, entryBytes) / entryBytes,
         ceilingMost: regionCeiling(sheet, entryBytes, 'high') / entryBytes,
       };
@@ -60,9 +58,9 @@ export function hotRegionOf({ subject, sheet, growing }: Demand, month: number):
 }
 
 /** The share of its store's cores that the leader of that Region takes. */
-export function hotLeaderUse(demand: Demand, month: number): number {
+export function hotLeaderUse(demand: Demand, month: number, insertShare?: number): number {
   const mid = (name: string) => demand.sheet.value(name)?.mid ?? 0;
-  const rows = hotRegionOf(demand, month)?.rows ?? 0;
+  const rows = hotRegionOf(demand, month, insertShare)?.rows ?? 0;
   if (rows === 0) return 0;
   const cores = (mid('tikv_hot_cores') * mid('cpu_limit') * rows) / (mid('hot_writes') || 1);
   return cores / (mid('tikv_node_cores') || 1);
