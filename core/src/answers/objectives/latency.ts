@@ -3,7 +3,7 @@
 import { message, tr } from '../../base/messages/message';
 import type { Interval } from '../../base/units/quantity';
 import { printFigure, printFigureInterval } from '../../engines/formula/derivation';
-import { cpuSkew, usesOf } from '../../model/capacity/uses';
+import { cpuSkew, usesOf } from '../../model/budgets/uses';
 import type { Description } from '../../model/description/describe';
 import type { Resource } from '../../model/results/resource';
 import { sources } from '../../model/sizing/assumptions';

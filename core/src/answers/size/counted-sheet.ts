@@ -1,8 +1,8 @@
 /** The formulas of a profile with the counts, the machines and their prices filled in. */
 
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
+import { cpuSkew } from '../../model/budgets/uses';
 import { durationInputs } from '../../model/capacity/durations';
-import { cpuSkew } from '../../model/capacity/uses';
 import type { Description } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { billedMonthInputs } from '../../model/sizing/billed-month';

@@ -3,7 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { exactly } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
-import { usesOf } from '../../model/capacity/uses';
+import { usesOf } from '../../model/budgets/uses';
 import type { Description } from '../../model/description/describe';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
 import { hasWorkload } from '../../model/sizing/subject';

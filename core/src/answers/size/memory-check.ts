@@ -6,11 +6,10 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import type { Description } from '../../model/description/describe';
-import type { OutcomeStatus } from '../../model/results/outcome';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
-import type { MemoryBudget } from '../../model/sizing/memory/machines';
+import { type BudgetExcess, worstExcesses } from '../../model/sizing/memory/machines';
 
 const tooLittle = tr('Too little memory on {scope}');
 const overcommitted = tr('Memory is overcommitted on {scope}');
@@ -47,52 +46,36 @@ export function memoryCheck(cluster: Description, horizon: number, isOrdered: bo
 }
 
 function troubleOf(cluster: Description, horizon: number): Trouble | undefined {
-  const worst = (status: OutcomeStatus, month: number) =>
-    memoryBudgetsOf(cluster, month)
-      .filter((budget) => budget.status === status)
-      .map(excessOf)
-      .sort((a, b) => b.bytes / b.total - a.bytes / a.total)[0];
+  const worstIn = (month: number) => worstExcesses(memoryBudgetsOf(cluster, month))[0];
+  const failsIn = (month: number) => worstIn(month)?.status === 'failed';
+  const month = fewest(failsIn, horizon, horizon) ?? horizon;
+  const worst = worstIn(month);
+  if (worst === undefined) return undefined;
   const { subject } = cluster.demand;
   const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
-  if (worst('failed', horizon) !== undefined) {
-    const month = fewest((tried) => worst('failed', tried) !== undefined, 0, horizon) ?? horizon;
-    const first = worst('failed', month);
-    if (first !== undefined && month === 0) return trouble('failed', ...failedHeadlines(first, print));
-    if (first !== undefined)
-      return trouble('warning', message(messages.later, { scope: first.scope, month }));
+  const scope = worst.capped?.instance.id ?? worst.budget.scope;
+  if (worst.status === 'warning') {
+    const args = { scope, total: print(worst.ofBytes), limit: print(worst.bytes) };
+    return trouble('warning', message(messages.overcommitted, args), message(overcommitted, args));
   }
-  const over = worst('warning', horizon);
-  if (over === undefined) return undefined;
-  const args = { scope: over.scope, total: print(over.total), limit: print(over.bytes) };
-  return trouble('warning', message(messages.overcommitted, args), message(overcommitted, args));
-}
-
-/** What makes the status of a budget: its need or its limits, against the machine or against the cap of one process. */
-function excessOf(budget: MemoryBudget) {
-  const { status, capped } = budget;
-  const [needed, limit] = capped
-    ? [capped.needs.bytes, capped.needs.limitBytes]
-    : [budget.neededBytes.mid, budget.limitBytes];
-  return {
-    scope: capped?.instance.id ?? budget.scope,
-    bytes: status === 'failed' ? needed : (limit ?? 0),
-    total: capped?.capBytes ?? budget.totalBytes ?? 0,
-    parts: capped?.needs.parts ?? budget.parts,
-    isCapped: capped !== undefined,
-  };
+  return month === 0
+    ? trouble('failed', ...failedHeadlines(worst, scope, print))
+    : trouble('warning', message(messages.later, { scope, month }));
 }
 
 /** A part is the cause if it takes more than half of what is needed. */
 function failedHeadlines(
-  { scope, bytes, total, parts, isCapped }: ReturnType<typeof excessOf>,
+  { bytes, ofBytes, capped, budget }: BudgetExcess,
+  scope: string,
   print: (bytes: number) => string,
 ): Message[] {
-  const args = { scope, needed: print(bytes), total: print(total) };
+  const { parts } = capped?.needs ?? budget;
+  const args = { scope, needed: print(bytes), total: print(ofBytes) };
   const because = Object.entries(causes).flatMap(([name, cause]) => {
     const taken = sum(parts.map((part) => (part.name === name ? part.bytes.mid : 0)));
     return taken > bytes / 2
       ? [message(messages.because, { ...args, cause: message(cause, { bytes: print(taken) }) })]
       : [];
   });
-  return [...because, message(isCapped ? messages.killed : messages.failed, args)];
+  return [...because, message(capped ? messages.killed : messages.failed, args)];
 }

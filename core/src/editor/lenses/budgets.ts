@@ -13,7 +13,7 @@ import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { familiesOf } from '../../model/sizing/families';
-import type { MemoryBudget } from '../../model/sizing/memory/machines';
+import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { OwnBudget } from '../../model/sizing/own-budget';
 import { namedParts, tightestOf } from '../../present/summaries/size-budgets';
 import type { LensContext, LensFigure } from './figure';
@@ -118,16 +118,16 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
   const today = worstBudget(described, 'memory', nodes);
   const later = worstBudget(described, 'memory', nodes, usualHorizon);
   if (today === undefined || later === undefined || today.parts.length === 0) return [];
-  const { capped } = today;
-  const total = capped?.capBytes ?? today.totalBytes;
+  const [excess] = worstExcesses([today]);
+  const total = excess?.ofBytes ?? today.totalBytes;
   const family = total === null ? 'binary' : roundFamily(total);
   const rough = (bytes: number) => printBytes(bytes, family, 'rough');
-  const limit = (capped ? capped.needs.limitBytes : today.limitBytes) ?? 0;
+  const taken = excess?.bytes ?? today.neededBytes.mid;
   const status = statusOf(today, later);
   const explain = () => [
     memorySentence(context, today),
     ...(today.isComplete ? [format(sentences.needs, { parts: partsText(context, today, family) })] : []),
-    ...(today.status === 'warning' ? [format(sentences.limits, { bytes: rough(limit) })] : []),
+    ...(today.status === 'warning' ? [format(sentences.limits, { bytes: rough(taken) })] : []),
     ...(status === today.status
       ? []
       : [format(sentences.later, { months: usualHorizon, bytes: rough(later.neededBytes.mid) })]),
@@ -137,16 +137,16 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
     const words = today.isComplete ? [titles.memoryNeeded, titles.memoryLeast] : [titles.memoryUnknown];
     return [{ titles: words.map((one) => format(one, { bytes })), explain }];
   }
-  const needed = capped?.needs.bytes ?? today.neededBytes.mid;
   const own =
     today.status === 'warning'
-      ? shareTitles(context, [titles.limits, titles.limitsShare], limit, total)
-      : shareTitles(context, [titles.memory, titles.memoryTight, titles.memoryShare], needed, total);
+      ? shareTitles(context, [titles.limits, titles.limitsShare], taken, total)
+      : shareTitles(context, [titles.memory, titles.memoryTight, titles.memoryShare], taken, total);
   return [{ status, titles: own, explain }];
 }
 
 function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
-  const { scope, totalBytes, capped, instances } = budget;
+  const { scope, totalBytes, instances } = budget;
+  const capped = worstExcesses([budget])[0]?.capped;
   const bytes = capped?.capBytes ?? totalBytes;
   if (bytes === null) return format(sentences.noMemory, { scope });
   const total = printBytes(bytes, roundFamily(bytes));

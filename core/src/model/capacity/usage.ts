@@ -1,4 +1,7 @@
-/** How much of each resource the busiest node uses. */
+/**
+ * How much of each resource the busiest node uses. Memory is among them only to count nodes, in fleets that do not exist yet
+ * and after failures. The memory budgets judge the machines that are there.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';

@@ -21,7 +21,8 @@ export const memoryOnMachine: Rule = {
   title: tr('The processes of a machine may take more than its memory'),
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'processes')) {
-      const [{ budget, taker, typed, bytes, ofBytes, isNeeded }] = shortages;
+      const [{ budget, taker, typed, bytes, ofBytes, status }] = shortages;
+      const isNeeded = status === 'failed';
       yield {
         at: typed ?? taker.instance.head,
         ...(isNeeded ? {} : { severity: 'information' as const }),

@@ -7,7 +7,6 @@ import { exactly } from '../../../base/units/quantity';
 import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
-import type { OutcomeStatus } from '../../results/outcome';
 import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
 import { idleNeeds, type ProcessNeeds } from './process-needs';
 import { type SystemNeeds, storingBytes, systemNeeds } from './system-needs';
@@ -20,6 +19,20 @@ export interface BudgetedProcess {
   readonly capBytes: number | undefined;
 }
 
+/** More memory is needed or allowed than a machine has, or than the cap of one process. */
+export interface MemoryExcess {
+  /** `failed`: `bytes` are needed. `warning`: the processes only allow themselves so much. */
+  readonly status: 'failed' | 'warning';
+  /** `caches`: the block caches alone take too large a share of `ofBytes`. */
+  readonly cause: 'caches' | 'processes';
+  /** The process that is beyond its own cap. Undefined where the budget's total is exceeded. */
+  readonly capped: BudgetedProcess | undefined;
+  readonly bytes: number;
+  readonly ofBytes: number;
+  /** Of the block caches, also those of other clusters. */
+  readonly cacheBytes: number;
+}
+
 export interface MemoryBudget extends OwnBudget {
   readonly resource: 'memory';
   readonly processes: readonly BudgetedProcess[];
@@ -28,9 +41,16 @@ export interface MemoryBudget extends OwnBudget {
   readonly tenants: Tenants | undefined;
   /** False where parts are missing, because they are shares of a memory that no file gives. */
   readonly isComplete: boolean;
-  /** The process that makes the status, where it is beyond its own cap and the machine has room. */
-  readonly capped: BudgetedProcess | undefined;
+  /** All that does not fit. The first makes a status of `failed` or `warning`. No other code compares memory with its limits. */
+  readonly excesses: readonly MemoryExcess[];
 }
+
+export interface BudgetExcess extends MemoryExcess {
+  readonly budget: MemoryBudget;
+}
+
+/** TiKV expects to take its cache ÷ 0.6. Source: tikv/tikv, src/config/mod.rs. */
+const cacheShareMost = 0.6;
 
 const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
 
@@ -88,7 +108,7 @@ function copyFor(
     parts: model.parts.map((part) =>
       part.of ? { name: part.name, of: instance.id, bytes: part.bytes } : part,
     ),
-    capped: model.capped && one,
+    excesses: model.excesses.map((excess) => ({ ...excess, capped: excess.capped && one })),
   };
 }
 
@@ -123,6 +143,14 @@ function budgetOf(
   if (tenants?.memoryLimitBytes) limits.push(tenants.memoryLimitBytes);
   const limitBytes = limits.length === 0 ? null : sum(limits);
   const neededBytes = neededOf(parts);
+  const isComplete = processes.every(({ needs }) => needs.isComplete);
+  const ownCaches = sum(processes.map(cacheBytesOf));
+  const caches = ownCaches && ownCaches + (tenants?.cacheBytes ?? 0);
+  const excesses = excessesOf(
+    excessOf(neededBytes.mid, limitBytes, caches, totalBytes),
+    processes,
+    totalBytes,
+  );
   return {
     resource: 'memory',
     scope,
@@ -135,26 +163,66 @@ function budgetOf(
     processes,
     system,
     tenants,
-    isComplete: processes.every(({ needs }) => needs.isComplete),
-    ...statusOf(neededBytes.mid, limitBytes ?? 0, totalBytes, processes),
+    isComplete,
+    excesses,
+    status:
+      totalBytes === null && excesses[0]?.status !== 'failed'
+        ? 'unknown'
+        : (excesses[0]?.status ?? (isComplete ? 'ok' : 'unknown')),
   };
 }
 
-function statusOf(
+function excessOf(
   needed: number,
-  limit: number,
-  total: number | null,
-  processes: readonly BudgetedProcess[],
-): { status: OutcomeStatus; capped: BudgetedProcess | undefined } {
-  if (total !== null && needed > total) return { status: 'failed', capped: undefined };
-  const killed = processes.find(({ needs, capBytes }) => capBytes !== undefined && needs.bytes > capBytes);
-  if (killed !== undefined) return { status: 'failed', capped: killed };
-  if (total === null) return { status: 'unknown', capped: undefined };
+  limit: number | null | undefined,
+  cacheBytes: number,
+  ofBytes: number | null | undefined,
+  capped?: BudgetedProcess,
+): MemoryExcess | undefined {
   // A share of the memory, divided by the same share, may be a fraction of a byte more.
-  if (limit > total + 1) return { status: 'warning', capped: undefined };
-  const capped = processes.find(
-    ({ needs, capBytes }) => capBytes !== undefined && (needs.limitBytes ?? 0) > capBytes + 1,
+  if (ofBytes === null || ofBytes === undefined || Math.max(needed, (limit ?? 0) - 1) <= ofBytes)
+    return undefined;
+  const cause = cacheBytes > cacheShareMost * ofBytes ? 'caches' : 'processes';
+  return needed > ofBytes
+    ? { status: 'failed', cause, capped, bytes: needed, ofBytes, cacheBytes }
+    : { status: 'warning', cause, capped, bytes: limit ?? 0, ofBytes, cacheBytes };
+}
+
+/** Returns the excess of the whole and those of the caps, the worst first. */
+function excessesOf(
+  whole: MemoryExcess | undefined,
+  processes: readonly BudgetedProcess[],
+  totalBytes: number | null,
+): MemoryExcess[] {
+  const ofCaps = processes.flatMap((one) => {
+    const { needs, capBytes } = one;
+    const isTotal = processes.length === 1 && capBytes === totalBytes;
+    return (!isTotal && excessOf(needs.bytes, needs.limitBytes, cacheBytesOf(one), capBytes, one)) || [];
+  });
+  // Where every process is beyond its cap, the whole says nothing new, unless it is worse.
+  const isNew =
+    ofCaps.length < processes.length ||
+    (whole?.status === 'failed' && ofCaps.every(({ status }) => status !== 'failed'));
+  return [...(whole && isNew ? [whole] : []), ...ofCaps].sort(worstExcessFirst);
+}
+
+/** Returns the excess that gives each budget its status, with that budget. The worst comes first. */
+export function worstExcesses(budgets: readonly MemoryBudget[]): BudgetExcess[] {
+  return budgets
+    .flatMap((budget) => {
+      const [first] = budget.excesses;
+      return first?.status === budget.status ? { budget, ...first } : [];
+    })
+    .sort(worstExcessFirst);
+}
+
+export function worstExcessFirst(a: MemoryExcess, b: MemoryExcess): number {
+  return (
+    Number(b.status === 'failed') - Number(a.status === 'failed') || b.bytes / b.ofBytes - a.bytes / a.ofBytes
   );
-  if (capped !== undefined) return { status: 'warning', capped };
-  return { status: processes.every(({ needs }) => needs.isComplete) ? 'ok' : 'unknown', capped };
+}
+
+/** Returns 0 for a process without a block cache, or with one of unknown size. */
+export function cacheBytesOf({ needs }: BudgetedProcess): number {
+  return needs.parts.find(({ name }) => name === 'block-cache')?.bytes.mid ?? 0;
 }

@@ -5,7 +5,6 @@ import { asMap, asScalar } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
-import type { BudgetedProcess } from '../../../model/sizing/memory/machines';
 
 /** Less than any of the servers needs to start. */
 export const memoryLeast = 64 * 2 ** 20;
@@ -27,9 +26,4 @@ export function typedSetting(
   key: string,
 ): ScalarNode | undefined {
   return asScalar((findPath(asMap(config), key) ?? findPath(sharedConfig(cluster, role), key))?.value);
-}
-
-/** 0 for a process without a block cache, or with one of unknown size. */
-export function cacheBytesOf({ needs }: BudgetedProcess): number {
-  return needs.parts.find(({ name }) => name === 'block-cache')?.bytes.mid ?? 0;
 }

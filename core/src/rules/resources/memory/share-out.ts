@@ -11,11 +11,11 @@ import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import { levelOut } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
 import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
-import type { BudgetedProcess, MemoryBudget } from '../../../model/sizing/memory/machines';
+import { type BudgetedProcess, cacheBytesOf, type MemoryBudget } from '../../../model/sizing/memory/machines';
 import type { RuleContext } from '../../context';
 import { deferredFix } from '../../messages';
 import { usualCacheShare } from '../../usual-cache';
-import { cacheBytesOf, cacheKey, limitKeys, typedSetting, usageLimitKey } from './settings';
+import { cacheKey, limitKeys, typedSetting, usageLimitKey } from './settings';
 import type { MemoryShortage } from './shortages';
 import { type NewSize, processLimit, writeSizes } from './write-sizes';
 
@@ -49,9 +49,9 @@ export function shareOut(
     const before = memoryBudgetsOf(describeCluster(cluster, plan), usualHorizon);
     const statuses = new Map(before.map(({ scope, status }) => [scope, status]));
     // Of a machine whose memory is unknown, only the limits of its processes can be judged.
-    const holds = ({ scope, status, totalBytes, capped }: MemoryBudget) =>
+    const holds = ({ scope, status, totalBytes, excesses }: MemoryBudget) =>
       status === 'ok' ||
-      (scopes.has(scope) ? totalBytes === null && !capped : status === statuses.get(scope));
+      (scopes.has(scope) ? totalBytes === null && excesses.length === 0 : status === statuses.get(scope));
     for (const share of machineShares) {
       const sizes = before.flatMap((budget) =>
         scopes.has(budget.scope) ? sizesOn(cluster, budget, share) : [],

@@ -2,38 +2,43 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
+import { placedFleetOf } from '../capacity/assumed-domains';
+import { placedAllUp, usagesAllUp } from '../capacity/judge';
+import { hotLeaderUse } from '../capacity/limit/hot-region';
+import { measuredStep } from '../capacity/other-bytes';
+import { onStatedDisks } from '../capacity/stated-disks';
+import type { Usage } from '../capacity/usage';
 import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import { fullestMeasured } from '../description/store-disks';
 import type { Use } from '../results/size-result';
-import { roleOf } from '../sizing/components';
+import { componentOf, roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
-import { idleMemoryBudgets } from '../sizing/memory/machines';
-import { placedFleetOf } from './assumed-domains';
-import { placedAllUp, usagesAllUp } from './judge';
-import { hotLeaderUse } from './limit/hot-region';
-import { measuredStep } from './other-bytes';
-import { onStatedDisks } from './stated-disks';
-import { isBeyond, type Usage } from './usage';
+import { memoryLoadsOf } from '../sizing/memory/loads';
+import { worstExcesses } from '../sizing/memory/machines';
+import { memoryBudgetsOf } from './memory/loaded';
 
 /** The first to reach its limit first; of those that have passed it, the one that is used most. */
 export function usesOf(cluster: Description, horizon: number): Use[] {
   const demand = onStatedDisks(cluster.demand);
-  const overcommitted = overcommittedOf(cluster.demand);
+  const loaded = { ...demand, works: demand.works.filter(({ resource }) => resource !== 'memory') };
   const months = new Map<number, readonly Usage[]>();
   const usagesIn = (month: number) =>
     cached(months, month, () =>
-      usagesAllUp(placedFleetOf(cluster), demand, { month, end: 'mid' }).map((usage) =>
-        withLimits(withHotRegion(withActualFill(usage, cluster, month), demand, month), overcommitted),
+      usagesAllUp(placedFleetOf(cluster), loaded, { month, end: 'mid' }).map((usage) =>
+        withHotRegion(withActualFill(usage, cluster, month), demand, month),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit }, at): Use[] => {
     const month = fewest((tried) => (usagesIn(tried)[at]?.use ?? 0) > limit + 1e-9, horizon, horizon) ?? null;
-    // Caches fill whatever memory there is: that is no shortage until the processes may take more.
-    if (!Number.isFinite(use) || use <= 0 || (resource === 'memory' && month === null)) return [];
-    return [{ scope, component, resource, use, limit, month }];
+    return Number.isFinite(use) && use > 0 ? [{ scope, component, resource, use, limit, month }] : [];
   });
-  return [...groupBy(uses, ({ scope, resource, use }) => `${scope} ${resource} ${use}`).values()]
+  return [
+    ...groupBy(
+      [...uses, ...memoryUses(cluster, horizon)],
+      ({ scope, resource, use }) => `${scope} ${resource} ${use}`,
+    ).values(),
+  ]
     .map(([first]) => first)
     .sort((a, b) => rankOf(a) - rankOf(b) || b.use / b.limit - a.use / a.limit);
 }
@@ -42,25 +47,38 @@ function rankOf({ month }: Use): number {
   return month ?? Number.MAX_SAFE_INTEGER;
 }
 
-/** The memory budgets whose processes allow themselves more than there is, the worst first. */
-function overcommittedOf({ subject: { cluster, plan } }: Demand) {
-  return idleMemoryBudgets(cluster, plan)
-    .flatMap((budget) => {
-      const use = (budget.limitBytes ?? 0) / (budget.totalBytes ?? Number.POSITIVE_INFINITY);
-      return isBeyond(use, 1) ? [{ budget, use }] : [];
-    })
-    .sort((a, b) => b.use - a.use);
-}
-
-/** Memory that suffices is still a bottleneck where the processes may take more than the machine has. */
-function withLimits(usage: Usage, overcommitted: ReturnType<typeof overcommittedOf>): Usage {
-  const { resource, component } = usage;
-  if (resource !== 'memory' || component === 'pd' || isBeyond(usage.use, usage.limit)) return usage;
-  const worst = overcommitted.find(({ budget }) => budget.components.includes(component));
-  if (worst === undefined) return usage;
-  const { instances, scope, tenants } = worst.budget;
-  const isAlone = instances.length === 1 && tenants === undefined;
-  return { ...usage, use: worst.use, scope: isAlone ? roleOf(component) : `machine=${scope}` };
+/** Caches fill whatever memory there is, so memory is listed only for a component with a budget that does not hold. */
+function memoryUses(cluster: Description, horizon: number): Use[] {
+  return memoryLoadsOf(cluster.demand.subject).flatMap(({ component }) => {
+    const budgetsIn = (month: number) =>
+      memoryBudgetsOf(cluster, month).filter(({ components }) => components.includes(component));
+    const excessesIn = (month: number) =>
+      worstExcesses(budgetsIn(month)).filter(
+        ({ capped }) => !capped || componentOf(capped.instance) === component,
+      );
+    const month = fewest((tried) => excessesIn(tried).length > 0, horizon, horizon);
+    const [worst, ...others] = month === undefined ? [] : excessesIn(month);
+    if (month === undefined || worst === undefined) return [];
+    const { budget, capped, bytes, ofBytes } = worst;
+    const today = budgetsIn(0).find(({ scope }) => scope === budget.scope) ?? budget;
+    const needed =
+      today.processes.find(({ instance }) => instance === capped?.instance)?.needs.bytes ??
+      today.neededBytes.mid;
+    const isShared = capped === undefined && (budget.instances.length > 1 || budget.tenants !== undefined);
+    const own =
+      others.length + 1 === budgetsIn(0).length
+        ? roleOf(component)
+        : (capped?.instance ?? budget.instances[0])?.id;
+    const scope = isShared || own === undefined ? `machine=${budget.scope}` : own;
+    return {
+      scope,
+      component,
+      resource: 'memory',
+      use: (month === 0 ? bytes : needed) / ofBytes,
+      limit: 1,
+      month,
+    };
+  });
 }
 
 /**
