@@ -2,6 +2,7 @@
 
 import { type Language, type Message, render } from '../../base/messages/message';
 import type { NextStep } from './next-step';
+import { shortened, width } from './width';
 
 export type OutcomeStatus = 'ok' | 'warning' | 'failed' | 'unknown';
 
@@ -57,6 +58,9 @@ export interface OutageNowResult {
 
 const headlineMost = 80;
 
+/** A Chinese character takes two of a terminal's 100 columns, and the mark before the headline takes two. */
+const columnsMost = 98;
+
 /** The headline is the first of the messages that is short enough, else the last one cut. The last one gives the short form. */
 export function headlineOf(
   status: OutcomeStatus,
@@ -65,7 +69,8 @@ export function headlineOf(
 ): Headline {
   const texts = choices.map((choice) => render(choice, language));
   const headline =
-    texts.find(({ length }) => length <= headlineMost) ?? `${texts.at(-1)?.slice(0, headlineMost - 1)}…`;
+    texts.find((text) => text.length <= headlineMost && width(text) <= columnsMost) ??
+    shortened(texts.at(-1) ?? '', headlineMost);
   const last = choices.at(-1);
   if (last?.template.short === undefined) return { status, headline };
   const short = render(shortMessage(last), language);

@@ -1,0 +1,16 @@
+import { strict as assert } from 'node:assert';
+import { message, tr } from '#core/base/messages/message';
+import { headlineOf } from '#core/model/results/outcome';
+
+const chosen = (...texts: string[]) =>
+  headlineOf('ok', 'en', ...texts.map((text) => message(tr('{order}'), { order: text }))).headline;
+
+describe('a headline', () => {
+  for (const [title, texts, expected] of [
+    ['has up to 80 letters', ['a'.repeat(81), 'b'.repeat(80), 'c'], 'b'.repeat(80)],
+    ['has up to 49 Chinese characters', ['甲'.repeat(50), '乙'.repeat(49), '丙'], '乙'.repeat(49)],
+    ['is cut where no wording fits', ['a'.repeat(90)], `${'a'.repeat(79)}…`],
+    ['is cut by its columns', ['甲'.repeat(60)], `${'甲'.repeat(39)}…`],
+  ] as const)
+    it(title, () => assert.equal(chosen(...texts), expected));
+});
