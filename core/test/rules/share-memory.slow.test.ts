@@ -147,6 +147,19 @@ describe('the fix that shares the memory out', () => {
       );
     });
 
+  it('mends every machine that reads the line of the finding', () => {
+    const ports = [0, 1].map((at) => [`port: ${20160 + at}`, `status_port: ${20180 + at}`]);
+    // On the machine with TiDB, that server takes most, so its shortage is another finding.
+    const text = exampleTopology({
+      version: 'v8.5.0',
+      tikvConfig: [cache('19GiB'), 'storage.engine: partitioned-raft-kv'],
+      tikv: hosts.flatMap((host) => ports.map((lines) => serverAt(host, ...lines))),
+      tidb: hosts.slice(0, 1),
+    });
+    assert.equal(findings(text, machines(64)).length, 2);
+    assert.deepEqual(statuses(fixed(text, machines(64)) ?? text, machines(64)), ['ok']);
+  });
+
   it('makes every budget ok, keeps the comments, and exists for machines of 64 GiB and more', () => {
     const drawn = fc.record({
       version: fc.constantFrom('v6.1.0', 'v7.5.0', 'v8.5.0'),

@@ -5,13 +5,18 @@ import { sum } from '../../../base/collections/sum';
 import { atLeast } from '../../../base/facts/versions';
 import type { Edit, Fix } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
-import type { Cluster } from '../../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { judgedBy } from '../../../input/config/maps';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import { levelOut } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
 import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
-import { type BudgetedProcess, cacheBytesOf, type MemoryBudget } from '../../../model/sizing/memory/machines';
+import {
+  type BudgetedProcess,
+  cacheBytesOf,
+  idleMemoryBudgets,
+  type MemoryBudget,
+} from '../../../model/sizing/memory/machines';
 import type { RuleContext } from '../../context';
 import { deferredFix } from '../../messages';
 import { usualCacheShare } from '../../usual-cache';
@@ -40,12 +45,19 @@ const leastBytes = 256 * 2 ** 20;
 export function shareOut(
   cluster: Cluster,
   { plan, tryEdits }: RuleContext,
-  shortages: readonly MemoryShortage[],
+  shortages: readonly [MemoryShortage, ...MemoryShortage[]],
 ): Fix[] {
   if (tryEdits === undefined) return [];
   const isShared = shortages.some(({ budget }) => budget.processes.length > 1);
   const makeEdits = (): readonly Edit[] => {
-    const scopes = new Set(shortages.map(({ budget }) => budget.scope));
+    const [{ typed }] = shortages;
+    // A line that machines share is mended for all of them, also where another finding names the shortage.
+    const readsLine = (instance: Instance) =>
+      typed !== undefined && typedSetting(cluster, instance, cacheKey) === typed;
+    const sharing = idleMemoryBudgets(cluster, plan).filter(
+      ({ excesses, instances }) => excesses.length > 0 && instances.some(readsLine),
+    );
+    const scopes = new Set([...shortages.map(({ budget }) => budget), ...sharing].map(({ scope }) => scope));
     const before = memoryBudgetsOf(describeCluster(cluster, plan), usualHorizon);
     const statuses = new Map(before.map(({ scope, status }) => [scope, status]));
     // Of a machine whose memory is unknown, only the limits of its processes can be judged.
