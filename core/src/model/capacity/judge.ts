@@ -6,7 +6,7 @@ import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
 import type { Component } from '../results/size-result';
 import { isLoaded } from '../sizing/companions';
-import type { Demand, Outlook } from '../sizing/demand';
+import { type Demand, knowsLoad, type Outlook } from '../sizing/demand';
 import { hasWorkload } from '../sizing/subject';
 import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
@@ -171,7 +171,8 @@ export function needsNodes({ scalable, limit }: Usage): boolean {
   return isBeyond(scalable, limit);
 }
 
-function tooFewOf(fleet: Fleet, { subject }: Demand, failures: readonly SingleFailure[]): TooFew[] {
+function tooFewOf(fleet: Fleet, demand: Demand, failures: readonly SingleFailure[]): TooFew[] {
+  const { subject } = demand;
   const { groups, rules, tolerance } = fleet;
   const result: TooFew[] = [...leastNodes(subject)].flatMap(([component, least]) =>
     nodeCount(groups, component) < least ? [{ component }] : [],
@@ -189,12 +190,14 @@ function tooFewOf(fleet: Fleet, { subject }: Demand, failures: readonly SingleFa
   const sets = [...onTikv.map((rule) => [rule]), ...groupBy(onTikv, ({ dataClass }) => dataClass).values()];
   if (sets.some((own) => placesFor(own) < sum(own.map(({ count }) => count))))
     result.push({ component: 'tikv' });
-  const companions = companionRoles.filter((role) => isLoaded(subject, role));
-  const allLost = (subject.isTikvAlone ? companions : (['tidb', ...companions] as const)).flatMap(
-    (component) => {
-      const fatal = failures.find(({ survivors }) => nodeCount(survivors, component) === 0);
-      return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
-    },
-  );
+  const serving: Component[] = [
+    ...(subject.isTikvAlone ? [] : (['tidb'] as const)),
+    ...companionRoles.filter((role) => isLoaded(subject, role)),
+    ...(knowsLoad(demand, 'tiflash-compute') ? (['tiflash-compute'] as const) : []),
+  ];
+  const allLost = serving.flatMap((component) => {
+    const fatal = failures.find(({ survivors }) => nodeCount(survivors, component) === 0);
+    return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
+  });
   return [...allLost, ...result];
 }

@@ -5,6 +5,7 @@ import { isWithinZone } from '../../input/cluster/level-names';
 import type { Component } from '../results/size-result';
 import { isLoaded } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
+import { tiflashMeasures } from '../sizing/tiflash-queries';
 
 /**
  * The components whose nodes are counted, each with the number that it needs whatever the load is. Where the data is
@@ -23,7 +24,11 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   );
   if (isDisaggregated(cluster)) {
     least.set('tiflash-write', tiflash);
-    least.set('tiflash-compute', Math.max(0, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)));
+    const forLoad = tiflashMeasures.some(([key]) => plan?.observed[key]?.value.mid) ? 1 : 0;
+    least.set(
+      'tiflash-compute',
+      Math.max(forLoad, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)),
+    );
   } else if (hasTiFlashTables(plan)) least.set('tiflash', tiflash);
   else if (shapes.tiflash.count > 0) least.set('tiflash', shapes.tiflash.count);
   for (const role of ['tiproxy', 'ticdc'] as const) {
