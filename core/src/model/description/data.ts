@@ -3,7 +3,9 @@
 import { sum } from '../../base/collections/sum';
 import { assumedFill } from '../../base/facts/assumed-fill';
 import type { Role } from '../../input/cluster/cluster';
+import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
+import { ownPartsReader } from '../sizing/disk/own-parts';
 import { fillSheet } from '../sizing/sheet';
 import { type DataClass, isForTiflash, tikvCopies } from './classes';
 
@@ -14,6 +16,8 @@ export interface Data {
   readonly copyBytes: number;
   /** The same in TiFlash, where a dump has measured it or the plan gives the sizes of its tables. */
   readonly tiflashCopyBytes?: number;
+  /** What a Write Node keeps on its own disk, as its budget in `size` has it. Its copies are in S3. */
+  readonly writeNodeBytes: number;
   /** Nothing tells the amount: the disks are taken to be as full as `assumedFill` says. */
   readonly isAssumed: boolean;
 }
@@ -22,7 +26,11 @@ export interface Data {
 export const assumedDiskBytes = 1.5e12;
 
 /** `splitBytes`: the size at which TiKV splits a Region. */
-export function dataOf({ subject, sheet: planned }: Demand, splitBytes: number): Data {
+export function dataOf(demand: Demand, splitBytes: number): Data {
+  const { subject, sheet: planned } = demand;
+  const [writeNode] = instancesOf(subject.cluster, 'tiflash-write');
+  const parts = writeNode === undefined ? [] : ownPartsReader(demand, 0)(writeNode);
+  const writeNodeBytes = sum(parts.map(({ bytes }) => bytes.mid));
   const { cluster, plan, copies } = subject;
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
 
@@ -39,23 +47,15 @@ export function dataOf({ subject, sheet: planned }: Demand, splitBytes: number):
         ...(tiflashCopyBytes > 0 && Number.isFinite(tiflashCopyBytes) ? { tiflashCopyBytes } : {}),
         regions: Math.max(1, Math.round(count)),
         copyBytes: (used * stores.length) / (peers ?? count * Math.max(1, held)),
+        writeNodeBytes,
         isAssumed: false,
       };
     }
   }
-  return assumedData(
-    stores.map(({ resources }) => resources.diskBytes?.value ?? assumedDiskBytes),
-    copies,
-    splitBytes,
-    assumedFill.mid,
-  );
-}
-
-/** Disks that are full to a share. */
-function assumedData(diskBytes: readonly number[], copies: number, splitBytes: number, fill: number): Data {
-  const bytes = sum(diskBytes) * fill;
+  const bytes =
+    sum(stores.map(({ resources }) => resources.diskBytes?.value ?? assumedDiskBytes)) * assumedFill.mid;
   const regions = Math.max(1, Math.round(bytes / Math.max(1, copies) / splitBytes));
-  return { regions, copyBytes: splitBytes, isAssumed: true };
+  return { regions, copyBytes: splitBytes, writeNodeBytes, isAssumed: true };
 }
 
 /** Copies of a Region on TiKV, the mean over all data. */

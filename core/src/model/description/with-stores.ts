@@ -72,6 +72,7 @@ export function withAmount(
   const data: Data = {
     regions: count,
     copyBytes: bytes / count,
+    writeNodeBytes: cluster.data.writeNodeBytes,
     isAssumed: fill === undefined && cluster.data.isAssumed,
   };
   const held = plannedFill({ data, copies }, tikv.length);

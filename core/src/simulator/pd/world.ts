@@ -210,14 +210,24 @@ export class World {
     return this.weight * (this.totalWeight / this.regions.length || 1);
   }
 
-  /** Bytes that the simulated copies on a store take. */
+  /** The simulated copies on a store, in copies of the usual size. */
+  copiesOn(storeIndex: number): number {
+    return this.held[storeIndex]?.bytes ?? 0;
+  }
+
+  /** Bytes that they take of its disk. */
   copiesBytesOn(storeIndex: number): number {
-    return (this.held[storeIndex]?.bytes ?? 0) * this.copyBytesAt(storeIndex);
+    return this.copiesOn(storeIndex) * this.diskBytesAt(storeIndex);
   }
 
   /** Of a simulated copy of the usual size. */
   copyBytesAt(storeIndex: number): number {
     return copyBytesOn(this.cluster.data, this.cluster.stores[storeIndex]?.node.role ?? 'tikv') * this.weight;
+  }
+
+  /** What such a copy takes of the store's disk. A Write Node keeps its copies in S3. */
+  diskBytesAt(storeIndex: number): number {
+    return this.cluster.stores[storeIndex]?.node.tiflashMode === 'write' ? 0 : this.copyBytesAt(storeIndex);
   }
 
   /** Bytes of the store's data, and of whatever else has filled its disk. */
@@ -323,11 +333,13 @@ export class World {
     const store = this.cluster.stores[storeIndex]?.store;
     if (!held || !before || !store) return { leaders: 0, peers: 0, usedBytes: 0 };
     const { weight } = this;
-    const copyBytes = this.copyBytesAt(storeIndex);
+    const copyBytes = this.diskBytesAt(storeIndex);
     const isCounted = this.cluster.dumps.includes('store');
     const leaders = isCounted ? store.leaderCount : before.leaderRegions * weight;
     const peers = isCounted ? store.regionCount : before.peerRegions * weight;
-    const usedBytes = isCounted ? store.usedBytes : before.bytes * copyBytes;
+    const isInS3 = this.cluster.stores[storeIndex]?.node.tiflashMode === 'write';
+    const planned = isInS3 ? this.cluster.data.writeNodeBytes : before.bytes * copyBytes;
+    const usedBytes = isCounted ? store.usedBytes : planned;
     return {
       leaders: Math.max(0, Math.round(leaders + (held.leaderRegions - before.leaderRegions) * weight)),
       peers: Math.max(0, Math.round(peers + (held.peerRegions - before.peerRegions) * weight)),

@@ -138,7 +138,7 @@ export class Ledger {
       if (storeIndex >= 0)
         usedBytes[storeIndex] = Math.max(
           0,
-          (usedBytes[storeIndex] ?? 0) + world.copyBytesAt(storeIndex) * copies,
+          (usedBytes[storeIndex] ?? 0) + world.diskBytesAt(storeIndex) * copies,
         );
     };
     let share = figures.underReplicated;

@@ -123,9 +123,7 @@ export class Writes {
       world.regions[id - 1]?.peers.filter(({ isWitness }) => !isWitness).length ?? 0;
     const isNear = (a: number, b: number) =>
       Math.abs(a - b) <= 1e-6 * Math.max(a, b, this.costs.dataBytes) + 1;
-    const held = sum(
-      this.disks.map(({ place }) => world.copiesBytesOn(place) / (world.copyBytesAt(place) || 1)),
-    );
+    const held = sum(this.disks.map(({ place }) => world.copiesOn(place)));
     return (
       isNear(sum(all.map(({ bytes }) => bytes)), expected) &&
       isNear(held * pieces.usualBytes, sum(all.map(({ id, bytes }) => copies(id) * bytes)))
@@ -175,7 +173,7 @@ export class Writes {
     for (const disk of this.disks) {
       const { place } = disk;
       disk.measure(
-        this.absences.missedBytes(place) -
+        (world.diskBytesAt(place) && this.absences.missedBytes(place)) -
           (disk.isTikv ? 0 : (this.tiflashScale - 1) * world.copiesBytesOn(place)),
       );
     }
