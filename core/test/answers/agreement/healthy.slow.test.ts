@@ -1,0 +1,105 @@
+import { strict as assert } from 'node:assert';
+import { check, type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
+import type { AnswerOutcome } from '#core/model/results/outcome';
+import { kubernetesFiles, type Layout, tiupFiles } from './layouts';
+
+/** The warnings and errors of `check`, and the conditions that do not hold in `size` and after a loss. Empty for a tick. */
+interface Marks {
+  readonly check: string;
+  readonly size: string;
+  readonly loss: string;
+}
+
+const tick: Marks = { check: '', size: '', loss: '' };
+
+/** The disks are half full unless a row says otherwise. */
+const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] = [
+  ['the minimal cluster', { zones: [3], tidb: 2 }, tick],
+  ['four stores', { zones: [4] }, tick],
+  ['two TiFlash', { zones: [3], tiflash: 2 }, tick],
+  ['TiCDC', { zones: [3], ticdc: 3 }, tick],
+  ['TiProxy', { zones: [3], tiproxy: 2 }, tick],
+  ['three zones of one store', { zones: [1, 1, 1] }, tick],
+  ['three zones of three stores', { zones: [3, 3, 3] }, tick],
+  ['three zones with all components', { zones: [3, 3, 3], tiflash: 3, ticdc: 3, tiproxy: 3 }, tick],
+  ['five replicas in three data centres', { zones: [2, 2, 1], replicas: 5, pd: 5, tidb: 5 }, tick],
+  ['TiKV without TiDB', { zones: [3], tidb: 0 }, tick],
+  ['TiKV without TiDB in three zones', { zones: [1, 1, 1], tidb: 0 }, tick],
+  [
+    'one TiFlash: its queries fail with its machine',
+    { zones: [3], tiflash: 1 },
+    { check: 'plan/too-few-nodes', size: 'nodes failed, tiflash warning', loss: 'tiflash warning' },
+  ],
+  [
+    'three zones of two stores: a repair sends all copies of one to the other, 50 + 50 %',
+    { zones: [2, 2, 2] },
+    { check: 'resources/no-room-after-loss', size: 'repair warning', loss: 'repair warning' },
+  ],
+  ['the same at 35 %', { zones: [2, 2, 2], full: 35 }, tick],
+  [
+    'the hybrid cluster: only the other store of a machine can take a lost store’s copies and keep them apart',
+    { zones: [3], storesEach: 2, tidbMemory: '30G' },
+    { check: 'resources/no-room-after-loss', size: 'nodes failed, repair warning', loss: 'repair warning' },
+  ],
+  [
+    'the same at 35 %, without limits for TiDB: each of two servers may take 80 % of the machine',
+    { zones: [3], storesEach: 2, full: 35 },
+    { ...tick, size: 'memory warning' },
+  ],
+  ['the same at 35 %, with those limits', { zones: [3], storesEach: 2, full: 35, tidbMemory: '30G' }, tick],
+];
+
+function resultOf<T>(answer: Outcome<T>): T {
+  assert.ok(answer.ok, answer.ok ? '' : answer.problem);
+  return answer.result;
+}
+
+function troublesOf(results: readonly { readonly outcome: AnswerOutcome }[]): string {
+  const conditions = results.flatMap(({ outcome }) => outcome.conditions);
+  const troubles = conditions.flatMap(({ what, status }) => (status === 'ok' ? [] : `${what} ${status}`));
+  return [...new Set(troubles)].join(', ');
+}
+
+/** Returns one failure of each kind on each level: that of the first machine or store of every component. */
+function failuresOf(files: readonly InputFile[]): string[] {
+  const { levels } = resultOf(survive(files, { all: true }));
+  const paths = levels.flatMap(({ failures }) =>
+    failures.flatMap(({ domains }) => (domains.length === 1 ? domains : [])),
+  );
+  return [...new Map(paths.toReversed().map((path) => [path.replace(/\d+$|(?<=z)\d/g, ''), path])).values()];
+}
+
+describe('the documented layouts, half full and lightly loaded', () => {
+  for (const [title, layout, marks] of rows) {
+    // Kubernetes decides itself which Pods share a Node.
+    const platforms = layout.storesEach
+      ? { TiUP: tiupFiles }
+      : { TiUP: tiupFiles, Kubernetes: kubernetesFiles };
+    for (const [platform, filesOf] of Object.entries(platforms)) {
+      it(`${title}, with ${platform}`, () => {
+        const files = filesOf(layout);
+        const findings = resultOf(check(files)).files.flatMap((file) => file.findings);
+        const troubling = findings.filter(({ severity }) => severity === 'error' || severity === 'warning');
+        const failures = failuresOf(files);
+        assert.deepEqual(
+          {
+            check: troubling.map(({ code }) => code).join(', '),
+            size: troublesOf([resultOf(size(files))]),
+            survive: troublesOf([resultOf(survive(files))]),
+            simulate: troublesOf(failures.map((fail) => resultOf(simulate(files, { fail })))),
+            why: troublesOf(failures.map((fail) => resultOf(why(files, { fail })))),
+            whyToday: troublesOf([resultOf(why(files))]),
+          },
+          {
+            check: marks.check,
+            size: marks.size,
+            survive: marks.loss,
+            simulate: marks.loss,
+            why: marks.loss,
+            whyToday: '',
+          },
+        );
+      });
+    }
+  }
+});
