@@ -27,6 +27,8 @@ export function toDiagnostic(finding: Finding, context: DiagnosticContext): Diag
   const { client, language, reading } = context;
   const related = client.hasRelatedInformation ? relatedOf(finding, context) : [];
   const page = rulePage(finding.code, client);
+  // A client can show the titles at once. It gets an edit only from `textDocument/codeAction`, which checks it first.
+  const fixes = finding.fixes.map(({ title }) => ({ title: render(title, language) }));
   return {
     range: toRange(finding.at, reading.lines),
     severity: severities[finding.severity],
@@ -36,6 +38,7 @@ export function toDiagnostic(finding: Finding, context: DiagnosticContext): Diag
     message: render(finding.message, language),
     ...(finding.tags === undefined ? {} : { tags: finding.tags.map((tag) => tags[tag]) }),
     ...(related.length === 0 ? {} : { relatedInformation: related }),
+    ...(fixes.length === 0 ? {} : { data: { fixes } }),
   };
 }
 
