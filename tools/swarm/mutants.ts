@@ -50,8 +50,8 @@ const elections: readonly Mutant[] = [
   mutant(
     'takes half of an even group for a majority',
     'quorum.ts',
-    'Math.floor(voters / 2) + 1',
-    'Math.floor((voters + 1) / 2)',
+    "import { majority } from '../../base/facts/majority';",
+    'const majority = (voters: number) => Math.floor((voters + 1) / 2);',
   ),
   mutant(
     'campaigns before a known membership change is applied',
@@ -357,19 +357,19 @@ const reads: readonly Mutant[] = [
   ),
   mutant(
     'serves reads after the lease',
-    'tikv/leader-lease.ts',
+    'tikv/lease-keeper.ts',
     "return now < this.bound ? 'valid' : 'expired';",
     "return now < this.bound + 1e9 ? 'valid' : 'expired';",
   ),
   mutant(
     'counts the lease from twice its length',
-    'tikv/leader-lease.ts',
+    'tikv/lease-keeper.ts',
     'renew(sentAt: number): void {\n    const bound = sentAt + this.max;',
     'renew(sentAt: number): void {\n    const bound = sentAt + this.max * 2;',
   ),
   mutant(
     'trusts the lease while it hands over',
-    'tikv/leader-lease.ts',
+    'tikv/lease-keeper.ts',
     'this.suspected = true;',
     'this.suspected = false;',
   ),
@@ -387,7 +387,7 @@ const reads: readonly Mutant[] = [
   ),
   mutant(
     'votes inside a lease that it has forgotten',
-    'tikv/vote-refusal.ts',
+    'tikv/peer.ts',
     'return isVote && sinceStart < electionTimeout;',
     'return isVote && sinceStart < electionTimeout - electionTimeout;',
   ),
