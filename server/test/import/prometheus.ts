@@ -93,7 +93,9 @@ describe('import --prometheus', () => {
     assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 15);
     const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
     const { summary } = JSON.parse(check.out);
-    assert.deepEqual([summary.files, summary.errors, summary.warnings], [2, 0, 0]);
+    // Two TiDB servers at 50 % CPU have no reserve for the loss of one.
+    assert.deepEqual([summary.files, summary.errors, summary.warnings], [2, 0, 1]);
+    assert.match(check.out, /Add 1 TiDB \(3 in all\) now: limited by CPU/);
     const size = await run(desk, ['size', 'prod/topology.yaml']);
     assert.notEqual(size.code, 2, size.err);
   });
@@ -154,7 +156,7 @@ describe('import --prometheus', () => {
     const args = ['import', '--prometheus', proxy.url, '--cluster', 'prod', '--output', 'prod'];
     const { code, err } = await run(desk, args).finally(proxy.close);
     assert.equal(code, 0, err);
-    assert.match(err, /only a part of its data \(no answer from http:\/\/\*\*\*@eu\)/);
+    assert.match(err, /only a part of its data \(no answer from http:\/\/•••@eu\)/);
     assert.match(plan(), /qps: 12000 # Prometheus, .*the replies were partial/);
   });
 
