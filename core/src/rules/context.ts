@@ -1,5 +1,5 @@
-import { append } from '../base/collections/maps';
 import { once } from '../base/collections/remembered';
+import { type Groups, rememberedGroups } from '../base/collections/remembered-groups';
 import type { Edit } from '../base/findings/finding';
 import type { Cluster, Instance } from '../input/cluster/cluster';
 import { type Standing, standingOf } from '../input/cluster/location';
@@ -16,7 +16,7 @@ export type Trial = (edits: readonly Edit[]) => Description | undefined;
 /** Indexes over a cluster that many rules share, each made at most once for a run. */
 export interface RuleContext {
   readonly tikv: readonly Instance[];
-  readonly byHost: ReadonlyMap<string, readonly Instance[]>;
+  readonly byHost: Groups<Instance>;
   readonly ofRole: (role: Instance['role']) => readonly Instance[];
   /** The TiKV stores by their location labels. */
   readonly locations: Locations;
@@ -36,18 +36,17 @@ export interface RuleContext {
   readonly tryEdits: Trial | undefined;
 }
 
+const groupsByRole = rememberedGroups(({ role }: Instance) => role);
+const groupsByHost = rememberedGroups(({ host }: Instance) => host?.value);
+
 export function ruleContext(
   cluster: Cluster,
   clusters: readonly Cluster[],
   plan?: Plan,
   tryEdits?: Trial,
 ): RuleContext {
-  const byRole = new Map<Instance['role'], Instance[]>();
-  const byHost = new Map<string, Instance[]>();
-  for (const instance of cluster.instances) {
-    append(byRole, instance.role, instance);
-    if (instance.host !== undefined) append(byHost, instance.host.value, instance);
-  }
+  const byRole = groupsByRole(cluster.instances);
+  const byHost = groupsByHost(cluster.instances);
   const ofRole = (role: Instance['role']) => byRole.get(role) ?? [];
   const tikv = ofRole('tikv');
   const locations = locationsOf(cluster, tikv);

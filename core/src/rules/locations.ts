@@ -5,7 +5,7 @@
  */
 
 import { remembered, rememberedEach } from '../base/collections/remembered';
-import { rememberedGroups } from '../base/collections/remembered-groups';
+import { type Group, type Groups, rememberedGroups } from '../base/collections/remembered-groups';
 import { sum } from '../base/collections/sum';
 import { spareMembers } from '../base/facts/majority';
 import type { Place } from '../base/text/tree/node';
@@ -115,7 +115,11 @@ export function domainName(locations: Locations, domain: Domain): string {
 }
 
 /** The stores of each machine, by address; those without one (Pods) are left out. */
-export const byMachine = rememberedGroups(({ host }: Instance) => host?.value);
+export function byMachine(stores: readonly Instance[]): readonly Group<Instance>[] {
+  return machines(stores).all;
+}
+
+const machines = rememberedGroups(({ host }: Instance) => host?.value);
 
 /** A repeated level changes nothing for PD: the first one decides. */
 function levelsOf(cluster: Cluster): Level[] {
@@ -141,9 +145,9 @@ export function domainsOf(stores: readonly Located[], level: number): readonly D
 
 const madeOf = remembered((_: readonly Located[]) => new Map<number, readonly Domain[]>());
 
-const groupsByLevel: Record<number, (stores: readonly Located[]) => readonly Domain['stores'][]> = {};
+const groupsByLevel: Record<number, (stores: readonly Located[]) => Groups<Located>> = {};
 
 function grouped(all: readonly Located[], level: number): readonly Domain[] {
   groupsByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
-  return groupsByLevel[level](all).map((stores) => ({ level, stores }));
+  return groupsByLevel[level](all).all.map((stores) => ({ level, stores }));
 }

@@ -13,8 +13,8 @@ import type { Cluster } from '../input/cluster/cluster';
 export function withVersionDoubts(cluster: Cluster, run: (cluster: Cluster) => Finding[]): Finding[] {
   const findings = run(cluster);
   const { origin, value } = cluster.version;
-  if (origin !== 'default' && isKnownRelease(value)) return findings;
   if (!findings.some(({ fixes }) => fixes.some(({ safe }) => safe))) return findings;
+  if (origin !== 'default' && isKnownRelease(value)) return findings;
   const everywhere = new Set(
     run(asOldest(cluster)).flatMap(({ fixes }) => fixes.filter(({ safe }) => safe).map(textOf)),
   );

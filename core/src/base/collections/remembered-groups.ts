@@ -2,28 +2,41 @@ import { rememberedEach } from './remembered';
 
 export type Group<Item> = readonly [Item, ...Item[]];
 
+export interface Groups<Item> {
+  readonly all: readonly Group<Item>[];
+  readonly get: (key: string) => Group<Item> | undefined;
+}
+
 /**
  * Groups a list by a key, in the list's order; an item without a key is left out. Most keystrokes change no key,
  * so the positions of each group are kept, and so is a group whose items stay. `keyOf` may depend on its item only.
  */
 export function rememberedGroups<Item extends object>(
   keyOf: (item: Item) => string | undefined,
-): (items: readonly Item[]) => readonly Group<Item>[] {
+): (items: readonly Item[]) => Groups<Item> {
   const keysOf = rememberedEach<Item, string | undefined>();
   const known = new WeakMap<object, Grouping<Item>>();
   return (items) => {
     const keys = keysOf(items, '', keyOf);
     const before = known.get(keys);
-    if (before?.items === items) return before.groups;
     const after = before === undefined ? group(items, keys) : replaceItems(before, items);
     known.set(keys, after);
-    return after.groups;
+    const { groups, byKey } = after;
+    return {
+      all: groups,
+      get: (key) => {
+        const at = byKey.get(key);
+        return at === undefined ? undefined : groups[at];
+      },
+    };
   };
 }
 
 interface Grouping<Item> {
   readonly items: readonly Item[];
   readonly groups: readonly Group<Item>[];
+  /** Where the group of each key is in `groups`. */
+  readonly byKey: ReadonlyMap<string, number>;
   /** Where each item is in `groups`. */
   readonly slots: readonly ({ readonly group: number; readonly index: number } | undefined)[];
 }
@@ -41,10 +54,11 @@ function group<Item>(items: readonly Item[], keys: readonly (string | undefined)
     groups.push([item]);
     return { group, index: 0 };
   });
-  return { items, groups, slots };
+  return { items, groups, byKey, slots };
 }
 
 function replaceItems<Item>(before: Grouping<Item>, items: readonly Item[]): Grouping<Item> {
+  if (before.items === items) return before;
   const groups = before.groups.slice();
   const copies = new Map<number, [Item, ...Item[]]>();
   items.forEach((item, at) => {
@@ -56,5 +70,5 @@ function replaceItems<Item>(before: Grouping<Item>, items: readonly Item[]): Gro
     copies.set(slot.group, copy);
     groups[slot.group] = copy;
   });
-  return { items, groups, slots: before.slots };
+  return { ...before, items, groups };
 }

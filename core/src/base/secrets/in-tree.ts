@@ -1,6 +1,6 @@
 /** Finds the secrets in parsed values. Everything that prints a value or a line of a file asks this first. */
 
-import { remembered } from '../collections/remembered';
+import { once, remembered, rememberedEach } from '../collections/remembered';
 import { parseFile } from '../text/parse';
 import { parseTomlText } from '../text/toml/toml';
 import type { MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
@@ -35,7 +35,7 @@ export function secretsIn(node: YamlNode | undefined, name = ''): readonly Secre
     case 'sequence':
       return inSequence(found, name);
     case 'map':
-      return inMap(found, name);
+      return found.to - found.from > longMapLength ? inLongMap(found, name) : inMap(found, name);
   }
 }
 
@@ -72,23 +72,28 @@ function inScalar(scalar: ScalarNode, spans: readonly Span[]): readonly Secret[]
   return spans.length === 0 ? none : [{ scalar, spans, path: [] }];
 }
 
-/** The nodes of unchanged text outlive a keystroke, so lists and maps remember their secrets. */
+/** The nodes of unchanged text outlive a keystroke, so lists and long maps remember their secrets. */
 const inSequence = remembered(({ items }: SequenceNode, name: string): readonly Secret[] => {
   // Beside a user, `-p` is the password.
-  const isLogin = items.some((item) => item.kind === 'scalar' && /^(?:-u|--user\b|mysql)/.test(item.text));
+  const isLogin = once(() =>
+    items.some((item) => item.kind === 'scalar' && /^(?:-u|--user\b|mysql)/.test(item.text)),
+  );
+  // The secrets of a scalar depend on the items around it. Those of a map or a list do not.
+  const nested = eachItem(items, name, (item) => (asScalar(item) ? undefined : secretsIn(item, name)));
   const found: Secret[] = [];
   for (let at = 0; at < items.length; at++) {
-    const item = resolve(items[at]);
-    const secrets =
-      item?.kind === 'scalar'
-        ? inArgument(item, asScalar(items[at - 1])?.text ?? '', isLogin, name)
-        : secretsIn(item, name);
+    const scalar = nested[at] === undefined ? asScalar(items[at]) : undefined;
+    const secrets = scalar
+      ? inArgument(scalar, asScalar(items[at - 1])?.text ?? '', isLogin(), name)
+      : (nested[at] ?? none);
     if (secrets.length === 0) continue;
-    const step = asScalar(find(asMap(item), 'name')?.value)?.text ?? `${at}`;
+    const step = textAt(asMap(items[at]), 'name') ?? `${at}`;
     for (const secret of secrets) found.push({ ...secret, path: [step, ...secret.path] });
   }
-  return found;
+  return found.length === 0 ? none : found;
 });
+
+const eachItem = rememberedEach<YamlNode, readonly Secret[] | undefined>();
 
 /** Returns the secrets in an item of a list that may be the arguments of a program. `before` is the item before it. */
 function inArgument(scalar: ScalarNode, before: string, isLogin: boolean, name: string): readonly Secret[] {
@@ -104,7 +109,12 @@ function inArgument(scalar: ScalarNode, before: string, isLogin: boolean, name: 
     : secretsIn(scalar, name);
 }
 
-const inMap = remembered((map: MapNode, name: string): readonly Secret[] => {
+/** A map with fewer characters is read again in less time than it takes to remember it. */
+const longMapLength = 500;
+
+const inLongMap = remembered(inMap);
+
+function inMap(map: MapNode, name: string): readonly Secret[] {
   const found: Secret[] = [];
   let isBehindSecret = isSecretName(name);
   for (const pair of map.pairs) {
@@ -112,26 +122,28 @@ const inMap = remembered((map: MapNode, name: string): readonly Secret[] => {
     // Without quotes, `password: {word}` and `{ password: a,b }` make a key of the secret or of its end.
     const isStray: boolean = map.flow && value === undefined && isBehindSecret && pair.to === key.to;
     const own = isMerge(pair) ? name : nameOf(pair, map, name);
-    const secrets = [
-      ...inScalar(key, isStray ? [whole(key.text)] : secretsInValue(key.text)),
-      ...secretsIn(value, own),
-    ];
-    isBehindSecret = secrets.length > 0;
+    const inKey = inScalar(key, isStray ? [whole(key.text)] : secretsInValue(key.text));
+    const inValue = secretsIn(value, own);
+    isBehindSecret = inKey.length + inValue.length > 0;
+    if (!isBehindSecret) continue;
     const isOwnStep = !isMerge(pair) && !isStray && !(key.text === 'value' && own !== key.text);
-    for (const secret of secrets)
+    for (const secret of [...inKey, ...inValue])
       found.push({ pair, ...secret, path: isOwnStep ? [key.text, ...secret.path] : secret.path });
   }
-  return found;
-});
+  return found.length === 0 ? none : found;
+}
 
 /** Returns the name by which the value of a pair is judged. `outer` is the name of its map. */
 function nameOf({ key: { text } }: Pair, map: MapNode, outer: string): string {
-  const textAt = (key: string) => asScalar(find(map, key)?.value)?.text;
   // A variable of the environment, or a header, is a `name` with a `value`.
-  if (text === 'value') return textAt('name') ?? text;
-  if ((text === 'data' || text === 'stringData') && textAt('kind') === 'Secret') return 'credentials';
+  if (text === 'value') return textAt(map, 'name') ?? text;
+  if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // Other secret names, such as `secret` and `authorization`, are also those of maps with ordinary settings.
   return /(?:passwords|credentials)$/i.test(outer) && !describesSecret(text) ? 'password' : text;
+}
+
+function textAt(map: MapNode | undefined, key: string): string | undefined {
+  return asScalar(find(map, key)?.value)?.text;
 }
 
 /** Returns the secrets of a text that may be TOML, JSON or YAML. Unless it parses without a fault, the `guessed` ones count too. */

@@ -32,14 +32,15 @@ export interface Standing {
 export function standingOf(
   instance: Instance,
   levels: readonly string[],
-  onMachine: ReadonlyMap<string, readonly Instance[]>,
+  onMachine: Pick<ReadonlyMap<string, readonly Instance[]>, 'get'>,
 ): Standing {
   const machine = instance.host?.value ?? instance.id;
+  const neighbours = onMachine.get(machine) ?? [];
   const value = (key: string) => {
     const own = labelValue(instance, key);
     if (own !== '') return own;
-    const neighbours = onMachine.get(machine)?.filter(isStore) ?? [];
-    return neighbours.map((store) => labelValue(store, key)).find((other) => other !== '');
+    const store = neighbours.find((other) => isStore(other) && labelValue(other, key) !== '');
+    return store && labelValue(store, key);
   };
   return { machine, location: levels.map(value), value };
 }

@@ -1,8 +1,10 @@
 /** Every configuration map of a cluster, with what judges it: its program, its version, who deploys it. */
 
+import { concat } from '../../base/collections/concat';
+import { remembered, rememberedEach } from '../../base/collections/remembered';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
-import type { Cluster, Role } from '../cluster/cluster';
+import type { Cluster, Instance, Role } from '../cluster/cluster';
 import { type ConfigComponent, configComponents } from '../schemas/config/catalogue';
 
 export interface ConfigMap {
@@ -18,36 +20,30 @@ export interface ConfigMap {
   readonly deployed: boolean;
 }
 
-const known = new WeakMap<Cluster, readonly ConfigMap[]>();
-
-/** The maps of the file itself, each once: those that all instances share, then those of single ones. */
-export function configMapsOf(cluster: Cluster): readonly ConfigMap[] {
-  const cached = known.get(cluster);
-  if (cached !== undefined) return cached;
-  const found = new Map<MapNode, ConfigMap>();
-  const judges = new Map<ConfigComponent, Judge>();
-  const add = (component: ConfigComponent | undefined, node: YamlNode | undefined) => {
-    const map = asMap(node);
-    if (component === undefined || map === undefined || found.has(map)) return;
-    const judge = judges.get(component) ?? judgedBy(cluster, component);
-    judges.set(component, judge);
-    found.set(map, kept(component, map, judge));
+/** Returns the maps of the file itself, each once: those that all instances share, then those of single ones. */
+export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] => {
+  const judges = new Map(configComponents.map((component) => [component, judgedBy(cluster, component)]));
+  const judged = (component: ConfigComponent | undefined, node: YamlNode | undefined): ConfigMap[] => {
+    const [map, judge] = [asMap(node), component && judges.get(component)];
+    return component === undefined || map === undefined || judge === undefined
+      ? []
+      : [kept(component, map, judge)];
   };
-  for (const { key, value } of asMap(sharedOf(cluster))?.pairs ?? [])
-    add(componentOfSection(key.text), value);
-  for (const { role, config, learnerConfig } of cluster.instances) {
-    add(componentOfRole(role), config);
-    if (learnerConfig !== undefined) add('tiflash-learner', learnerConfig);
-  }
-  // Also of Pods whose number is missing, or is none: their settings are not less wrong.
-  for (const { role, config, learnerConfig } of cluster.kubernetes?.podSets ?? []) {
-    add(componentOfRole(role), config);
-    if (learnerConfig !== undefined) add('tiflash-learner', learnerConfig);
-  }
-  const maps = [...found.values()];
-  known.set(cluster, maps);
-  return maps;
-}
+  const ownMaps = ({ role, config, learnerConfig }: Pick<Instance, 'role' | 'config' | 'learnerConfig'>) =>
+    judged(componentOfRole(role), config).concat(judged('tiflash-learner', learnerConfig));
+  const all = concat([
+    ...(asMap(sharedOf(cluster))?.pairs ?? []).map(({ key, value }) =>
+      judged(componentOfSection(key.text), value),
+    ),
+    concat(eachInstance(cluster.instances, JSON.stringify([...judges.values()]), ownMaps)),
+    // Also of Pods whose number is missing, or is none: their settings are not less wrong.
+    ...(cluster.kubernetes?.podSets ?? []).map(ownMaps),
+  ]);
+  const seen = new Set<MapNode>();
+  return all.filter(({ map }) => !seen.has(map) && seen.add(map));
+});
+
+const eachInstance = rememberedEach<Instance, readonly ConfigMap[]>();
 
 /** A scale-out file has no shared settings of its own: its cluster's are judged in the cluster's file. */
 function sharedOf(cluster: Cluster): YamlNode | undefined {

@@ -2,7 +2,7 @@ import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
 import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { isSql } from '../../base/text/yaml/directives';
-import { isGenerated } from '../../base/text/yaml/templates';
+import { isGenerated, mayHaveTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, DocumentKind } from '../cluster/cluster';
 import type { RuleFile } from '../cluster/placement';
 import { checkAutoscalers } from './operator/autoscalers';
@@ -154,7 +154,7 @@ function withoutDefinitions(text: string): string {
  * reported a template already.
  */
 function quotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {
-  if (!/\{\{|\{%|<%|\$\{/.test(text) || problems.some(({ code }) => code === 'yaml/template')) return [];
+  if (!mayHaveTemplate(text) || problems.some(({ code }) => code === 'yaml/template')) return [];
   const found = documents.flatMap(({ root }) => [...templatesIn(root)]);
   const [first] = found;
   if (first === undefined) return [];

@@ -1,6 +1,6 @@
 /** Guesses where machines without labels are, from the stores in their subnet. */
 
-import { remembered } from '../../base/collections/remembered';
+import { rememberedGroups } from '../../base/collections/remembered-groups';
 import type { Role } from '../../base/facts/roles';
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -47,16 +47,19 @@ export function subnetFix(
   level: string,
   needed: readonly Instance[],
 ): Fix[] {
-  const subnets = new Set(needed.flatMap(({ host }) => subnetOf(host?.value ?? '') ?? []));
-  const isPlaced = [...subnets].some((subnet) => {
-    const stores = context.tikv.filter((store) => subnetOfInstance(store) === subnet);
-    const zones = new Set(stores.map((store) => zoneOf(store, context.standing(store), level)));
-    return zones.size === 1 && !zones.has(undefined);
+  const storesBySubnet = tikvBySubnet(context.tikv);
+  const zoneOfStore = (store: Instance) => zoneOf(store, context.standing(store), level);
+  const isPlaced = neededBySubnet(needed).all.some(([one]) => {
+    const stores = storesBySubnet.get(subnetOfInstance(one) ?? '') ?? [];
+    const zone = stores[0] && zoneOfStore(stores[0]);
+    return zone !== undefined && stores.every((store) => zoneOfStore(store) === zone);
   });
   return isPlaced ? [deferredFix(title, () => subnetEdits(cluster, context.plan, level))] : [];
 }
 
-const subnetOfInstance = remembered(({ host }: Instance) => subnetOf(host?.value ?? ''));
+const subnetOfInstance = ({ host }: Instance) => subnetOf(host?.value ?? '');
+const tikvBySubnet = rememberedGroups(subnetOfInstance);
+const neededBySubnet = rememberedGroups(subnetOfInstance);
 
 function zoneOf({ plannedDomains }: Instance, standing: Standing, level: string): string | undefined {
   return standing.value(level) ?? plannedDomains?.find(({ key }) => key === level)?.value;

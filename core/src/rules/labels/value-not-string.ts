@@ -1,6 +1,8 @@
+import { concat } from '../../base/collections/concat';
+import { rememberedEach } from '../../base/collections/remembered';
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
-import type { Label } from '../../input/cluster/cluster';
+import type { Instance, Label } from '../../input/cluster/cluster';
 import { relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
@@ -12,10 +14,7 @@ export const valueNotString: Rule = {
   title: tr('A label value that is not a string'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const labels: Label[] = [];
-    for (const store of [...context.tikv, ...context.ofRole('tiflash')]) {
-      for (const label of store.labels) if (label.notString && label.value !== '') labels.push(label);
-    }
+    const labels = concat(eachStore([...context.tikv, ...context.ofRole('tiflash')], '', notStrings));
     const [first, ...others] = labels;
     if (first === undefined) return;
     yield {
@@ -27,6 +26,12 @@ export const valueNotString: Rule = {
     };
   },
 };
+
+const eachStore = rememberedEach<Instance, readonly Label[]>();
+
+function notStrings({ labels }: Instance): Label[] {
+  return labels.filter(({ notString, value }) => notString && value !== '');
+}
 
 const messages = {
   message: tr(

@@ -21,9 +21,7 @@ export const unequalDomains: Rule = {
     const domains = locations.domains(top);
     const replicas = cluster.replication.maxReplicas.value;
     if (domains.length !== replicas) return;
-    const bytes = domains.map(({ stores }) =>
-      sumIfKnown(stores.map(({ instance }) => instance.resources.diskBytes?.value)),
-    );
+    const bytes = domains.map(diskBytesOf);
     const known = bytes.every((size) => size !== undefined);
     const sizeOf = (domain: Domain) => (known ? (bytes[domains.indexOf(domain)] ?? 0) : domain.stores.length);
     const [small, large] = extremes(domains, sizeOf);
@@ -46,9 +44,10 @@ export const unequalDomains: Rule = {
   },
 };
 
-/** Nothing where one is not known. */
-function sumIfKnown(values: readonly (number | undefined)[]): number | undefined {
-  return values.every((value) => value !== undefined) ? sum(values) : undefined;
+/** Returns the size of all disks of a domain, or undefined if one is not known. */
+function diskBytesOf({ stores }: Domain): number | undefined {
+  if (stores.some(({ instance }) => instance.resources.diskBytes === undefined)) return undefined;
+  return sum(stores.map(({ instance }) => instance.resources.diskBytes?.value ?? 0));
 }
 
 function extremes(

@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { placedByLabels } from '../labels/levels';
-import { survivesOne, topLevel } from '../locations';
+import { byMachine, survivesOne, topLevel } from '../locations';
 import { relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
@@ -13,8 +13,7 @@ export const onePlace: Rule = {
   title: tr('All TiDB servers in one place'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    const machines = new Set(context.tikv.map((store) => store.host?.value));
-    if (machines.size < 3 || cluster.replication.maxReplicas.value < 3) return;
+    if (machineCount(context.tikv) < 3 || cluster.replication.maxReplicas.value < 3) return;
     const machine = onOneMachine(context);
     const found = machine ?? inOneZone(cluster, context);
     if (found === undefined) return;
@@ -34,6 +33,12 @@ const messages = {
   ),
   other: tr('{server} is there too.'),
 };
+
+/** Returns how many machines the stores are on. Those without an address count as one more. */
+function machineCount(stores: readonly Instance[]): number {
+  const machines = byMachine(stores).length;
+  return stores.every(({ host }) => host !== undefined) ? machines : machines + 1;
+}
 
 /** Whether `objectives.survive` covers the failure that the finding is about. */
 function breaksObjective({ survive }: Cluster, context: RuleContext, { args }: Violation): boolean {

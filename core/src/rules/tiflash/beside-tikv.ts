@@ -15,7 +15,7 @@ export const besideTiKV: Rule = {
   severity: 'information',
   title: tr('TiFlash on a machine of TiKV'),
   check: function* (cluster, { byHost, ofRole }) {
-    if (!isTiUP(cluster) || byHost.size < machinesLeast) return;
+    if (!isTiUP(cluster) || byHost.all.length < machinesLeast) return;
     const shared = ofRole('tiflash').flatMap((tiflash) => {
       const neighbours = byHost.get(tiflash.host?.value ?? '') ?? [];
       const tikv = neighbours.find(({ role }) => role === 'tikv');

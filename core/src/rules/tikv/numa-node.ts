@@ -16,7 +16,7 @@ export const numaNode: Rule = {
   perPlace: ['host'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster) || bindings(context.tikv, '', bindingOf).every(({ length }) => length === 0)) return;
-    for (const instances of context.byHost.values()) {
+    for (const instances of context.byHost.all) {
       // Alone on its machine it crowds nobody, and whether there is such a node only a plan knows.
       if (instances.length === 1 && instances[0]?.resources.numaNodes === undefined) continue;
       yield* onMachine(instances);

@@ -17,9 +17,10 @@ export const deployInData: Rule = {
     const instances = instancesOf(cluster, context);
     const user = textOf(context.topology().global, 'user');
     const data = dataByMachine(instances, user);
+    if (data.size === 0) return;
     for (const instance of instances) {
-      const used = data.get(machineOf(instance)) ?? [];
-      if (used.every((one) => one.instance === instance)) continue;
+      const used = data.get(machineOf(instance));
+      if (used === undefined || used.every((one) => one.instance === instance)) continue;
       const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));
       const holder = used.find((one) => isInside(deploy, one.dir) && !isReported(instance, deploy, one));
       if (holder === undefined) continue;

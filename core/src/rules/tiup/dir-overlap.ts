@@ -54,9 +54,8 @@ export const dirOverlap: Rule = {
     const given = `${user}\n${exporterLog}`;
     const tidy = areTidy(topology.instances, given, (instance) => isTidy(instance, user, exporterLog));
     const untidy = new Set(topology.instances.filter((_, at) => !tidy[at]));
-    for (const [machine, instances] of machinesOf(topology.instances)) {
-      const [only] = instances;
-      if (instances.length === 1 && only !== undefined && !untidy.has(only)) continue;
+    for (const instances of machinesOf(topology.instances).all) {
+      if (instances.length === 1 && !untidy.has(instances[0])) continue;
       // The exporters come last, once for each host.
       const first = instances.filter((instance) => hosts.get(hostOf(instance))?.[0] === instance);
       const used = [
@@ -70,7 +69,7 @@ export const dirOverlap: Rule = {
         const pair = `${idOf(one.instance)}\n${idOf(other.instance)}`;
         if (reported.has(pair) && !isWritten(one) && !isWritten(other)) continue;
         reported.add(pair);
-        yield overlap(one, other, machine, topology);
+        yield overlap(one, other, instances[0].machine, topology);
       }
     }
   }),

@@ -27,10 +27,10 @@ export const dataDirs = remembered((instance: EffectiveInstance, user): readonly
 export const dataByMachine = remembered(
   (instances: readonly EffectiveInstance[], user): ReadonlyMap<string, readonly UsedDir[]> => {
     const found = new Map<string, readonly UsedDir[]>();
-    for (const [machine, all] of machinesOf(instances)) {
+    for (const all of machinesOf(instances).all) {
       if (all.length < 2) continue;
       const used = all.flatMap((instance) => dataDirs(instance, user).map((dir) => ({ instance, dir })));
-      found.set(machine, used);
+      found.set(all[0].machine, used);
     }
     return found;
   },

@@ -1,6 +1,7 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Role } from '../../input/cluster/cluster';
-import { hostOf, idOf } from '../../input/formats/tiup/effective';
+import { type EffectiveInstance, hostOf, idOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { instancesOf, writtenIn } from './instances';
@@ -19,8 +20,8 @@ export const loopbackHost: Rule = {
     const instances = instancesOf(cluster, context);
     const other = instances.find((instance) => hostOf(instance) !== '' && !isLoopback(hostOf(instance)));
     if (other === undefined) return;
-    for (const instance of instances) {
-      if (!reached.has(instance.section.role) || !isLoopback(hostOf(instance))) continue;
+    for (const instance of onLoopback(instances)) {
+      if (!reached.has(instance.section.role)) continue;
       const host = writtenIn(instance.node, 'host');
       if (host === undefined) continue;
       if (advertised.some((field) => writtenIn(instance.node, field) !== undefined)) continue;
@@ -39,6 +40,13 @@ export const loopbackHost: Rule = {
     }
   },
 };
+
+const eachInstance = rememberedEach<EffectiveInstance, boolean>();
+
+function onLoopback(instances: readonly EffectiveInstance[]): readonly EffectiveInstance[] {
+  const areOn = eachInstance(instances, '', ({ host }) => isLoopback(host));
+  return instances.filter((_, at) => areOn[at]);
+}
 
 export function isLoopback(host: string): boolean {
   return /^(?:localhost|127(?:\.\d{1,3}){3}|::1|\[::1\])$/i.test(host);

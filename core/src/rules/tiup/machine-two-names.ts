@@ -1,3 +1,4 @@
+import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import { type EffectiveInstance, hostOf, numberOf, textOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
@@ -13,9 +14,11 @@ export const machineTwoNames: Rule = {
   check: function* (cluster, context) {
     const byAddress = new Map<string, EffectiveInstance>();
     const stated = new Set<string>();
-    for (const instance of instancesOf(cluster, context)) {
-      const host = hostOf(instance);
-      const address = reachedAt(instance);
+    const instances = instancesOf(cluster, context);
+    const addresses = eachInstance(instances, '', reachedAt);
+    if (addresses.every((address) => address === undefined)) return;
+    for (const [at, instance] of instances.entries()) {
+      const [host, address] = [hostOf(instance), addresses[at]];
       if (host === '' || address === undefined || stated.has(host)) continue;
       const first = byAddress.get(address);
       if (first === undefined) byAddress.set(address, instance);
@@ -26,6 +29,8 @@ export const machineTwoNames: Rule = {
     }
   },
 };
+
+const eachInstance = rememberedEach<EffectiveInstance, string | undefined>();
 
 /** The port counts as well: behind one address there may be several machines, each forwarded to. */
 function reachedAt(instance: EffectiveInstance): string | undefined {

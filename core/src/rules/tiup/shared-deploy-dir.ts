@@ -22,7 +22,7 @@ export const sharedDeployDir: Rule = {
   check: function* (cluster, context) {
     const user = textOf(context.topology().global, 'user');
     const taken = new Map<string, EffectiveInstance>();
-    const shared = [...machinesOf(instancesOf(cluster, context)).values()].filter((all) => all.length > 1);
+    const shared = machinesOf(instancesOf(cluster, context)).all.filter((all) => all.length > 1);
     for (const instance of shared.flat()) {
       const dir = textOf(instance.values, 'deploy_dir');
       if (dir === '') continue;

@@ -1,12 +1,16 @@
-import { remembered } from '../../base/collections/remembered';
+import { concat } from '../../base/collections/concat';
+import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { MapNode } from '../../base/text/tree/node';
+import type { EffectiveInstance } from '../../input/formats/tiup/effective';
 import { choiceFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { instancesOf, mapOf, writtenIn } from './instances';
 
 const fields = ['deploy_dir', 'data_dir', 'log_dir'];
+
+const eachInstance = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
 export const tildeDir: Rule = {
   code: 'tiup/tilde-dir',
@@ -14,14 +18,9 @@ export const tildeDir: Rule = {
   title: tr('A directory that begins with ~'),
   perPlace: ['field', 'dir'],
   check: function* (cluster, context) {
-    const maps = [
-      mapOf(cluster, context, 'global'),
-      mapOf(cluster, context, 'monitored'),
-      ...instancesOf(cluster, context).map(({ node }) => node),
-    ];
-    for (const map of maps) {
-      if (map !== undefined) yield* tildes(map, String(context.topology().global.user));
-    }
+    const user = String(context.topology().global.user);
+    for (const name of ['global', 'monitored']) yield* tildes(mapOf(cluster, context, name), user);
+    yield* concat(eachInstance(instancesOf(cluster, context), user, ({ node }) => tildes(node, user)));
   },
 };
 
@@ -31,7 +30,7 @@ const messages = {
 };
 
 /** Returns the directories of a map that begin with `~`. The `data_dir` of TiFlash may be a list with commas. */
-const tildes = remembered((map: MapNode, user: string): readonly Violation[] => {
+function tildes(map: MapNode | undefined, user: string): readonly Violation[] {
   const home = user === 'root' ? '/root' : `/home/${user}`;
   return fields.flatMap((field) => {
     const at = writtenIn(map, field);
@@ -40,4 +39,4 @@ const tildes = remembered((map: MapNode, user: string): readonly Violation[] => 
     const fixes = [choiceFix(messages.home, { home }, replaceScalar(at, whole))];
     return { at, template: messages.tilde, args: { field, dir: at.text }, fixes };
   });
-});
+}

@@ -13,9 +13,13 @@ describe('remembered groups', () => {
       const results = all.map(([at, removed, added]) => {
         items = items.toSpliced(at, removed, ...added.map((key) => ({ key, id: id++ })));
         const used = [...new Set(items.flatMap(({ key }) => key ?? []))];
-        return [groupsOf(items), used.map((key) => items.filter((item) => item.key === key))];
+        const groups = groupsOf(items);
+        return { groups, used, expected: used.map((key) => items.filter((item) => item.key === key)) };
       });
-      for (const [actual, expected] of results) assert.deepEqual(actual, expected);
+      for (const { groups, used, expected } of results) {
+        assert.deepEqual(groups.all, expected);
+        assert.deepEqual([...used, 'absent'].map(groups.get), [...expected, undefined]);
+      }
     });
     fc.assert(property, { seed: 1 });
   });

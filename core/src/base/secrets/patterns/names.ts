@@ -68,9 +68,17 @@ function judge(name: string): boolean {
       ([ending, slips]) =>
         Math.abs(end.length - ending.length) <= slips &&
         (end[0] === ending[0] || slips > 0) &&
+        lettersMissing(ending, end) <= slips &&
         editDistance(end, ending) <= (end[0] === ending[0] ? slips : 1),
     );
   });
+}
+
+/** Returns how many letters of `word` are nowhere in `text`. Each needs an edit, so this spares most edit distances. */
+function lettersMissing(word: string, text: string): number {
+  let count = 0;
+  for (const letter of word) if (!text.includes(letter)) count++;
+  return count;
 }
 
 /** Returns whether a value keeps nothing secret whatever its name is: it is empty, a boolean, or the name of a variable. */

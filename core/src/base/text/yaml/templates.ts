@@ -7,6 +7,11 @@ const opener = /\{\{|\{%|\{#|<%|\$\{[A-Za-z_]|%\{~?\s*(?:for|if|else|end)/g;
 /** Without one of these there is none, which is nearly always. */
 const signs = ['{{', '{%', '{#', '<%', '${', '%{'];
 
+/** Returns false if a text surely has no template. This is several times as fast as a search with a pattern. */
+export function mayHaveTemplate(text: string): boolean {
+  return signs.some((sign) => text.includes(sign));
+}
+
 /** `true` where a value that is spelled like this is not known before a template engine has run. */
 export function isTemplate(text: string): boolean {
   return /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{[A-Za-z_]/s.test(text);
@@ -14,6 +19,7 @@ export function isTemplate(text: string): boolean {
 
 /** `true` for a template that repeats or leaves out lines: how many instances it makes, nobody can say. */
 export function isGenerated(text: string): boolean {
+  if (!mayHaveTemplate(text)) return false;
   return /\{\{-?\s*(?:range|for|if|else|with|end|block|template)\b|\{%-?\s*\w|<%-?\s*\w|%\{~?\s*(?:for|if)\b/.test(
     text,
   );
@@ -28,7 +34,7 @@ const longest = 4096;
  * stay; directives (`{% if … %}`) and what stands alone on its line (`{{- end }}`) become blank.
  */
 export function findTemplates(text: string): readonly Repair[] {
-  if (!signs.some((sign) => text.includes(sign))) return [];
+  if (!mayHaveTemplate(text)) return [];
   const marks = classify(text);
   const repairs: Repair[] = [];
   let behind = 0;

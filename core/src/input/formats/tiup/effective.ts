@@ -3,8 +3,8 @@
  * as `Specification.UnmarshalYAML` leaves it. Free maps (`config`) stay in the tree and are read where wanted.
  */
 
-import { groupBy } from '../../../base/collections/maps';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
+import { rememberedGroups } from '../../../base/collections/remembered-groups';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
 import type { Derivation, Field, ServerSection } from '../../schemas/tiup/field';
@@ -246,12 +246,8 @@ export function placeOf({ node }: EffectiveInstance, field: string): Place {
 }
 
 /** The instances of each machine, and of each address, in the file's order. */
-export const machinesOf = remembered((instances: readonly EffectiveInstance[]) =>
-  instances.every(({ host, machine }) => host === machine)
-    ? hostsOf(instances)
-    : groupBy(instances, machineOf),
-);
-export const hostsOf = remembered((instances: readonly EffectiveInstance[]) => groupBy(instances, hostOf));
+export const machinesOf = rememberedGroups(machineOf);
+export const hostsOf = rememberedGroups(hostOf);
 
 /** For each whether no other is on its host. */
 function areAlone(instances: readonly EffectiveInstance[]): readonly boolean[] {
