@@ -127,9 +127,9 @@ export function repairAfter(
   if (setting !== undefined && hit.includes('tikv'))
     return { cause: 'repair-off', component: 'tikv', setting };
   const obstacles = hit.flatMap((component): RepairObstacle[] => {
-    const state = roomAfter(cluster, lost, component, outlook)?.state;
+    const { state, hasDataOfToday } = roomAfter(cluster, lost, component, outlook) ?? {};
     // Where the formulas are too close to call, PD's checkers decide.
-    const isClose = state === 'tight' && component === 'tikv' && outlook === undefined;
+    const isClose = state === 'tight' && component === 'tikv' && hasDataOfToday;
     if (state === 'short' || (isClose && lacksRoom(model, lost))) return [{ cause: 'no-room', component }];
     return state === 'fills' ? [{ cause: 'fills-disk', component }] : [];
   });

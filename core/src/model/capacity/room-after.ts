@@ -25,6 +25,8 @@ export interface RepairRoom {
   readonly meanFill: number;
   /** The same before the repair. */
   readonly meanFillBefore: number;
+  /** Whether the outlook has as much data as today, which is all that PD's checkers can be asked about. */
+  readonly hasDataOfToday: boolean;
 }
 
 /** PD stops a little before the ratio, because it counts the copies that are on their way. */
@@ -49,7 +51,8 @@ export function roomAfter(
   outlook = today,
 ): RepairRoom | undefined {
   const stores = cluster.stores.filter(({ node }) => componentOf(node) === component);
-  const copyBytes = copyBytesOf(cluster, component) * growthOf(cluster.demand, component, outlook);
+  const growth = growthOf(cluster.demand, component, outlook);
+  const copyBytes = copyBytesOf(cluster, component) * growth;
   if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
   const { lowSpaceRatio } = cluster.view.config.schedule;
   const { groups, rules } = fleetWithOtherBytes(cluster);
@@ -76,6 +79,7 @@ export function roomAfter(
     total((one) => bytesOn(one, held(one))) / (total((one) => diskOf(one.group, one.process)) || 1);
   const meanFillBefore = Math.min(1, mean(heldBefore));
   const means = {
+    hasDataOfToday: growth === 1,
     meanFillBefore,
     meanFill: Math.max(
       meanFillBefore,

@@ -15,9 +15,12 @@ import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import { onStatedDisks } from '../../model/capacity/stated-disks';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { partName } from '../../model/results/names';
-import type { Component, Resource } from '../../model/results/resource';
+import type { Component } from '../../model/results/resource';
 import { roleOf } from '../../model/sizing/components';
 import { hasTiFlashTables } from '../../model/sizing/subject';
+import type { RuleContext } from '../context';
+import { noRoomAfterLoss } from '../resources/no-room-after-loss';
+import { fits, sizedOf } from '../resources/sized';
 import type { Rule, Violation } from '../rule';
 import { countPlace } from '../settings';
 import { replicasExceedNodes } from '../tiflash/replicas-exceed-nodes';
@@ -32,8 +35,8 @@ const messages = {
 /** Other rules report too few nodes of the other components, where only their number is the reason. */
 const counted: readonly Component[] = ['tiproxy', 'ticdc'];
 
-/** Other rules report a lack of these in more detail. */
-const reportedElsewhere: readonly unknown[] = ['disk-space', 'regions', 'memory'] satisfies Resource[];
+/** Returns whether another rule reports that a component lacks a resource. */
+type IsReported = (component: Component, resource: Order['because']) => boolean;
 
 export const tooFewNodes: Rule = {
   code: 'plan/too-few-nodes',
@@ -53,8 +56,13 @@ export const tooFewNodes: Rule = {
     const isLoadReported = openObjectives(cluster, plan).some(
       ({ status, cause }) => status === 'missed' && cause === 'capacity',
     );
-    const due = mayLackNodes(described, isLoadReported)
-      ? ordersOf(described, 0).filter((order) => isDue(order, isLoadReported))
+    const isReported: IsReported = (component, resource) =>
+      isLoadReported ||
+      resource === 'regions' ||
+      resource === 'memory' ||
+      (resource === 'disk-space' && (component !== 'tikv' || reachesLowSpace(cluster, context)));
+    const due = mayLackNodes(described, isReported)
+      ? ordersOf(described, 0).filter((order) => isDue(order, isReported))
       : [];
     for (const order of due) {
       const headline = (language: Language) =>
@@ -81,27 +89,30 @@ export const tooFewNodes: Rule = {
   },
 };
 
+/** `size` keeps TiKV's disks below a limit of its own. The rules on disks report only PD's limit, which can be set higher. */
+function reachesLowSpace(cluster: Cluster, context: RuleContext): boolean {
+  const sized = sizedOf(cluster, context);
+  return sized === undefined || !fits(sized) || [...noRoomAfterLoss.check(cluster, context)].length > 0;
+}
+
 /** Counting the nodes takes a search, so a quick look at today's limits comes first. */
-function mayLackNodes(cluster: Description, isLoadReported: boolean): boolean {
+function mayLackNodes(cluster: Description, isReported: IsReported): boolean {
   const { demand } = cluster;
   const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), onStatedDisks(demand), {
     month: 0,
     end: 'mid',
   });
   return (
-    (!isLoadReported &&
-      shortfalls.some((one) => needsNodes(one) && !reportedElsewhere.includes(one.resource))) ||
+    shortfalls.some((one) => needsNodes(one) && !isReported(one.component, one.resource)) ||
     tooFew.some(({ component }) => counted.includes(component)) ||
     (demand.sheet.value('pd_count')?.mid ?? 0) > demand.subject.shapes.pd.count
   );
 }
 
-function isDue({ component, present, short, because }: Order, isLoadReported: boolean): boolean {
+function isDue({ component, present, short, because }: Order, isReported: IsReported): boolean {
   if (short === null || component === 'monitoring') return false;
   if (component === 'pd') return present >= 3;
-  return because === 'failures'
-    ? counted.includes(component)
-    : !isLoadReported && !reportedElsewhere.includes(because);
+  return because === 'failures' ? counted.includes(component) : !isReported(component, because);
 }
 
 /** Returns a finding for TiFlash and for TiProxy, where a loss that must be survived leaves none that serves. */

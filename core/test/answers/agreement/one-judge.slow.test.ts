@@ -36,6 +36,28 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     largeMachine: 0,
     dump: { other: 0.2, last: 'Up' },
   },
+  'the second store of a machine is down': {
+    zones: [3, 3],
+    storesPerMachine: 2,
+    replicas: 5,
+    isolation: true,
+    fill: 0.3,
+    dump: { other: 0.01, last: 'Down' },
+    objective: 'host',
+    pick: 73959948,
+  },
+  'only PD’s checkers find that there is no room': {
+    zones: [4, 3, 2],
+    isolation: true,
+    fill: 0.37,
+    dump: { other: 0.05, last: 'Offline' },
+  },
+  'PD may fill a disk further than size does': {
+    isolation: true,
+    setting: 'low-space-ratio: 0.9',
+    fill: 0.43,
+    objective: undefined,
+  },
 };
 
 describe('one judge', () => {

@@ -94,8 +94,9 @@ function marksAgainstFigures(
     .filter(({ role, address }) => role === 'tikv' && !failed.includes(address))
     .map((store) => diskFill(store, 'after'));
   const isRoomy = Math.max(...fills) < lowSpaceRatio - fillTolerance && repair?.blockedBy.length === 0;
-  if (status === 'ok' && isBlocked && statusOf(outcome, 'quorums') === 'ok')
-    return [`${fail}: simulate runs out of room below a tick`];
+  // PD does not rebuild a Region that has no quorum, so such a simulation plays only a part of the repair.
+  if (statusOf(outcome, 'quorums') !== 'ok') return [];
+  if (status === 'ok' && isBlocked) return [`${fail}: simulate runs out of room below a tick`];
   return status === 'warning' && isRoomy && !isOff
     ? [`${fail}: simulate warns of a repair that ends at ${Math.max(...fills)}`]
     : [];

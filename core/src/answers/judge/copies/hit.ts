@@ -1,5 +1,5 @@
 import { append } from '../../../base/collections/maps';
-import type { PlacementNode, PlacementTree } from './placement-tree';
+import { machineMark, type PlacementNode, type PlacementTree } from './placement-tree';
 import type { MachineStores, Part, Shape } from './shape';
 
 /** A set of failed stores, as the placement tree sees it. */
@@ -52,7 +52,7 @@ export function survivorsOf(tree: PlacementTree, node: PlacementNode, hit: Hit):
   return tree.shapes.split(parts, shape.worth, shape.single);
 }
 
-/** The stores of a machine in one pool have one mark. */
+/** Returns the mark of a machine in a pool. */
 export function markOf(tree: PlacementTree, node: PlacementNode, machine: number): string {
-  return tree.marks[node.machines[machine]?.[0] ?? -1] ?? '';
+  return machineMark(tree.marks, node.machines[machine] ?? []);
 }

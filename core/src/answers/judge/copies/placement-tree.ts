@@ -76,6 +76,12 @@ export function placementTree(
   return { root, chains, machineIndexes, shapes, exact: builder.exact, marks: stores.marks };
 }
 
+/** Returns the mark of a machine with these stores. They can have different marks, as when only one of them is down. */
+export function machineMark(marks: readonly string[], stores: readonly number[]): string {
+  const own = stores.map((store) => marks[store] ?? '');
+  return own.every((mark) => mark === own[0]) ? (own[0] ?? '') : own.sort().join('+');
+}
+
 interface Standing {
   readonly path: string;
   /** One copy at most from here on down. */
@@ -148,7 +154,7 @@ class Builder {
     const byMachine = groupBy(members, (store) => this.stores.machines[store] ?? '');
     const machines = [...byMachine.values()];
     const sizes = machines.map(
-      (on): MachineStores => ({ stores: on.length, mark: this.stores.marks[on[0] ?? 0] ?? '' }),
+      (on): MachineStores => ({ stores: on.length, mark: machineMark(this.stores.marks, on) }),
     );
     const shape = this.shapes.pool(sizes, single);
     return { id: this.nodes++, path, shape, children: [], machines, unnamedWorth };
