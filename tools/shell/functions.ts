@@ -4,6 +4,7 @@ import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import type { Access } from '#core/answers/actions/action';
 import { setupLines } from '#core/answers/actions/setup';
+import { rendered, type Words } from '#core/base/messages/rendered';
 import { storeDump } from '../../core/test/answers/change/written';
 import { allLines } from '../../core/test/answers/diagnosis/advice/lost-clusters';
 
@@ -13,7 +14,7 @@ const access: Access = { platform: 'tiup', cluster: 'shop', version: 'v8.5.0', p
 function run(command: string, reply: string, own = access): string[] {
   const script = [
     'tiup() { printf "%s\\n" "$REPLY_OF_PD"; }; kubectl() { tiup; }',
-    ...setupLines({ commands: [command], access: own }, 'en'),
+    ...rendered<Words[]>(setupLines({ commands: [command], access: own }), 'en'),
     command,
   ].join('\n');
   return ['bash', 'dash'].map((shell) => {

@@ -11,6 +11,7 @@ import { SecretVariables } from '#core/answers/actions/secret-variables';
 import { setupLines, sharedSetup } from '#core/answers/actions/setup';
 import type { Runbook } from '#core/answers/change/runbook';
 import { printedCommands } from '#core/answers/change/step-result';
+import { rendered, type Words } from '#core/base/messages/rendered';
 import type { Result } from '#core/base/result';
 import { parseFile } from '#core/base/text/parse';
 import { collect } from '#core/commands/collect';
@@ -56,9 +57,8 @@ function planScript({ steps }: Runbook): string[] {
   ];
   const { setup, commands } = sharedSetup(
     blocks.map(({ commands, access }) => ({ commands: printedCommands(commands, access), access })),
-    language,
   );
-  return scriptOf([...setup, ...commands.flat()]);
+  return scriptOf(rendered<Words[]>([...setup, ...commands.flat()], language));
 }
 
 /** The files of a sample by their paths in it. `isWanted` chooses among them. */
@@ -160,7 +160,11 @@ describe('a secret in a command', () => {
       it(`keeps ${name} valid for any value, in ${shell}`, () => {
         const variables = new SecretVariables();
         const commands = [write(variables)];
-        const script = [...setupLines({ commands, access }, language), ...commands, ''].join('\n');
+        const script = [
+          ...rendered<Words[]>(setupLines({ commands, access }), language),
+          ...commands,
+          '',
+        ].join('\n');
         // In an argument, shellcheck would ask whether the `$HOME` of the value is meant literally.
         if (name.startsWith('YAML')) assertClean([script]);
         for (const secret of [signs.join(''), ...secrets]) {

@@ -31,6 +31,7 @@ export {
   verbatim,
 } from './messages/message';
 export { commaList, joinList, punctuation } from './messages/punctuation';
+export { rendered, type Unrendered } from './messages/rendered';
 export { sanitize, sanitizeLine } from './messages/sanitize';
 export type { Result } from './result';
 export { coveredText } from './secrets/in-file';

@@ -1,6 +1,7 @@
 /** A cluster whose files have errors, or cannot be read, gets no tick. */
 
 import { type Language, message, tr } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
@@ -44,14 +45,14 @@ export function errorsFirst(
   if (unread !== undefined && !isRefused) {
     // It leads, because other unknowns may only follow from it.
     const check = { what: 'files', trouble: trouble('unknown', unreadHeadline(unread)) };
-    return withCheck(outcome, check, language, !isOffline);
+    return rendered(withCheck(outcome, check, !isOffline), language);
   }
   if (errors.length === 0) return outcome;
   const [one, several] = isRefused
     ? [messages.refusedOne, messages.refused]
     : [messages.one, messages.several];
   const found = trouble(isRefused ? 'failed' : 'warning', message(errors.length === 1 ? one : several, args));
-  return withCheck(outcome, { what: 'files', trouble: found }, language, isRefused && !isOffline);
+  return rendered(withCheck(outcome, { what: 'files', trouble: found }, isRefused && !isOffline), language);
 }
 
 /** The same for a whole answer, which also gets the count of the errors. */

@@ -110,7 +110,7 @@ function* clusterReport(
     }
     if (survive && survive.outcome.status !== 'ok' && followsVerdict(plans.get(cluster), one))
       return { key, status: survive.outcome.status, headline: survive.outcome.headline };
-    return { key, status: judgedOutcome(one, key, language).status, headline: render(one.message, language) };
+    return { key, status: judgedOutcome(one, key).status, headline: render(one.message, language) };
   });
   // Errors that stop a deployment take the order out of the headline.
   const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);

@@ -1,6 +1,16 @@
 /** What stands above commands: the names that they use, and the shell functions that they call. */
 
-import { type Language, type Template, tr, translate } from '../../base/messages/message';
+import {
+  type Language,
+  localized,
+  message,
+  render,
+  type Template,
+  tr,
+  translate,
+  verbatim,
+  type Wording,
+} from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import type { Access } from './action';
 import { pdCtlOf } from './pd-ctl';
@@ -18,7 +28,7 @@ const messages = {
 
 /** Commands that reach the cluster in one way. */
 export interface Block {
-  readonly commands: readonly string[];
+  readonly commands: readonly Wording[];
   readonly access: Access;
 }
 
@@ -71,53 +81,52 @@ function calls(commands: readonly string[], name: string): boolean {
 }
 
 /** The lines that a block needs, by the name that each defines: variables first, then functions. */
-function definitionsOf({ commands, access }: Block, language: Language): Map<string, string> {
-  const functions: [name: string, text: string][] = [];
-  const texts = [...commands];
+function definitionsOf({ commands, access }: Block): Map<string, Wording> {
+  const functions: [name: string, text: Wording][] = [];
+  const texts = commands.map((command) => (typeof command === 'string' ? command : render(command, 'en')));
   for (const [name, { about, body }] of Object.entries(helpers)) {
     if (!calls(texts, name)) continue;
-    const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
-    const text = [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
+    const text = localized((language) => {
+      const lines = body(access, language).map((line) => `  ${sanitizeLine(line)}`);
+      return [`${name}() { # ${translate(about, language)}`, ...lines, '}'].join('\n');
+    });
     functions.unshift([name, text]);
-    texts.push(text);
+    texts.push(render(text, 'en'));
   }
   const variables = texts.flatMap((text) =>
     [...expanded(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
-      ([, name = '']): [string, string] => [name, variableLine(name, access, language)],
+      ([, name = '']): [string, Wording] => [name, variableLine(name, access)],
     ),
   );
   return new Map([...variables, ...functions]);
 }
 
 /** Sets a variable that the files give. For any other, the line stops a script until it is set. */
-function variableLine(
-  name: string,
-  { pdAddress = '', version, platform }: Access,
-  language: Language,
-): string {
+function variableLine(name: string, { pdAddress = '', version, platform }: Access): Wording {
   const member = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
   const value = name === 'PD' ? member : name === 'VERSION' ? version : '';
   if (value !== '') return sanitizeLine(`${name}=${shellWord(value)}`);
-  const hint = name === 'CLUSTER' && platform === 'tiup' ? translate(messages.clusterName, language) : '';
-  return `export ${name}="\${${name}:?${hint}}"`;
+  const hint = name === 'CLUSTER' && platform === 'tiup' ? message(messages.clusterName) : '';
+  return message(verbatim(`export ${name}="\${${name}:?{hint}}"`), { hint });
 }
 
 /** The lines to run before these commands. */
-export function setupLines(block: Block, language: Language): string[] {
-  return [...definitionsOf(block, language).values()];
+export function setupLines(block: Block): Wording[] {
+  return [...definitionsOf(block).values()];
 }
 
 /**
  * The setup that several blocks share, and the commands of each. What differs between them, such as the address of a PD
  * that is replaced on the way, stands in each block that needs it. So a block never depends on which one ran before it.
  */
-export function sharedSetup(
-  blocks: readonly Block[],
-  language: Language,
-): { readonly setup: string[]; readonly commands: string[][] } {
-  const needed = blocks.map((block) => [...definitionsOf(block, language)]);
+export function sharedSetup(blocks: readonly Block[]): {
+  readonly setup: Wording[];
+  readonly commands: Wording[][];
+} {
+  const needed = blocks.map((block) => [...definitionsOf(block)]);
   const shared = new Map(needed.flat());
-  for (const [name, line] of needed.flat()) if (shared.get(name) !== line) shared.delete(name);
+  for (const [name, line] of needed.flat())
+    if (render(shared.get(name) ?? '', 'en') !== render(line, 'en')) shared.delete(name);
   const linesOf = (areFunctions: boolean) =>
     [...shared].flatMap(([name, line]) => (name in helpers === areFunctions ? line : []));
   return {

@@ -1,6 +1,7 @@
 /** The conditions of `change`'s verdict. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/description/fill';
 import { type ChangeStep, interrupts } from '../../model/results/change-result';
@@ -27,13 +28,12 @@ const messages = {
 
 /** `verdict`: the steps and their time, or that the change is refused. */
 export function changeOutcome(
-  { refusals, risks, steps: drafts, difference, sides, language }: Runbook,
-  steps: readonly ChangeStep[],
+  { refusals, risks, steps: drafts, difference, sides }: Runbook,
+  steps: readonly Unrendered<ChangeStep>[],
   verdict: Message,
-): AnswerOutcome {
+): Unrendered<AnswerOutcome> {
   const today = sides.today.description;
-  if (refusals.length > 0)
-    return verdictOf([{ what: 'order', trouble: trouble('failed', verdict) }], [], language);
+  if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', verdict) }], []);
   const shrinks = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
   const outage = steps.find(interrupts);
   // Risks and written effects may be outages that the simulation does not show, so such a plan promises nothing.
@@ -59,7 +59,7 @@ export function changeOutcome(
   const isRoomOpen = shrinks && !knowsFill({ cluster: today });
   const unknown = unclassifiedKeys(difference);
   const doubts = [messages.unclassified, messages.unclassifiedShort].map((one) =>
-    message(one, { verdict, keys: listed(unknown, language) }),
+    message(one, { verdict, keys: listed(unknown) }),
   );
   const checks = [
     {
@@ -80,5 +80,5 @@ export function changeOutcome(
     { what: 'rollback', trouble: warning(final !== undefined || noted >= 0) },
     { what: 'risks', trouble: warning(risks.length > 0) },
   ];
-  return verdictOf(checks, [service], language);
+  return verdictOf(checks, [service]);
 }

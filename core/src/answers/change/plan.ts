@@ -1,7 +1,8 @@
 /** From today's cluster and the wanted one to a runbook that has been played. */
 
-import { type Language, message, render, tr, translate } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { type Language, message, tr, withoutRepeats } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
@@ -63,9 +64,9 @@ export function writeRunbook(sides: Sides, request: Omit<ChangeRequest, 'lineOf'
 
 function* writingRunbook(
   sides: Sides,
-  { language, check, read, checker }: Omit<ChangeRequest, 'lineOf'>,
+  { check, read, checker }: Omit<ChangeRequest, 'lineOf'>,
 ): Steps<Runbook> {
-  const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster), language);
+  const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster));
   yield* writingSteps(book, stateJudge(book, checker));
   // A command is often refused because of something that has a refusal with a better way out.
   const ofCommands = book.refusals.splice(0);
@@ -88,21 +89,24 @@ export function* planning(sides: Sides, request: ChangeRequest): Generator<unkno
   const { script } = book;
   const played =
     book.refusals.length === 0 && script.steps.length > 0
-      ? yield* runningScript(script, horizonMs, language)
+      ? yield* runningScript(script, horizonMs)
       : undefined;
   if (played?.ok === false) return played;
   if (played !== undefined) judgeSimulation(book, played.result);
   return {
     ok: true,
-    result: withOutageFirst(resultOf(book, played?.result, request), sides.today.description, language),
+    result: rendered(
+      withOutageFirst(resultOf(book, played?.result, request), sides.today.description),
+      language,
+    ),
   };
 }
 
 function resultOf(
   book: Runbook,
   ending: Ending | undefined,
-  { language, lineOf }: ChangeRequest,
-): ChangeResult {
+  { lineOf }: ChangeRequest,
+): Unrendered<ChangeResult> {
   const { before, after } = book.difference;
   const ok = book.refusals.length === 0;
   const linesOf = (places: readonly (Place | undefined)[] = []) => {
@@ -110,7 +114,7 @@ function resultOf(
     return [...new Map(lines.map((one) => [`${one.line} ${one.path}`, one])).values()];
   };
   const steps = (ok ? book.steps : []).map((draft, at) =>
-    withRollback({ n: at + 1, ...stepResult(draft, ending, language), lines: linesOf(draft.at) }, book),
+    withRollback({ n: at + 1, ...stepResult(draft, ending), lines: linesOf(draft.at) }, book),
   );
   const { rollback, noRollback } = ok ? rollbackResult(book) : { rollback: [], noRollback: [] };
   const { setup, commands } = sharedSetup(
@@ -118,7 +122,6 @@ function resultOf(
       commands,
       access: book.steps[n - 1]?.access ?? book.subject,
     })),
-    language,
   );
   const stepMinutes = steps.map((step) => step.minutes.mid);
   book.risks.unshift(...book.passing.map((flaw) => passingRisk(flaw, stepMinutes)));
@@ -127,15 +130,13 @@ function resultOf(
     count: steps.length,
     time: printDuration(minutes.mid * 60_000),
   });
-  const phrases = phrasesOf(book.difference, language)
-    .map(({ text }) => text)
-    .join(punctuation(language).clause);
+  const phrases = phrasesOf(book.difference).map(({ text }) => text);
   const summary =
     ok && steps.length === 0
       ? message(messages.nothing)
-      : phrases === ''
+      : phrases.length === 0
         ? verdict
-        : message(messages.summary, { verdict, phrases });
+        : message(messages.summary, { verdict, phrases: joined(phrases, 'clause') });
   return {
     schema: 'regionwise/change/1',
     outcome: changeOutcome(book, steps, verdict),
@@ -143,7 +144,7 @@ function resultOf(
     from: before.path,
     to: after.path,
     ok,
-    summary: render(summary, language),
+    summary,
     diff: differenceLines(book.difference),
     minutes: ok ? minutes : null,
     setup,
@@ -151,12 +152,12 @@ function resultOf(
     rollback: rollback.map(({ n }, at) => ({ n, commands: commands[steps.length + at] ?? [] })),
     noRollback,
     refused: book.refusals.map(({ subject, reason, instead, at }) => ({
-      reason: render(reason, language),
+      reason,
       subject,
-      instead: render(instead, language),
+      instead,
       lines: linesOf([at]),
     })),
-    risks: ok ? [...new Set(book.risks.map((risk) => render(risk, language)))] : [],
-    assumptions: ending === undefined ? [] : [...assumptionsOf(ending), translate(messages.times, language)],
+    risks: ok ? withoutRepeats(book.risks) : [],
+    assumptions: ending === undefined ? [] : [...assumptionsOf(ending), message(messages.times)],
   };
 }

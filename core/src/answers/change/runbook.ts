@@ -2,12 +2,11 @@
 
 import {
   type Arguments,
-  type Language,
   type Message,
   message,
-  render,
   type Template,
   tr,
+  type Wording,
 } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
@@ -94,7 +93,7 @@ export interface StepRollback {
 }
 
 export interface Refusal {
-  readonly subject: string;
+  readonly subject: Wording;
   readonly reason: Message;
   readonly instead: Message;
   readonly at: Place | undefined;
@@ -136,7 +135,6 @@ export class Runbook {
   constructor(
     readonly sides: Sides,
     readonly difference: Difference,
-    readonly language: Language,
   ) {
     this.parts = partsOf(sides);
     const start = withParts(sides.today.description, this.parts);
@@ -217,7 +215,7 @@ export class Runbook {
       else
         this.refuse(
           { ...refusedCommand, instead: applied.instead ?? refusedCommand.instead },
-          render(message(draft.kind.title, draft.args), this.language),
+          message(draft.kind.title, draft.args),
           { problem: applied.refusal },
           draft.at?.[0],
         );
@@ -273,7 +271,7 @@ export class Runbook {
     return instances.filter(({ id }) => ids.has(id));
   }
 
-  refuse({ reason, instead }: RefusalKind, subject: string, args: Arguments = {}, at?: Place): void {
+  refuse({ reason, instead }: RefusalKind, subject: Wording, args: Arguments = {}, at?: Place): void {
     const all = { subject, ...args };
     this.refusals.push({ subject, reason: message(reason, all), instead: message(instead, all), at });
   }
@@ -299,10 +297,7 @@ export class Runbook {
     return this.cluster.nodes.filter(({ id }) => ids.has(id));
   }
 
-  names(named: readonly { readonly id: string }[]): string {
-    return listed(
-      named.map(({ id }) => id),
-      this.language,
-    );
+  names(named: readonly { readonly id: string }[]): Message {
+    return listed(named.map(({ id }) => id));
   }
 }

@@ -1,8 +1,9 @@
 /** A step with what the simulator made of it. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
-import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { sanitizeLine } from '../../base/messages/sanitize';
 import { printBytes, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
@@ -14,7 +15,7 @@ import { shareAt } from '../../simulator/simulation/shares';
 import { type Access, type Command, commandLines } from '../actions/action';
 import type { Ending } from '../simulate/ending';
 import { unavailableOf } from '../simulate/leaderless';
-import { bottleneckOf } from '../simulate/operations';
+import { bottleneckOf, standingAlone } from '../simulate/operations';
 import type { Draft, WrittenStep } from './runbook';
 
 const templates = {
@@ -37,31 +38,26 @@ const spread = { played: { low: 0.9, mid: 1, high: 1.5 }, commands: { low: 0.5, 
 export function stepResult(
   draft: WrittenStep,
   ending: Ending | undefined,
-  language: Language,
-): Omit<ChangeStep, 'n' | 'lines'> {
+): Omit<Unrendered<ChangeStep>, 'n' | 'lines'> {
   const { kind, args, commands, access, destroys, deletesData, before = [] } = draft;
-  const format = (template: Template) => render(message(template, args), language);
+  const format = (template: Template) => message(template, args);
   const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
   const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
   const limit = ending && longest && bottleneckOf(ending, longest);
-  const losses = destroys.map((one) => render(one, language));
+  const losses = destroys;
   return {
     title: format(kind.title),
     commands: printedCommands(commands, access),
-    before: [
-      ...kind.before.map(format),
-      ...before.map((one) => render(one, language)),
-      ...(kind.isFinal ? [] : losses),
-    ],
+    before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : losses)],
     waitFor: format(kind.waitFor),
     minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
     bottleneck:
       limit === undefined || kind.bottleneck !== undefined
         ? format(kind.bottleneck ?? templates.commands)
-        : render(limit, language).trim(),
-    effect: effectOf(draft, played, ending, language),
+        : standingAlone(limit),
+    effect: effectOf(draft, played, ending),
     ifSkipped: format(kind.ifSkipped),
-    undo: [format(kind.undo), ...(kind.isFinal ? [] : losses)].join(punctuation(language).sentence),
+    undo: paragraph([format(kind.undo), ...(kind.isFinal ? [] : losses)]),
     destroys: losses,
     deletesData,
     isFinal: deletesData || kind.isFinal === true,
@@ -86,8 +82,7 @@ function effectOf(
   { kind }: Draft,
   played: readonly Progress[],
   ending: Ending | undefined,
-  language: Language,
-): StepEffect {
+): Unrendered<StepEffect> {
   const [fromMs = 0, toMs = 0] = [played[0]?.startsMs, played.at(-1)?.endsMs];
   const during = <T extends { readonly tMs: number }>(points: readonly T[] = []) =>
     points.filter(({ tMs }) => tMs >= fromMs && tMs < toMs);
@@ -126,11 +121,7 @@ function effectOf(
       ? []
       : [message(template, { share: printShare(Number(value)), bytes: printBytes(bytesMoved) })],
   );
-  return {
-    ...figures,
-    stopsService: stops || kind.stopsCluster === true,
-    sentence: messages.map((one) => render(one, language)).join(punctuation(language).sentence),
-  };
+  return { ...figures, stopsService: stops || kind.stopsCluster === true, sentence: paragraph(messages) };
 }
 
 /** Without the control characters that names from files may have. */

@@ -1,6 +1,7 @@
 /** Whether the wanted cluster survives what the plan asks for, and what today's does. The answers are those of `survive --require`. */
 
 import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { Description } from '../../model/description/describe';
 import type { Safety } from '../../model/results/safety';
 import { safetyQuestion } from '../survive/question';
@@ -31,9 +32,9 @@ export function* judgingSurvival(book: Runbook): Generator<unknown, void> {
     return;
   const objective = objectiveOf(wanted);
   for (const level of judgedLevels(book.sides)) {
-    const after = yield* safetyOf(book, afterChange(book.sides), level);
+    const after = yield* safetyOf(afterChange(book.sides), level);
     if (after === undefined || after.answer === 'safe') continue;
-    const before = (yield* safetyOf(book, today.description, level))?.answer;
+    const before = (yield* safetyOf(today.description, level))?.answer;
     const isObjective = level === objective?.value;
     // A change may be one of several on the way to an objective that is not met yet.
     const wasMissed =
@@ -63,10 +64,9 @@ export function afterChange({ today, wanted }: Sides): Description {
 
 /** Undefined where the cluster has no such level. */
 export function* safetyOf(
-  { language }: Runbook,
   cluster: Description,
   level: string,
-): Generator<unknown, Safety | undefined> {
+): Generator<unknown, Unrendered<Safety> | undefined> {
   const asked = safetyQuestion(cluster, { require: level });
-  return asked.ok ? yield* answeringSafety(cluster, asked.result, language) : undefined;
+  return asked.ok ? yield* answeringSafety(cluster, asked.result) : undefined;
 }

@@ -1,6 +1,6 @@
 /** What the play of a plan, and the cluster that it leaves, show to be unsafe. */
 
-import { type Message, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
 import type { Work } from '../../model/sizing/demand';
@@ -47,17 +47,12 @@ const askedMost = 200;
 
 /** Refuses the first step that does not end or that costs Regions their quorum; then judges the disks and the load. */
 export function judgeSimulation(book: Runbook, ending: Ending): void {
-  const { stage, operations, language } = ending;
+  const { stage, operations } = ending;
   const stepOf = (at: number) =>
     book.steps.find((step) => step.operations?.some((one) => one === operations[at]?.operation));
   const refuse = (kind: RefusalKind, at: number, args: Message['args']) => {
     const step = stepOf(at);
-    book.refuse(
-      kind,
-      step === undefined ? 'TiKV' : render(message(step.kind.title, step.args), language),
-      args,
-      step?.at?.[0],
-    );
+    book.refuse(kind, step === undefined ? 'TiKV' : message(step.kind.title, step.args), args, step?.at?.[0]);
   };
   const blocked = (at: number, obstacle: Obstacle | undefined, why = obstacle?.sentence ?? '') =>
     refuse(obstacle?.reason === 'low-space' ? refusals.space : refusals.stuck, at, {
@@ -68,7 +63,7 @@ export function judgeSimulation(book: Runbook, ending: Ending): void {
   const outage = stage.periods.find(({ noQuorum }) => noQuorum > (stage.periods[0]?.noQuorum ?? 0));
   const lastRules = operations.findLastIndex(({ operation }) => operation.what === 'apply');
   const [unmet] =
-    lastRules < 0 ? [] : obstaclesOf(ending.cluster, stage.world, stage.world.regions, language, askedMost);
+    lastRules < 0 ? [] : obstaclesOf(ending.cluster, stage.world, stage.world.regions, askedMost);
   if (open >= 0)
     blocked(open, [...ending.stuck.values()][0]?.[0], operationResults(ending)[open]?.blockedBy ?? '');
   else if (unmet !== undefined) blocked(lastRules, unmet);

@@ -1,8 +1,8 @@
 /** What the conditions of a verdict take for granted where no file gives a fact. */
 
 import type { Role } from '../../base/facts/roles';
-import { localized, message, type Template, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { podsInTurn } from '../../input/formats/operator/domains';
@@ -110,7 +110,7 @@ export function loadAssumption(cluster: Description, services: readonly Service[
     return fewer.length === 0 || fewer.some((share) => share > 0);
   });
   if (roles.length === 0) return [];
-  const scopes = localized((language) => joinList(roles.map(scopeName), language));
+  const scopes = listOf(roles.map(scopeName));
   const clause = message(messages.withSource, {
     clause: message(messages.load, { scopes }),
     source: 'workload.qps',

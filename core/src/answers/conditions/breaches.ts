@@ -1,8 +1,8 @@
 /** What a loss breaks, and how badly. This is the only place that gives a loss its marks. */
 
 import { type Role, roleName } from '../../base/facts/roles';
-import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
@@ -141,7 +141,7 @@ function quorumBreach({
 }: Quorums): Mark | undefined {
   const ofShare = (status: Breach['status'], cause: Cause, template: Template, share: number) => {
     const why = message(template, { share: printShare(share) });
-    const names = localized((language) => joinList(under, language));
+    const names = listOf(under);
     return mark(status, cause, under.length === 0 ? why : message(messages.ofClass, { why, names }), share);
   };
   if (lost > 0) return ofShare('failed', 'data-lost', messages.lost, lost);
@@ -211,6 +211,6 @@ function repairBreach({ cause, component, setting = '' }: RepairObstacle): Mark 
 
 function unplaced(roles: readonly Role[]): Message {
   return message(messages.unplaced, {
-    roles: localized((language) => joinList(roles.map(roleName), language)),
+    roles: listOf(roles.map(roleName)),
   });
 }

@@ -1,8 +1,8 @@
 /** What an answer says of TiKV's disks where their speed is unknown. */
 
 import { slowestSsd } from '../../base/facts/hardware';
-import { localized, type Message, message, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printBytes, printNumber, roundedUp } from '../../base/units/print';
 import { type SpeedNeed, speedNeedsOf } from '../../model/capacity/limit/disk-speed';
 import type { Description } from '../../model/description/describe';
@@ -40,5 +40,5 @@ function speedOf(needs: readonly SpeedNeed[]): Message {
   const parts = needs.map(({ key, needed }) =>
     key === 'iops' ? `${printNumber(roundedUp(needed))} IOPS` : `${printBytes(roundedUp(needed))}/s`,
   );
-  return localized((language) => joinList(parts, language));
+  return listOf(parts);
 }

@@ -1,5 +1,7 @@
 /** Why a scheduler that evens out has nothing to do, by the figures that it looks at. */
+
 import { type Message, message, tr, trAs } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import type { RegionFilter } from '../../engines/placement/filter/region-filter';
 import { regionRefusal } from '../../engines/placement/filter/region-filter';
@@ -119,7 +121,7 @@ export function evened(
     const isHeld = balance.resource === 'region' && levels.length > 0 && !regions();
     const sentence = message(isHeld ? messages.apart : messages.uneven, {
       ...args,
-      labels: explainer.list(levels),
+      labels: joined(levels, 'comma'),
     });
     return { isIdle: isHeld, sentence };
   }
@@ -157,12 +159,12 @@ function holdUp(
   }
   const isApart = !leads && levels.length > 0;
   const noPlace = message(isApart ? messages.noPlaceApart : messages.noPlace, {
-    labels: explainer.list(levels),
+    labels: joined(levels, 'comma'),
   });
   const [most] = [...counts].sort(([, a], [, b]) => b - a);
   return {
     count: regions.length,
     what: message(leads ? messages.leadersOf : messages.regionsOf),
-    why: most === undefined ? noPlace : refusalMessage(most[0], {}, explainer.language),
+    why: most === undefined ? noPlace : refusalMessage(most[0], {}),
   };
 }

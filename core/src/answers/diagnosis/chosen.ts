@@ -1,5 +1,7 @@
 /** Why a store is, or is not, where a Region's next copy goes. */
+
 import { type Message, message, tr } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import type { TargetVerdict } from '../../engines/placement/checker/strategy';
 import type { RegionExplanation, RuleTargets } from '../../engines/placement/explain/explain-region';
@@ -55,7 +57,10 @@ export function choiceOf(
   if (wanting === undefined || own === undefined) return not(message(messages.nothing, args));
   const rule = wanting.rule === undefined ? message(messages.replication) : ruleName(wanting.rule);
   if (own.refusals.length > 0) {
-    const why = explainer.sentences(own.refusals.map((refusal) => explainer.refusal(refusal).sentence));
+    const why = joined(
+      own.refusals.map((refusal) => explainer.refusal(refusal).sentence),
+      'semicolon',
+    );
     return not(message(messages.refused, { ...args, rule, why }));
   }
   const [best] = wanting.stores.filter((verdict) => places.has(verdict.storeId));

@@ -1,6 +1,8 @@
 /** What stands in PD's way by settings, rules and stores, whether a Region feels it yet or not. */
 
-import { type Arguments, message, type Template, tr } from '../../base/messages/message';
+import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes } from '../../base/units/print';
 import { storageThresholdFilter } from '../../engines/placement/filter/simple';
 import { refusals } from '../../engines/placement/filter/store-filter';
@@ -61,17 +63,15 @@ const messages = {
 export function obstacles(
   explainer: Explainer,
   { isHalted, supposed, lacksQuorums = false }: Circumstances,
-): readonly Obstacle[] {
+): readonly Unrendered<Obstacle>[] {
   const { view, rules } = explainer.cluster;
   const applied = new Map(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
   );
   return [
-    ...(isHalted ? [obstacleOf(explainer, 'halted', messages.halted)] : []),
-    ...(rules === undefined && hasTiflash(explainer)
-      ? [obstacleOf(explainer, 'rules-off', messages.rulesOff)]
-      : []),
-    ...limitObstacles(explainer, view.config.schedule),
+    ...(isHalted ? [obstacleOf('halted', messages.halted)] : []),
+    ...(rules === undefined && hasTiflash(explainer) ? [obstacleOf('rules-off', messages.rulesOff)] : []),
+    ...limitObstacles(view.config.schedule),
     ...mergeObstacles(explainer),
     ...schedulerObstacles(explainer),
     ...[...applied.values()].flatMap((rule) => ruleObstacles(explainer, rule)),
@@ -85,8 +85,8 @@ function hasTiflash({ cluster }: Explainer): boolean {
   return cluster.stores.some(({ node }) => node.role === 'tiflash');
 }
 
-function obstacleOf(explainer: Explainer, code: string, template: Template, args: Arguments = {}): Obstacle {
-  return { code, sentence: explainer.format(template, args) };
+function obstacleOf(code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> {
+  return { code, sentence: message(template, args) };
 }
 
 const limits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
@@ -95,15 +95,13 @@ const limits: readonly (readonly [keyof ScheduleConfig, string, Template])[] = [
   ['leaderScheduleLimit', 'leader-schedule-limit', messages.leaders],
 ];
 
-function limitObstacles(explainer: Explainer, schedule: ScheduleConfig): readonly Obstacle[] {
+function limitObstacles(schedule: ScheduleConfig): readonly Unrendered<Obstacle>[] {
   return limits
     .filter(([field]) => schedule[field] === 0)
-    .map(([, key, what]) =>
-      obstacleOf(explainer, `${key}-zero`, messages.limitZero, { key, what: message(what) }),
-    );
+    .map(([, key, what]) => obstacleOf(`${key}-zero`, messages.limitZero, { key, what: message(what) }));
 }
 
-function ruleObstacles(explainer: Explainer, rule: Rule): readonly Obstacle[] {
+function ruleObstacles(explainer: Explainer, rule: Rule): readonly Unrendered<Obstacle>[] {
   const { stores } = explainer.cluster.view;
   const { count, isolationLevel, locationLabels, labelConstraints } = rule;
   const fitting = stores.filter((store) => matchesConstraints(store, labelConstraints));
@@ -113,7 +111,7 @@ function ruleObstacles(explainer: Explainer, rule: Rule): readonly Obstacle[] {
   if (fitting.length < count) {
     const code = fitting.length === 0 ? 'rule-no-store' : 'rule-too-few-stores';
     const few = message(fewOf(fitting.length, stores.length), args);
-    return [{ code, rule: args.rule, sentence: withExclusive(explainer, rule, explainer.render(few)) }];
+    return [{ code, rule: args.rule, sentence: withExclusive(explainer, rule, few) }];
   }
   if (isolationLevel === '' || locationLabels.length === 0) return [];
   const depth = Math.max(0, locationLabels.indexOf(isolationLevel)) + 1;
@@ -121,11 +119,7 @@ function ruleObstacles(explainer: Explainer, rule: Rule): readonly Obstacle[] {
     fitting.map((store) => JSON.stringify(locationOf(store, locationLabels).slice(0, depth))),
   );
   if (places.size >= count) return [];
-  const sentence = explainer.format(messages.isolation, {
-    ...args,
-    level: isolationLevel,
-    found: places.size,
-  });
+  const sentence = message(messages.isolation, { ...args, level: isolationLevel, found: places.size });
   return [{ code: 'isolation-too-few', rule: args.rule, sentence }];
 }
 
@@ -135,7 +129,7 @@ function fewOf(found: number, all: number): Template {
 }
 
 /** Stores that an exclusive label alone keeps out. */
-function withExclusive(explainer: Explainer, rule: Rule, sentence: string): string {
+function withExclusive(explainer: Explainer, rule: Rule, sentence: Message): Message {
   const kept = explainer.cluster.view.stores.flatMap((store) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
     // TiFlash is kept out of rules for TiKV on purpose.
@@ -143,16 +137,23 @@ function withExclusive(explainer: Explainer, rule: Rule, sentence: string): stri
   });
   const [first] = kept;
   if (first === undefined) return sentence;
-  const stores = explainer.list(kept.map(({ store }) => explainer.nameOf(store.id)));
+  const stores = joined(
+    kept.map(({ store }) => explainer.nameOf(store.id)),
+    'comma',
+  );
   const label = `${first.mismatch.key}=${first.mismatch.value}`;
-  return explainer.format(messages.exclusive, { text: sentence, stores, label });
+  return message(messages.exclusive, { text: sentence, stores, label });
 }
 
-function storeObstacles(explainer: Explainer, store: Store, lacksQuorums: boolean): readonly Obstacle[] {
+function storeObstacles(
+  explainer: Explainer,
+  store: Store,
+  lacksQuorums: boolean,
+): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.cluster;
   const name = explainer.store(store.id);
-  const found = (code: string, template: Template, args: Arguments = {}): Obstacle => ({
-    ...obstacleOf(explainer, code, template, { store: name.address, ...args }),
+  const found = (code: string, template: Template, args: Arguments = {}): Unrendered<Obstacle> => ({
+    ...obstacleOf(code, template, { store: name.address, ...args }),
     store: name,
   });
   const state = stateOf(view, store);
@@ -188,12 +189,12 @@ function storeObstacles(explainer: Explainer, store: Store, lacksQuorums: boolea
 }
 
 /** Below the reserve TiKV refuses what applications write; PD has placed nothing there for long. */
-function fullObstacle(explainer: Explainer, store: Store): readonly Obstacle[] {
+function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<Obstacle>[] {
   const { diskReserve, storeById } = explainer.cluster;
   const full = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
   if (full === undefined) return [];
   const name = explainer.store(store.id);
-  const sentence = explainer.format(full.isForAll ? messages.fullForAll : messages.full, {
+  const sentence = message(full.isForAll ? messages.fullForAll : messages.full, {
     store: name.address,
     available: printBytes(store.availableBytes),
     reserve: printBytes(full.reserveBytes),
@@ -202,7 +203,7 @@ function fullObstacle(explainer: Explainer, store: Store): readonly Obstacle[] {
 }
 
 /** What keeps PD from merging small or empty Regions. */
-function mergeObstacles(explainer: Explainer): readonly Obstacle[] {
+function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.cluster;
   const { mergeScheduleLimit, maxMergeRegionSizeMib, enableCrossTableMerge } = view.config.schedule;
   const off = [
@@ -210,13 +211,10 @@ function mergeObstacles(explainer: Explainer): readonly Obstacle[] {
     ...(maxMergeRegionSizeMib === 0 ? ['max-merge-region-size'] : []),
   ];
   if (off.length > 0) {
-    return off.map((key) => ({
-      code: `${key}-zero`,
-      sentence: explainer.format(messages.mergeOff, { key }),
-    }));
+    return off.map((key) => ({ code: `${key}-zero`, sentence: message(messages.mergeOff, { key }) }));
   }
   const isApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
-  return isApart ? [{ code: 'merge-within-tables', sentence: explainer.format(messages.tablesApart) }] : [];
+  return isApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
 }
 
 /** Whether the mean Region is small enough to merge. Otherwise few Regions wait for a merge. */

@@ -1,6 +1,7 @@
 /** Why PD makes operators for a cluster, or none: its Regions by what they want, and what stands in the way. */
 
-import { type Message, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import type { BlockedBy, Obstacle, OverallWhy, RegionCounts } from '../../model/results/why-result';
@@ -31,9 +32,9 @@ const messages = {
 export type Origin = 'whole' | 'listed' | 'made';
 
 export interface OverallAnswer {
-  readonly why: OverallWhy;
+  readonly why: Unrendered<OverallWhy>;
   readonly ok: boolean;
-  readonly sentence: string;
+  readonly sentence: Wording;
 }
 
 export interface OverallQuestion {
@@ -59,11 +60,11 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
   return {
     why: { regions, blockedBy, obstacles: found, schedulers },
     ok: counts.stuck === 0 && found.length === 0,
-    sentence: explainer.render(verdictOf(explainer, origin, counts, blockedBy, found, busy)),
+    sentence: verdictOf(origin, counts, blockedBy, found, busy),
   };
 }
 
-function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): BlockedBy {
+function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): Unrendered<BlockedBy> {
   const [place] = want.stores;
   const isPlace = place !== undefined && want.reason !== 'label-constraint';
   return {
@@ -72,7 +73,7 @@ function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): Blo
     isTemporary: want.isTemporary,
     ...(want.rule === undefined ? {} : { rule: ruleName(want.rule) }),
     ...(isPlace ? { store: explainer.store(place.storeId) } : {}),
-    sentence: explainer.render(reasonMessage(want, explainer)),
+    sentence: reasonMessage(want, explainer),
     example: explainer.region(example),
   };
 }
@@ -80,11 +81,10 @@ function blockedOf(explainer: Explainer, { want, example, regions }: Stuck): Blo
 type Counts = Omit<RegionCounts, 'source'>;
 
 function verdictOf(
-  { language }: Explainer,
   origin: Origin,
   counts: Counts,
-  blockedBy: readonly BlockedBy[],
-  found: readonly Obstacle[],
+  blockedBy: readonly Unrendered<BlockedBy>[],
+  found: readonly Unrendered<Obstacle>[],
   busy: readonly string[],
 ): Message {
   const { count, stuck } = counts;
@@ -96,12 +96,7 @@ function verdictOf(
     const template = origin === 'listed' ? messages.stuckListed : messages.stuck;
     return message(template, { stuck, count, reason: message(messages.leftAlone, { why }) });
   }
-  const note = unhindered(
-    origin,
-    counts,
-    busy,
-    render(printShare(counts.helped / Math.max(1, count)), language),
-  );
+  const note = unhindered(origin, counts, busy, printShare(counts.helped / Math.max(1, count)));
   const [obstacle] = found;
   return obstacle === undefined
     ? note
@@ -112,7 +107,7 @@ function unhindered(
   origin: Origin,
   { count, helped }: Counts,
   busy: readonly string[],
-  share: string,
+  share: Message,
 ): Message {
   const isMade = origin === 'made';
   if (helped > 0) return message(isMade ? messages.helpedMade : messages.helped, { helped, count, share });

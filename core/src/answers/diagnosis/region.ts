@@ -1,5 +1,8 @@
 /** One Region: how it stands to its rules, what PD would do, and what it tried where it does nothing. */
-import { type Message, message, tr } from '../../base/messages/message';
+
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import {
   explainRegion,
   type RegionExplanation,
@@ -28,9 +31,9 @@ const messages = {
 };
 
 export interface RegionAnswer {
-  readonly why: RegionWhy;
+  readonly why: Unrendered<RegionWhy>;
   readonly ok: boolean;
-  readonly sentence: string;
+  readonly sentence: Wording;
   readonly want: Want;
 }
 
@@ -62,11 +65,8 @@ export function whyRegion(
     },
     want,
     ...(choice === undefined
-      ? {
-          ok: want.what !== 'blocked',
-          sentence: explainer.render(verdictOf(explainer, region, want, descriptions)),
-        }
-      : { ok: choice.isChosen, sentence: explainer.render(choice.sentence) }),
+      ? { ok: want.what !== 'blocked', sentence: verdictOf(explainer, region, want, descriptions) }
+      : { ok: choice.isChosen, sentence: choice.sentence }),
   };
 }
 
@@ -106,7 +106,7 @@ function ruleWhy(
   region: Region,
   targets: RuleTargets,
   { fit }: RegionExplanation,
-): RuleWhy {
+): Unrendered<RuleWhy> {
   const { rule, replaces } = targets;
   const { maxReplicas } = explainer.cluster.view.config.replication;
   const ruleFit = fit?.ruleFits.find((one) => one.rule === rule);
@@ -122,7 +122,7 @@ function ruleWhy(
     isolationScore: ruleFit?.isolationScore ?? 0,
     sentence: ruleSentence(explainer, ruleFit, peers.length, count, replaces),
     stores: targets.stores.map(
-      ({ storeId, refusals, distinctScore, regionScore }): TargetWhy => ({
+      ({ storeId, refusals, distinctScore, regionScore }): Unrendered<TargetWhy> => ({
         ...explainer.store(storeId),
         refusals: refusals.map((refusal) => explainer.refusal(refusal)),
         distinctScore,
@@ -138,13 +138,12 @@ function ruleSentence(
   have: number,
   count: number,
   replaces: number | undefined,
-): string {
-  if (have < count) return explainer.format(messages.missing, { count: count - have, all: count });
-  if (replaces !== undefined)
-    return explainer.format(messages.replacing, { store: explainer.nameOf(replaces) });
+): Message {
+  if (have < count) return message(messages.missing, { count: count - have, all: count });
+  if (replaces !== undefined) return message(messages.replacing, { store: explainer.nameOf(replaces) });
   if (ruleFit !== undefined && !isRuleSatisfied(ruleFit)) {
     const peers = ruleFit.peersWithDifferentRole.map(({ storeId }) => explainer.nameOf(storeId));
-    return explainer.format(messages.wrongRole, { peers: explainer.list(peers) });
+    return message(messages.wrongRole, { peers: joined(peers, 'comma') });
   }
-  return explainer.format(messages.fulfilled);
+  return message(messages.fulfilled);
 }

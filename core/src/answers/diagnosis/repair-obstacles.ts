@@ -1,7 +1,7 @@
 /** What keeps PD from making the copies that are missing, by its own filters. */
 
 import { sum } from '../../base/collections/sum';
-import type { Language } from '../../base/messages/message';
+import type { Wording } from '../../base/messages/message';
 import { hasToGo } from '../../engines/placement/explain/explain-region';
 import { fitRegion } from '../../engines/placement/fit/fit-region';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
@@ -17,7 +17,7 @@ export interface Obstacle {
   readonly reason: string;
   /** Regions of the cluster. */
   readonly regions: number;
-  readonly sentence: string;
+  readonly sentence: Wording;
   readonly want: Blocked;
   /** The missing copies are TiFlash's. */
   readonly isOfTiflash: boolean;
@@ -40,7 +40,6 @@ export function obstaclesOf(
   cluster: Description,
   world: World,
   lacking: readonly Region[],
-  language: Language,
   most: number,
 ): readonly Obstacle[] {
   const view = world.now;
@@ -59,7 +58,7 @@ export function obstaclesOf(
     if (known === undefined) found.set(key, { reason, want, isOfTiflash, count: 1 });
     else known.count++;
   }
-  const explainer = new Explainer({ ...cluster, view }, language);
+  const explainer = new Explainer({ ...cluster, view });
   const all = [...found.values()].reduce((sum, { count }) => sum + count, 0);
   return [...found.values()]
     .sort((a, b) => Number(a.isOfTiflash) - Number(b.isOfTiflash) || b.count - a.count)
@@ -67,7 +66,7 @@ export function obstaclesOf(
       reason,
       isOfTiflash,
       regions: Math.round((count / all) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight),
-      sentence: explainer.render(reasonMessage(want, explainer)),
+      sentence: reasonMessage(want, explainer),
       want,
     }));
 }

@@ -1,6 +1,7 @@
 /** What stands in PD's way by its schedulers: one that was removed, or one that was left behind. */
 
-import { type Template, tr } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { messages as assumptions } from '../../model/description/messages';
 import type { RunningScheduler } from '../../model/description/settings/schedulers';
@@ -29,37 +30,33 @@ const holders: ReadonlyMap<string, Template> = new Map([
   ['grant-leader', messages.grants],
 ]);
 
-export function schedulerObstacles(explainer: Explainer): readonly Obstacle[] {
+export function schedulerObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { stopped, running, paused, withUnknownStores } = explainer.cluster.schedulers;
   return [
-    ...stopped.flatMap((type) => offObstacle(explainer, type)),
+    ...stopped.flatMap(offObstacle),
     ...paused
       .filter((type) => balancers.has(type))
       .map((type) => {
         const name = schedulerOf(type)?.name ?? type;
-        return {
-          code: 'scheduler-paused',
-          scheduler: name,
-          sentence: explainer.format(messages.paused, { name }),
-        };
+        return { code: 'scheduler-paused', scheduler: name, sentence: message(messages.paused, { name }) };
       }),
     ...withUnknownStores.map((type) => ({
       code: 'scheduler-stores-unknown',
       scheduler: `${type}-scheduler`,
-      sentence: explainer.format(assumptions.schedulerStores, { type }),
+      sentence: message(assumptions.schedulerStores, { type }),
     })),
     ...running.flatMap((one) => held(explainer, one)),
   ];
 }
 
-function offObstacle(explainer: Explainer, type: string): readonly Obstacle[] {
+function offObstacle(type: string): readonly Unrendered<Obstacle>[] {
   const template = balancers.get(type);
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
-  return [{ code: 'scheduler-off', scheduler: name, sentence: explainer.format(template, { name }) }];
+  return [{ code: 'scheduler-off', scheduler: name, sentence: message(template, { name }) }];
 }
 
-function held(explainer: Explainer, { type, storeIds }: RunningScheduler): readonly Obstacle[] {
+function held(explainer: Explainer, { type, storeIds }: RunningScheduler): readonly Unrendered<Obstacle>[] {
   const template = holders.get(type);
   const name = schedulerOf(type)?.name;
   if (template === undefined || name === undefined) return [];
@@ -67,7 +64,7 @@ function held(explainer: Explainer, { type, storeIds }: RunningScheduler): reado
     .filter((id) => explainer.cluster.storeById.get(id)?.hasPdId === true)
     .map((id) => {
       const store = explainer.store(id);
-      const sentence = explainer.format(template, { name, store: store.address });
+      const sentence = message(template, { name, store: store.address });
       return { code: 'leaders-held', scheduler: `${name}-${id}`, store, sentence };
     });
 }

@@ -1,6 +1,8 @@
 /** What PD's schedulers would do next, or why they have nothing to do. */
 
 import { message, type Template, tr } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { takeFirst } from '../../engines/placement/choice';
 import {
   emptyRegionSizeMib,
@@ -90,19 +92,19 @@ export function schedulersWhy(
   { isHalted, placed }: Pick<Circumstances, 'isHalted' | 'placed'>,
   index: RegionIndex | undefined,
   storeId?: number,
-): readonly SchedulerWhy[] {
+): readonly Unrendered<SchedulerWhy>[] {
   const { running, stopped, paused } = explainer.cluster.schedulers;
   const rows = balancers(explainer, index?.count ?? 0);
   const off = stopped.filter((type) => rows[type] !== undefined);
   return [
-    ...off.map((name) => ({ name, isIdle: true, sentence: explainer.format(messages.stopped), moves: [] })),
-    ...paused.map((name) => ({ name, isIdle: true, sentence: explainer.format(messages.paused), moves: [] })),
+    ...off.map((name) => ({ name, isIdle: true, sentence: message(messages.stopped), moves: [] })),
+    ...paused.map((name) => ({ name, isIdle: true, sentence: message(messages.paused), moves: [] })),
     ...running
       .filter(({ type }) => !quiet.includes(type))
       .map((scheduler) => {
         const { type: name } = scheduler;
         const row = rows[name];
-        if (isHalted) return { name, isIdle: true, sentence: explainer.format(messages.halted), moves: [] };
+        if (isHalted) return { name, isIdle: true, sentence: message(messages.halted), moves: [] };
         return row === undefined
           ? otherWhy(explainer, scheduler)
           : balancerWhy(explainer, name, row, { index, placed }, storeId);
@@ -110,19 +112,17 @@ export function schedulersWhy(
   ];
 }
 
-function otherWhy(explainer: Explainer, { type: name, storeIds }: RunningScheduler): SchedulerWhy {
+function otherWhy(
+  explainer: Explainer,
+  { type: name, storeIds }: RunningScheduler,
+): Unrendered<SchedulerWhy> {
   const stores =
-    storeIds.length === 0 ? message(messages.unknownStores) : explainer.list(storeIds.map(explainer.nameOf));
+    storeIds.length === 0 ? message(messages.unknownStores) : joined(storeIds.map(explainer.nameOf), 'comma');
   const known: Readonly<Record<string, Template>> = {
     'evict-leader': messages.evict,
     'grant-leader': messages.grant,
   };
-  return {
-    name,
-    isIdle: false,
-    sentence: explainer.format(known[name] ?? messages.other, { stores }),
-    moves: [],
-  };
+  return { name, isIdle: false, sentence: message(known[name] ?? messages.other, { stores }), moves: [] };
 }
 
 /** With the size that stores report, and never so small that PD leaves them alone for that. */
@@ -149,23 +149,18 @@ function balancerWhy(
   row: Balancer,
   { index, placed }: Seen,
   storeId: number | undefined,
-): SchedulerWhy {
+): Unrendered<SchedulerWhy> {
   const { view } = explainer.cluster;
   if (view.config.schedule[row.limit] === 0) {
-    return {
-      name,
-      isIdle: true,
-      sentence: explainer.format(messages.limitZero, { key: row.key }),
-      moves: [],
-    };
+    return { name, isIdle: true, sentence: message(messages.limitZero, { key: row.key }), moves: [] };
   }
   const made = index === undefined ? [] : row.run(roundOf(explainer, index));
   const moves = made.filter((one) => storeId === undefined || touchedStores(one).has(storeId));
   const [first] = made;
   if (first !== undefined) {
     const operator = explainer.operator(first);
-    const sentence = explainer.format(messages.next, {
-      operator: explainer.sentences(operator.steps),
+    const sentence = message(messages.next, {
+      operator: joined(operator.steps, 'semicolon'),
       region: first.regionId,
     });
     return { name, isIdle: false, sentence, moves: moves.map((one) => explainer.operator(one)) };
@@ -175,7 +170,7 @@ function balancerWhy(
   const canMove = () =>
     placed === undefined || row.run(roundOf(explainer, new RegionIndex(sized(view, placed())))).length > 0;
   const { isIdle, sentence } = evened(explainer, row, isWhole && index !== undefined ? index : canMove);
-  return { name, isIdle, sentence: explainer.render(sentence), moves: [] };
+  return { name, isIdle, sentence, moves: [] };
 }
 
 /** One of those that would do is enough for an example. */

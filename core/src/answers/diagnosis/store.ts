@@ -1,6 +1,8 @@
 /** One store: what PD would have it do, and what keeps it from the rest. */
 
-import { message, type Template, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import {
   defaultPeersPerMinute,
   unlimitedPeersPerMinute,
@@ -55,11 +57,11 @@ const messages = {
 };
 
 export interface StoreAnswer {
-  readonly why: StoreWhy;
+  readonly why: Unrendered<StoreWhy>;
   /** Of the store itself, and those that keep PD from moving anything there. */
-  readonly obstacles: readonly Obstacle[];
+  readonly obstacles: readonly Unrendered<Obstacle>[];
   readonly ok: boolean;
-  readonly sentence: string;
+  readonly sentence: Wording;
 }
 
 export function whyStore(
@@ -72,13 +74,12 @@ export function whyStore(
   const explained = explainStore(view, store);
   const stated = (list: (typeof explained)['takesRegions']) =>
     list.map((refusal) => explainer.refusal(refusal));
-  const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(explainer, rule, store));
+  const ofRules = (rules?.rules ?? []).map((rule) => ruleOf(rule, store));
   const isOpen = areRulesOpen(explainer.cluster, node) && !ofRules.some(({ matches }) => matches);
-  const missing =
-    rules === undefined || isOpen ? [] : missingRules(explainer, ofRules, mayLead(rules, store));
+  const missing = rules === undefined || isOpen ? [] : missingRules(ofRules, mayLead(rules, store));
   const takesPeers = [...missing.filter(({ code }) => code === 'no-rule'), ...stated(explained.takesRegions)];
   const takesLeaders = [...missing, ...stated(explained.takesLeaders)];
-  const why: StoreWhy = {
+  const why: Unrendered<StoreWhy> = {
     ...explainer.store(store.id),
     role: node.role,
     state: stateOf(view, store),
@@ -108,31 +109,29 @@ export function whyStore(
   const takesAll = takesPeers.length === 0 && (!leads || takesLeaders.length === 0);
   const sentence =
     isOpen && takesAll
-      ? explainer.format(messages.openRules, { store: why.address, command: factSources.rules })
+      ? message(messages.openRules, { store: why.address, command: factSources.rules })
       : verdictOf(explainer, why, leads);
   const isThough = takesAll && first !== undefined;
   return {
     why,
     obstacles: [...new Set([...found.filter((one) => one.store?.id === store.id), ...general])],
     ok: takesAll && first === undefined,
-    sentence: isThough
-      ? explainer.format(messages.though, { text: sentence, obstacle: first.sentence })
-      : sentence,
+    sentence: isThough ? message(messages.though, { text: sentence, obstacle: first.sentence }) : sentence,
   };
 }
 
 /** No filter of PD refuses such a store: its score alone keeps everything away. */
-function isWeight({ code, store }: Obstacle, { id }: Store): boolean {
+function isWeight({ code, store }: Unrendered<Obstacle>, { id }: Store): boolean {
   return store?.id === id && code.endsWith('-weight-zero');
 }
 
 /** No filter refuses a store for it either: grant-leader moves all leaders to another. */
-function gathersElsewhere({ scheduler, store }: Obstacle, { id }: Store): boolean {
+function gathersElsewhere({ scheduler, store }: Unrendered<Obstacle>, { id }: Store): boolean {
   return store?.id !== id && scheduler?.startsWith('grant-leader-') === true;
 }
 
 /** Merges move nothing to a store, leaders are none of TiFlash's business, and TiKV does without rules. */
-function isFelt({ code, scheduler = '' }: Obstacle, leads: boolean): boolean {
+function isFelt({ code, scheduler = '' }: Unrendered<Obstacle>, leads: boolean): boolean {
   if (code.includes('merge-')) return false;
   if (code === 'rules-off') return !leads;
   return leads || !(code.startsWith('leader-') || scheduler.includes('leader'));
@@ -140,13 +139,12 @@ function isFelt({ code, scheduler = '' }: Obstacle, leads: boolean): boolean {
 
 /** Without a rule that may use the store none of the filters matters. */
 function missingRules(
-  explainer: Explainer,
-  rules: readonly RuleOfStore[],
+  rules: readonly Unrendered<RuleOfStore>[],
   leads: boolean,
-): readonly RefusalResult[] {
+): readonly Unrendered<RefusalResult>[] {
   const usable = rules.filter(({ matches }) => matches);
-  const refusal = (code: string, template: Template, args = {}): RefusalResult => {
-    return { code, filter: 'rules', sentence: explainer.format(template, args), figures: {} };
+  const refusal = (code: string, template: Template, args = {}): Unrendered<RefusalResult> => {
+    return { code, filter: 'rules', sentence: message(template, args), figures: {} };
   };
   if (usable.length === 0) return [refusal('no-rule', messages.noRule)];
   if (leads) return [];
@@ -156,32 +154,35 @@ function missingRules(
     : [refusal('no-leader-rule', messages.noLeaderRule, { rule: leading })];
 }
 
-function verdictOf(explainer: Explainer, why: StoreWhy, leads: boolean): string {
+function verdictOf(explainer: Explainer, why: Unrendered<StoreWhy>, leads: boolean): Message {
   const { address: store, takesPeers, takesLeaders } = why;
-  const list = (refusals: readonly RefusalResult[]) =>
-    explainer.sentences(refusals.map(({ sentence }) => sentence));
+  const list = (refusals: readonly Unrendered<RefusalResult>[]) =>
+    joined(
+      refusals.map(({ sentence }) => sentence),
+      'semicolon',
+    );
   const takes = takesPeers.length === 0;
   const peers = takes
     ? message(messages.takes, { store })
     : message(messages.refuses, { store, why: list(takesPeers) });
   // TiFlash is not expected to lead, and where no rule may use the store all is said.
   if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
-    return explainer.format(messages.plain, { text: peers });
+    return message(messages.plain, { text: peers });
   if (takesLeaders.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
-    return explainer.format(messages.perhapsEvicted, { text: peers });
+    return message(messages.perhapsEvicted, { text: peers });
   if (takesLeaders.length === 0)
-    return explainer.format(takes ? messages.andLeaders : messages.leadersToo, { text: peers });
-  if (takes && takesLeaders.every(isGathering)) return explainer.format(messages.gathers, { text: peers });
+    return message(takes ? messages.andLeaders : messages.leadersToo, { text: peers });
+  if (takes && takesLeaders.every(isGathering)) return message(messages.gathers, { text: peers });
   const args = { text: peers, why: list(takesLeaders) };
-  return explainer.format(takes ? messages.butNoLeader : messages.noLeadersToo, args);
+  return message(takes ? messages.butNoLeader : messages.noLeadersToo, args);
 }
 
 /** Before v9.0 PD pauses both ways for it, though the scheduler itself sends leaders there. */
-function isGathering({ code, figures }: RefusalResult): boolean {
+function isGathering({ code, figures }: Unrendered<RefusalResult>): boolean {
   return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';
 }
 
-function ruleOf(explainer: Explainer, rule: Rule, store: Store): RuleOfStore {
+function ruleOf(rule: Rule, store: Store): Unrendered<RuleOfStore> {
   const mismatch = mismatchOf(store, rule.labelConstraints);
   const { role, count } = rule;
   return {
@@ -189,23 +190,19 @@ function ruleOf(explainer: Explainer, rule: Rule, store: Store): RuleOfStore {
     role,
     count,
     matches: mismatch === undefined,
-    sentence: mismatchSentence(explainer, mismatch, store),
+    sentence: mismatchSentence(mismatch, store),
   };
 }
 
-function mismatchSentence(
-  explainer: Explainer,
-  mismatch: ReturnType<typeof mismatchOf>,
-  { labels }: Store,
-): string {
-  if (mismatch === undefined) return explainer.format(messages.matches);
+function mismatchSentence(mismatch: ReturnType<typeof mismatchOf>, { labels }: Store): Message {
+  if (mismatch === undefined) return message(messages.matches);
   if (mismatch.kind === 'exclusive') {
-    return explainer.format(messages.exclusive, { label: `${mismatch.key}=${mismatch.value}` });
+    return message(messages.exclusive, { label: `${mismatch.key}=${mismatch.value}` });
   }
   const list = labels.map(({ key, value }) => `${key}=${value}`);
-  return explainer.format(messages.constraint, {
+  return message(messages.constraint, {
     constraint: constraintText(mismatch.constraint),
-    labels: list.length === 0 ? message(messages.noLabels) : explainer.list(list),
+    labels: list.length === 0 ? message(messages.noLabels) : joined(list, 'comma'),
   });
 }
 

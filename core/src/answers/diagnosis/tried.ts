@@ -1,5 +1,8 @@
 /** The trace of the checkers as a tree: what was tried, and what came of it. */
+
 import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { TraceEntry } from '../../engines/placement/trace';
 import type { TriedStep } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
@@ -43,24 +46,20 @@ const passes: Readonly<Record<string, Template>> = {
 };
 
 /** Entries of one scope in a row are one step; of scores only the outcome is told. */
-export function triedSteps(trace: readonly TraceEntry[], explainer: Explainer): readonly TriedStep[] {
-  const steps: { scope: string; sentence: string; steps: TriedStep[] }[] = [];
+export function triedSteps(
+  trace: readonly TraceEntry[],
+  explainer: Explainer,
+): readonly Unrendered<TriedStep>[] {
+  const steps: { scope: string; sentence: Message; steps: Unrendered<TriedStep>[] }[] = [];
   for (const entry of trace) {
-    const message = entryMessage(entry, explainer);
-    if (message === undefined) continue;
-    const leaf = {
-      scope: entry.scope,
-      sentence: explainer.format(message.template, message.args),
-      steps: [],
-    };
+    const sentence = entryMessage(entry, explainer);
+    if (sentence === undefined) continue;
+    const leaf = { scope: entry.scope, sentence, steps: [] };
     const last = steps.at(-1);
     if (entry.what === 'passed') steps.push(leaf);
     else if (last?.scope === entry.scope || (entry.what === 'failed' && last !== undefined))
       last.steps.push(leaf);
-    else {
-      const { template, args } = scopeMessage(entry.scope);
-      steps.push({ scope: entry.scope, sentence: explainer.format(template, args), steps: [leaf] });
-    }
+    else steps.push({ scope: entry.scope, sentence: scopeMessage(entry.scope), steps: [leaf] });
   }
   return steps;
 }
@@ -85,7 +84,7 @@ function entryMessage(entry: TraceEntry, explainer: Explainer): Message | undefi
     case 'chosen':
       if (entry.storeIds.length === 0) return message(messages.nothing);
       return message(entry.direction === 'source' ? messages.gives : messages.takes, {
-        stores: explainer.list(entry.storeIds.map(explainer.nameOf)),
+        stores: joined(entry.storeIds.map(explainer.nameOf), 'comma'),
       });
     case 'failed':
       return message(messages.failed, { why: message(failures[entry.code]) });

@@ -1,6 +1,6 @@
 /** What one failure does to the Regions, the service and the load: the figures of the table of `survive`. */
 
-import type { Language } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, overfullDisks } from '../../model/capacity/serving-load';
 import type { FailureDomain } from '../../model/description/failures/levels';
@@ -30,7 +30,7 @@ import type { SurvivalModel } from './model';
 import { tiflashHealingOf } from './tiflash-healing';
 
 /** One failure judged: everything but its name and how many others are like it. */
-export type Judgement = Omit<FailureResult, 'count' | 'domains'>;
+export type Judgement = Omit<Unrendered<FailureResult>, 'count' | 'domains'>;
 
 /** What a failure does to the Regions and to the service, healing left aside. */
 export interface Damage extends RegionDamage, Pick<FailureResult, 'overloaded'> {}
@@ -241,15 +241,10 @@ export function failureKeyOf(model: SurvivalModel): ((failed: Failed) => string)
   };
 }
 
-export function judge(
-  model: SurvivalModel,
-  failed: Failed,
-  language: Language,
-  alike?: readonly Failed[],
-): Judgement {
+export function judge(model: SurvivalModel, failed: Failed, alike?: readonly Failed[]): Judgement {
   const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
-  const healing = healingOf(model, { hit, shares, most, pd: service.pd }, language);
-  const tiflash = tiflashHealingOf(model, failed, service.pd, language);
+  const healing = healingOf(model, { hit, shares, most, pd: service.pd });
+  const tiflash = tiflashHealingOf(model, failed, service.pd);
   const estimate = spread === undefined ? {} : { spread };
   return {
     ...shares,

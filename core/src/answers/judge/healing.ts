@@ -1,6 +1,7 @@
 import { majority } from '../../base/facts/majority';
-import { type Language, type Message, message, render, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import type { Rule } from '../../engines/placement/model/rule';
 import { patienceMs } from '../../model/description/patience';
@@ -61,29 +62,28 @@ const messages = {
   ),
 };
 
-type Repair = Omit<Healing, 'reason'> & Omit<HeldUp, 'outcome'>;
+type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<HeldUp, 'outcome'>;
 
 /**
  * What PD does with the missing copies once their stores are Down. It places each as far from the others as
  * it still can; only an isolation level, or no store left, keeps it from doing so.
  * Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToFix: the location may get worse.
  */
-export function healingOf(model: SurvivalModel, failure: JudgedFailure, language: Language): Healing {
+export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrendered<Healing> {
   const { placed } = model;
   const { hit, shares, most, pd } = failure;
-  const format = (parts: readonly Message[]) =>
-    parts.map((part) => render(part, language)).join(punctuation(language).sentence);
-  if (most === 0) return { outcome: 'not-needed', copies: placed, reason: format([message(messages.none)]) };
+  if (most === 0)
+    return { outcome: 'not-needed', copies: placed, reason: paragraph([message(messages.none)]) };
   const fewest = Math.max(0, placed - most);
   const quorum = majority(placed);
   if (pd === 'lost') {
     const copies = shares.degraded > 0 ? Math.max(fewest, quorum) : fewest;
-    return { outcome: 'blocked', copies, reason: format([message(messages.noPd)]) };
+    return { outcome: 'blocked', copies, reason: paragraph([message(messages.noPd)]) };
   }
   const noQuorum = shares.unavailable > 0 ? [message(messages.noQuorum)] : [];
-  if (shares.degraded === 0) return { outcome: 'no-quorum', copies: fewest, reason: format(noQuorum) };
-  const repair = repairByDomains(model, hit, language);
-  const reason = format([
+  if (shares.degraded === 0) return { outcome: 'no-quorum', copies: fewest, reason: paragraph(noQuorum) };
+  const repair = repairByDomains(model, hit);
+  const reason = paragraph([
     ...noQuorum,
     repair.why,
     ...(pd === 'unknown' ? [message(messages.perhapsPd)] : []),
@@ -96,7 +96,7 @@ export function healingOf(model: SurvivalModel, failure: JudgedFailure, language
 /**
  * Whether every copy is restored, with no two of a Region on one machine, and PD there for certain to do it.
  */
-export function heals({ outcome }: Healing, pd: Service['pd']): boolean {
+export function heals({ outcome }: Unrendered<Healing>, pd: Service['pd']): boolean {
   return (
     outcome === 'not-needed' || (pd === 'quorum' && (outcome === 'full' || outcome === 'isolation-lowered'))
   );
@@ -112,10 +112,10 @@ const outcomes: readonly Healing['outcome'][] = [
 ];
 
 /** Places alone do not do it: PD has to be let, and disks have to have room. */
-function repairByDomains(model: SurvivalModel, hit: Hit, language: Language): Repair {
+function repairByDomains(model: SurvivalModel, hit: Hit): Repair {
   const repair = repairOf(model, hit);
   if (repair.outcome !== 'blocked') {
-    const held = heldUp(model, hit.stores, language);
+    const held = heldUp(model, hit.stores);
     if (held === undefined) return repair;
     return { ...held, copies: repair.copies - (held.outcome === 'blocked' ? 1 : 0) };
   }

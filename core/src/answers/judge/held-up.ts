@@ -2,7 +2,7 @@
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, message } from '../../base/messages/message';
+import { type Message, message } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
@@ -37,50 +37,41 @@ export function repairStop({
 }
 
 /** `failed`: indexes of the stores among those of TiKV. Nothing where all copies come back, each on its own machine. */
-export function heldUp(
-  model: SurvivalModel,
-  failed: ReadonlySet<number>,
-  language: Language,
-): HeldUp | undefined {
+export function heldUp(model: SurvivalModel, failed: ReadonlySet<number>): HeldUp | undefined {
   const { cluster, where, data } = model;
   const why = repairStop(cluster)?.why;
   if (why !== undefined) return { outcome: 'blocked', why };
   const lost = new Set([...failed].flatMap((index) => where.stores[index] ?? []));
   const isAmple = (roomAfter(cluster, lost, 'tikv')?.state ?? 'ample') === 'ample';
-  return isAmple ? undefined : play(model, lost, data.parts, language);
+  return isAmple ? undefined : play(model, lost, data.parts);
 }
 
 /** Plays PD's checkers, and returns whether some Regions stay a copy short for want of room. */
 export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolean {
-  return play(model, lost, new Set(model.cluster.classes.keys()), 'en')?.outcome === 'blocked';
+  return play(model, lost, new Set(model.cluster.classes.keys()))?.outcome === 'blocked';
 }
 
 function play(
   { cluster, refill: make }: SurvivalModel,
   lost: ReadonlySet<Node>,
   parts: ReadonlySet<number>,
-  language: Language,
 ): HeldUp | undefined {
   const refill = make();
   if (refill === undefined) return undefined;
   const gone = cluster.stores.flatMap(({ node }, place) =>
     node.role === 'tikv' && lost.has(node) ? place : [],
   );
-  return cached(plays(refill), JSON.stringify([gone, [...parts], language]), () =>
-    played(cluster, refill.after(gone, parts), language),
+  return cached(plays(refill), JSON.stringify([gone, [...parts]]), () =>
+    played(cluster, refill.after(gone, parts)),
   );
 }
 
-function played(
-  cluster: Description,
-  { world, lacking, regions, together }: Shortfall,
-  language: Language,
-): HeldUp | undefined {
+function played(cluster: Description, { world, lacking, regions, together }: Shortfall): HeldUp | undefined {
   if (lacking.length === 0) {
     const [why] = togetherMessage(together);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
-  const [first] = obstaclesOf(cluster, world, lacking, language, 1);
+  const [first] = obstaclesOf(cluster, world, lacking, 1);
   const share = printShare(lacking.length / regions);
   return {
     outcome: 'blocked',

@@ -1,8 +1,9 @@
 /** An outage that is there already comes first in every answer, with its recovery. */
 
 import { unhashed } from '../../base/findings/fingerprint';
-import { type Language, localized, type Message, message, render, tr } from '../../base/messages/message';
-import { joinSentences } from '../../base/messages/punctuation';
+import { type Message, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { headlineOf, nowCondition } from '../../model/results/outcome';
@@ -39,7 +40,7 @@ const causes = {
   ),
 };
 
-/** The outage for people, in no language yet. */
+/** The outage for people. */
 export interface OutageWords {
   readonly isCertain: boolean;
   readonly headline: Message;
@@ -53,13 +54,8 @@ export function outageWords({ unavailable, basis, stores, removed, members }: Ou
   const storeNames = [...stores.map(({ id }) => id), ...removed.map((id) => `store ${id}`)];
   const args = {
     share: unhashed(printShare(unavailable)),
-    stores: localized((language) => listed(storeNames, language)),
-    members: localized((language) =>
-      listed(
-        members.map(({ name }) => name),
-        language,
-      ),
-    ),
+    stores: unhashed(listed(storeNames)),
+    members: unhashed(listed(members.map(({ name }) => name))),
   };
   const sentences = [
     ...(members.length > 0 ? [message(causes.pd, args)] : []),
@@ -68,22 +64,21 @@ export function outageWords({ unavailable, basis, stores, removed, members }: Ou
   return {
     isCertain: members.length > 0 || kind !== 'possible',
     headline: message(headlines[members.length > 0 ? 'pd' : kind], args),
-    cause: localized((language) => joinSentences(sentences, language)),
+    cause: paragraph(sentences),
   };
 }
 
 /** The answer with the outage as its headline, as a condition, and in `now`. Unchanged where nothing is offline. */
-export function withOutageFirst<Result extends Warned>(
+export function withOutageFirst<Result extends Unrendered<Warned>>(
   result: Result,
   cluster: Description,
-  language: Language,
 ): Result {
   const outage = outageNow(cluster);
   if (outage === undefined) return result;
   const { unavailable, lost, basis, stores, removed, members } = outage;
   const { isCertain, headline, cause } = outageWords(outage);
   const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) };
-  const outcome = withCheck(result.outcome, check, language);
+  const outcome = withCheck(result.outcome, check);
   const isPdLost = members.length > 0;
   const service = { pd: isPdLost ? 'lost' : 'quorum', tidb: 1 } as const;
   const reached = {
@@ -98,14 +93,14 @@ export function withOutageFirst<Result extends Warned>(
   };
   return {
     ...result,
-    outcome: { ...outcome, ...headlineOf(outcome.status, language, headline) },
+    outcome: { ...outcome, ...headlineOf(outcome.status, headline) },
     now: {
       unavailable,
       basis,
       isPdLost,
       down: [...members, ...stores].map(({ id }) => id),
-      sentence: render(cause, language),
-      next: stepsFrom(reached, language),
+      sentence: cause,
+      next: stepsFrom(reached),
     },
   };
 }

@@ -1,7 +1,8 @@
 /** Whether PD makes the TiFlash replicas of a failure anew. They can go only to other TiFlash stores. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { roomAfter } from '../../model/capacity/room-after';
 import { isForTiflash } from '../../model/description/classes';
@@ -49,8 +50,7 @@ export function tiflashHealingOf(
   { cluster, where, data, copysets, gone }: SurvivalModel,
   failed: readonly FailureDomain[],
   pd: Service['pd'],
-  language: Language,
-): TiflashHealing | undefined {
+): Unrendered<TiflashHealing> | undefined {
   // Where the Regions of a dump are counted, one model has all classes.
   const asked = replicasOf(cluster).filter(({ part }) => copysets !== undefined || data.parts.has(part));
   if (asked.length === 0) return undefined;
@@ -69,10 +69,7 @@ export function tiflashHealingOf(
       ? message(messages.noPd)
       : (repairStop(cluster)?.why ?? fewNodes(hit, lost) ?? noRoom);
   };
-  const answer = (outcome: TiflashHealing['outcome'], why: Message) => ({
-    outcome,
-    reason: render(why, language),
-  });
+  const answer = (outcome: TiflashHealing['outcome'], reason: Message) => ({ outcome, reason });
   const obstacle = obstacleOf(certain);
   if (obstacle !== undefined) return answer('blocked', obstacle);
   const why = worst.size > certain.size ? obstacleOf(worst) : undefined;

@@ -1,6 +1,7 @@
 /** What is known about one objective of a plan. */
 
-import type { Language, Message } from '../../base/messages/message';
+import type { Message } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { Shortfall } from '../../model/capacity/judge';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { trouble, verdictOf } from '../../model/results/verdict';
@@ -19,11 +20,7 @@ export interface Judgement {
 }
 
 /** The verdict on one objective. */
-export function judgedOutcome(
-  { status, message }: Judgement,
-  what: string,
-  language: Language,
-): AnswerOutcome {
+export function judgedOutcome({ status, message }: Judgement, what: string): Unrendered<AnswerOutcome> {
   const found = status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
-  return verdictOf([{ what: `objectives.${what}`, trouble: found }], [message], language);
+  return verdictOf([{ what: `objectives.${what}`, trouble: found }], [message]);
 }

@@ -1,6 +1,7 @@
 /** The state that a simulation leaves, in the form that `breachesOf` judges. */
 
 import type { Role } from '../../base/facts/roles';
+import type { Unrendered } from '../../base/messages/rendered';
 import { loadAfter } from '../../model/capacity/serving-load';
 import { knowsFill } from '../../model/description/fill';
 import { busiestFirst } from '../../model/results/overload';
@@ -17,7 +18,7 @@ import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
 import { recoveryHeadline } from './recovery';
 
-type Played = Pick<SimulateResult, 'unavailable' | 'outage' | 'load' | 'repair'>;
+type Played = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
 
 /**
  * Returns the state after a play. A single lasting loss gets the state that every other command gives it, because a sample of

@@ -1,7 +1,7 @@
 /** What a play assumes beyond the description of its cluster. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
-import { type Message, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { surplusAssumption } from '../../model/description/describe';
@@ -42,8 +42,8 @@ const messages = {
   ),
 } as const;
 
-export function assumptionsOf(ending: Ending): string[] {
-  const { script, layout, language, healsMs, stage } = ending;
+export function assumptionsOf(ending: Ending): Message[] {
+  const { script, layout, healsMs, stage } = ending;
   const { cluster } = script;
   const { assumptions, dumps, areSharesAssumed, classes, data, version } = cluster;
   const { regions, weight, isDumped } = layout;
@@ -60,7 +60,7 @@ export function assumptionsOf(ending: Ending): string[] {
     ...writeAssumptions(ending),
     ...loadAssumptions(cluster),
   ];
-  return [...assumptions, ...more].map((each) => render(each, language));
+  return [...assumptions, ...more];
 }
 
 function ofSteps({ script, failures, operations }: Ending): Message[] {
@@ -75,11 +75,7 @@ function ofSteps({ script, failures, operations }: Ending): Message[] {
     ),
     ...(firstMs > 0 ? ['shifted'] : []),
   ]);
-  const args = {
-    time: printDuration(firstMs),
-    write: healthyWriteMs,
-    restart: restartMs.process / 1000,
-  };
+  const args = { time: printDuration(firstMs), write: healthyWriteMs, restart: restartMs.process / 1000 };
   return Object.entries(messages).flatMap(([kind, template]) =>
     kinds.has(kind) ? [message(template, args)] : [],
   );

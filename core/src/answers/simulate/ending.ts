@@ -1,6 +1,5 @@
 /** What was played, and the state that it ended in: all that an answer is made of. */
 
-import type { Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { withStores } from '../../model/description/with-stores';
@@ -19,7 +18,7 @@ import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 export interface Ending extends SimulationRun {
   readonly script: Script;
   readonly layout: Layout;
-  readonly language: Language;
+
   /** With the settings and the states of the stores at the end. */
   readonly cluster: Description;
   readonly failures: readonly Failure[];
@@ -39,7 +38,7 @@ export interface Ending extends SimulationRun {
 /** Regions that are asked what they lack. */
 const askedMost = 60;
 
-export function endingOf(run: SimulationRun, layout: Layout, language: Language): Ending {
+export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const { stage, operations } = run;
   const { script, periods, faults, world, ledger, pd } = stage;
   const last = periods.at(-1);
@@ -49,7 +48,7 @@ export function endingOf(run: SimulationRun, layout: Layout, language: Language)
   const failed = faults.all.filter(({ isPlanned }) => !isPlanned);
   const isOver = failed.length > 0 && failed.every(({ nodes }) => nodes.size === 0);
   const obstaclesFor = (regions: Layout['regions']) =>
-    pd.hasMajority ? obstaclesOf(cluster, world, regions, language, askedMost) : [];
+    pd.hasMajority ? obstaclesOf(cluster, world, regions, askedMost) : [];
   const leftOn = ({ operation, startsMs }: Progress) => {
     const places = startsMs === undefined ? [] : stage.storesOf(operation.leaves).map(({ place }) => place);
     return world.regions.filter(({ peers }) =>
@@ -60,7 +59,6 @@ export function endingOf(run: SimulationRun, layout: Layout, language: Language)
     ...run,
     script,
     layout,
-    language,
     cluster,
     failures: failed.map(({ failure }) => failure),
     worst: periods.toSorted(worstFirst)[0] ?? last,

@@ -1,8 +1,18 @@
 /** What happens when, in the order of time. The name and `what` of an event read as one sentence. */
 
 import { groupBy } from '../../base/collections/maps';
-import { type Message, message, render, type Template, tr, translate } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import {
+  type Language,
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  type Wording,
+} from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import type { FailureMode } from '../../input/formats/scenario/scenario';
 import type { SimulatedStore, TimeRange } from '../../model/results/results';
@@ -15,7 +25,7 @@ import { recoveryEvents } from './recovery';
 import { repairSoFar } from './repair-result';
 import { replicationEvents } from './replication';
 
-type Add = (tMs: number, what: Template | Message, subject: string, step?: Step) => void;
+type Add = (tMs: number, what: Template | Message, subject: Wording, step?: Step) => void;
 
 const fails: Readonly<Record<FailureMode['kind'], Template>> = {
   crash: tr('fails'),
@@ -84,21 +94,22 @@ export function timeline(
   ending: Ending,
   stores: readonly SimulatedStore[],
   served: TimeRange | null,
-): SimulatedEvent[] {
-  const { stage, script, language, horizonMs } = ending;
-  const events: SimulatedEvent[] = [];
+): Unrendered<SimulatedEvent>[] {
+  const { stage, script, horizonMs } = ending;
+  const events: Unrendered<SimulatedEvent>[] = [];
   const add: Add = (tMs, messages, subject, step) => {
-    const text = render('template' in messages ? messages : message(messages), language);
-    const names = subject === step?.subject ? namesOf(ending, subject) : [subject];
-    const what = names.length > 1 ? text.replace(/^\w+|\bits\b/g, (word) => plurals[word] ?? word) : text;
-    const name = names.join(' + ');
+    const text = 'template' in messages ? messages : message(messages);
+    const names = step !== undefined && subject === step.subject ? namesOf(ending, step.subject) : [subject];
+    const inPlural = (language: Language) =>
+      render(text, language).replace(/^\w+|\bits\b/g, (word) => plurals[word] ?? word);
+    const [what, name] = names.length > 1 ? [localized(inPlural), names.join(' + ')] : [text, names[0] ?? ''];
     const line = step?.line;
     if (tMs <= horizonMs) events.push({ tMs, what, subject, name, ...(line === undefined ? {} : { line }) });
   };
   for (const step of script.steps) if (step.atMs !== 'next') stepEvents(ending, step, step.atMs, add);
   for (const [fromMs, together] of groupBy(electionsOf(ending), (gap) => gap.fromMs)) {
-    add(fromMs + gapMs(together, 0.5), messages.half, translate(messages.elections, language));
-    add(fromMs + gapMs(together, 1), messages.all, translate(messages.elections, language));
+    add(fromMs + gapMs(together, 0.5), messages.half, message(messages.elections));
+    add(fromMs + gapMs(together, 1), messages.all, message(messages.elections));
   }
   for (const { tMs, what, subject, step } of stage.happenings) add(tMs, messages[what], subject, step);
   for (const { tMs, what, step } of recoveryEvents(ending)) add(tMs, what, 'PD', step);
@@ -106,7 +117,7 @@ export function timeline(
   for (const progress of ending.operations) {
     const { startsMs, endsMs, operation } = progress;
     if (endsMs !== undefined && endsMs !== startsMs)
-      add(endsMs, messages.ends, render(operationName(progress), language), operation);
+      add(endsMs, messages.ends, operationName(progress), operation);
   }
   const { service } = ending.last;
   // Where no file says whether PD or any TiDB is left, no recovery is promised.
@@ -114,7 +125,7 @@ export function timeline(
     add(
       served.mid,
       message(messages.served, { high: printDuration(served.high) }),
-      translate(messages.applications, language),
+      message(messages.applications),
     );
   }
   // Where labels that nobody knows decide, no event is promised.
@@ -122,7 +133,7 @@ export function timeline(
   return events.sort((a, b) => a.tMs - b.tMs);
 }
 
-function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: number, add: Add): void {
+function stepEvents({ operations, stage }: Ending, step: Step, tMs: number, add: Add): void {
   if (step.kind === 'heal') {
     const isBuried = step.nodes.some(
       (node) =>
@@ -138,7 +149,7 @@ function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: nu
         : progress.endsMs === tMs
           ? messages.ends
           : messages.begins;
-    add(tMs, what, render(operationName(progress), language), step);
+    add(tMs, what, operationName(progress), step);
   }
   if (step.kind !== 'fail') return;
   add(tMs, fails[step.how.kind], step.subject, step);
@@ -146,7 +157,7 @@ function stepEvents({ operations, stage, language }: Ending, step: Step, tMs: nu
   if (!silences(step) || members.length === 0) return;
   if (stage.periods.some((period) => period.tMs === tMs && period.service.pd === 'lost'))
     add(tMs, messages.pd, 'PD', step);
-  else add(tMs, message(messages.pdMember, { members: joinList(members, language) }), 'PD', step);
+  else add(tMs, message(messages.pdMember, { members: listOf(members) }), 'PD', step);
 }
 
 function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Add): void {
@@ -156,9 +167,5 @@ function repairEvents(ending: Ending, stores: readonly SimulatedStore[], add: Ad
   if (endsMs === undefined) return;
   if (ending.stage.ledger.lacking().length > 0) add(endsMs, messages.stopped, 'PD');
   else
-    add(
-      endsMs,
-      ending.last.noQuorum === 0 ? messages.repaired : messages.repairedRest,
-      translate(regionsName, ending.language),
-    );
+    add(endsMs, ending.last.noQuorum === 0 ? messages.repaired : messages.repairedRest, message(regionsName));
 }

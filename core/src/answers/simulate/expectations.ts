@@ -1,15 +1,16 @@
 /** The `expect` of a scenario against what was played. */
 
 import {
+  localized,
   type Message,
   message,
-  render,
   type Template,
   tr,
   trAs,
   translate,
-  verbatim,
+  type Wording,
 } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Comparison } from '../../input/formats/scenario/scenario';
 import type { ExpectationResult } from '../../model/results/results';
@@ -68,26 +69,31 @@ const holdsFor: Readonly<Record<Comparison, readonly number[]>> = {
   '!=': [-1, 1],
 };
 
-const printers: Readonly<Record<string, (value: number) => Message>> = {
-  'repair.bytes': (bytes) => message(verbatim(printBytes(bytes))),
-  written: (bytes) => message(verbatim(`${printBytes(bytes)}/s`)),
-  regions: (count) => message(verbatim(printNumber(count))),
+const printers: Readonly<Record<string, (value: number) => Wording>> = {
+  'repair.bytes': printBytes,
+  written: (bytes) => `${printBytes(bytes)}/s`,
+  regions: printNumber,
 };
 
 const never = Number.POSITIVE_INFINITY;
+const notPlayed = message(messages.notPlayed);
+const notEver = message(messages.never);
 
 export function expectationResults(
   ending: Ending,
   unavailable: readonly SharePoint[],
-  written?: WrittenResult,
-): ExpectationResult[] {
-  const { script, language } = ending;
+  written?: Unrendered<WrittenResult>,
+): Unrendered<ExpectationResult>[] {
+  const { script } = ending;
   return script.expectations.map((expectation) => {
     const { text, line, metric, comparison, value, at, fromMs = 0 } = expectation;
     // `rto` in a plan is the application's downtime. Here it is not, so it is shown under another name.
-    const title = metric === 'rto' ? text.replace(metric, translate(messages.leaderless, language)) : text;
+    const title =
+      metric === 'rto'
+        ? localized((language) => text.replace(metric, translate(messages.leaderless, language)))
+        : text;
     if ((typeof at === 'number' ? at : fromMs) > (script.untilMs ?? never))
-      return { text, title, got: translate(messages.notPlayed, language), ok: false, line };
+      return { text, title, got: notPlayed, ok: false, line };
     const holds = (got: number) =>
       holdsFor[comparison].includes(Math.abs(got - value) < 1e-9 ? 0 : Math.sign(got - value));
     const values = valuesOf(ending, expectation, unavailable, written).sort((a, b) =>
@@ -97,36 +103,27 @@ export function expectationResults(
     const print =
       printers[metric] ??
       (metric === 'rto' || metric === 'downtime' || metric.endsWith('Ms') ? printDuration : printShare);
-    return {
-      text,
-      title,
-      got: render(worst === never ? message(messages.never) : print(worst), language),
-      ok: holds(worst),
-      line,
-    };
+    return { text, title, got: worst === never ? notEver : print(worst), ok: holds(worst), line };
   });
 }
 
 /** What happened in place of the first expectation that is not met. `results`: one for each of the script. */
 export function missedHeadline(
-  { script, language }: Ending,
-  results: readonly ExpectationResult[],
+  { script }: Ending,
+  results: readonly Unrendered<ExpectationResult>[],
 ): Message | undefined {
   const at = results.findIndex(({ ok }) => !ok);
   const [result, expectation] = [results[at], script.expectations[at]];
   if (result === undefined || expectation === undefined) return undefined;
   const { got, title } = result;
   const { metric, text } = expectation;
-  const template =
-    got === translate(messages.notPlayed, language)
-      ? messages.early
-      : (got === translate(messages.never, language) ? omissions : happenings)[metric];
+  const template = got === notPlayed ? messages.early : (got === notEver ? omissions : happenings)[metric];
   if (template === undefined) return message(messages.unmet, { text: title, got });
   const wanted = template === messages.early ? title : text.replace(`${metric} `, '');
   return message(messages.missed, { happened: message(template, { got }), text: wanted });
 }
 
-export function unmetMessages(results: readonly ExpectationResult[]): Message[] {
+export function unmetMessages(results: readonly Unrendered<ExpectationResult>[]): Message[] {
   return results.flatMap(({ title, got, ok }) => (ok ? [] : [message(messages.unmet, { text: title, got })]));
 }
 
@@ -135,7 +132,7 @@ function valuesOf(
   { stage, probes, horizonMs }: Ending,
   expectation: ScriptExpectation,
   unavailable: readonly SharePoint[],
-  written: WrittenResult | undefined,
+  written: Unrendered<WrittenResult> | undefined,
 ): number[] {
   const { metric, percentile = 100, at, fromMs } = expectation;
   const repair = stage.ledger.outcome();

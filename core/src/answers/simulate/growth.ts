@@ -2,6 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgedUsages, placedUsages } from '../../model/capacity/judge';
@@ -29,7 +30,10 @@ const headlines = {
 /** Returns the limit of the curve of `size`. Undefined where the data does not grow, or where something else happens too. */
 export const growthLimit = remembered((ending: Ending) => firstLimit(ending, placedUsages));
 
-function firstLimit({ script, language }: Ending, usagesOf: typeof judgedUsages): DecidingLimit | undefined {
+function firstLimit(
+  { script }: Ending,
+  usagesOf: typeof judgedUsages,
+): Unrendered<DecidingLimit> | undefined {
   const { start, steps, writing } = script;
   const { demand } = start;
   const isGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
@@ -41,17 +45,17 @@ function firstLimit({ script, language }: Ending, usagesOf: typeof judgedUsages)
   );
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
   const use = useOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
-  return toDecidingLimit(deciding, use, language);
+  return toDecidingLimit(deciding, use);
 }
 
 /** Whether nodes are missing before the simulation ends. */
-export function isReached(limit: DecidingLimit | undefined, { horizonMs }: Ending): boolean {
+export function isReached(limit: Unrendered<DecidingLimit> | undefined, { horizonMs }: Ending): boolean {
   return limit !== undefined && limit.month !== null && limit.month * monthMs <= horizonMs;
 }
 
 /** How the fullest disk changes, and the month of the limit. */
 export function growthHeadline(
-  limit: DecidingLimit,
+  limit: Unrendered<DecidingLimit>,
   series: readonly SeriesPoint[],
   ending: Ending,
 ): { readonly status: 'ok' | 'warning'; readonly headlines: readonly Message[] } {

@@ -1,7 +1,8 @@
 /** The SQL that spreads the writes of a hot table. It is simulated before it is shown. */
 
 import { atLeast } from '../../base/facts/versions';
-import { type Message, message, render, type Template, tr, translate } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
 import { isClustered } from '../../model/sizing/tables/bytes';
@@ -97,10 +98,10 @@ function withSplit({ steps }: Script, table: string, regions: number): Script['s
 }
 
 /** The step with its gain; nothing where the simulation with the cure is no better. */
-export function cureStep(cure: Cure, before: Ending, after: Ending): NextStep[] {
+export function cureStep(cure: Cure, before: Ending, after: Ending): Unrendered<NextStep>[] {
   const [was, now] = [before, after].map(({ stage }) => stage.writing?.writes.record);
   if (was === undefined || now === undefined || now.accepted < 0.99 * was.accepted) return [];
-  const { language, cluster } = before;
+  const { cluster } = before;
   const { step } = cure;
   const takesMore = now.accepted > 1.1 * was.accepted;
   if (!takesMore && now.meanHottest > 0.9 * was.meanHottest) return [];
@@ -112,11 +113,5 @@ export function cureStep(cure: Cure, before: Ending, after: Ending): NextStep[] 
         after: printShare(now.meanHottest),
       });
   const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
-  return [
-    {
-      title: render(title, language),
-      commands: [mysql(tidb, cure.statement)],
-      unless: translate(cure.unless, language),
-    },
-  ];
+  return [{ title, commands: [mysql(tidb, cure.statement)], unless: message(cure.unless) }];
 }

@@ -1,6 +1,7 @@
 /** What to do in the state that a play ends in. */
 
-import { tr, translate } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { patienceMs } from '../../model/description/patience';
 import type { NextStep } from '../../model/results/next-step';
 import { nodesIn } from '../../simulator/simulation/script/script';
@@ -14,8 +15,8 @@ import { recoveredOf } from './recovery';
 
 const growth = tr('Find out how many stores the growth needs, and when.');
 
-export function nextStepsOf(ending: Ending): readonly NextStep[] {
-  const { cluster, script, last, obstacles, stuck, language } = ending;
+export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
+  const { cluster, script, last, obstacles, stuck } = ending;
   const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
   const blocked = [...obstacles, ...[...stuck.values()].flat()];
   // The advice tells stores that fail in the play from those that a dump shows down.
@@ -25,26 +26,23 @@ export function nextStepsOf(ending: Ending): readonly NextStep[] {
   const low = lowOnSpace(ending);
   // With all stores up, the plan's growth is a matter of sizing, and no incident.
   const isGrowth = low.length > 0 && script.writing?.isPlanned === true && last.domains.length === 0;
-  const steps = stepsFrom(
-    {
-      cluster: { ...cluster, stores },
-      domains: last.domains.map((domain) => ({
-        ...domain,
-        nodes: domain.nodes.filter((node) => last.members.includes(node)),
-      })),
-      service: last.service,
-      noQuorum: last.noQuorum,
-      lost: last.lost,
-      missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
-      obstacles: [
-        ...blocked.flatMap(({ want }) => obstacleOf(cluster, want)),
-        ...lastingFaults(ending),
-        ...(isGrowth || low.length === 0 ? [] : lowSpace(cluster, low)),
-      ],
-      hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
-    },
-    language,
-  );
+  const steps = stepsFrom({
+    cluster: { ...cluster, stores },
+    domains: last.domains.map((domain) => ({
+      ...domain,
+      nodes: domain.nodes.filter((node) => last.members.includes(node)),
+    })),
+    service: last.service,
+    noQuorum: last.noQuorum,
+    lost: last.lost,
+    missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
+    obstacles: [
+      ...blocked.flatMap(({ want }) => obstacleOf(cluster, want)),
+      ...lastingFaults(ending),
+      ...(isGrowth || low.length === 0 ? [] : lowSpace(cluster, low)),
+    ],
+    hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
+  });
   return isGrowth || isReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
 }
 
@@ -73,10 +71,10 @@ function lowOnSpace({ stage: { writing, world }, cluster }: Ending): string[] {
   );
 }
 
-function sizeStep({ cluster, horizonMs, language }: Ending): NextStep {
+function sizeStep({ cluster, horizonMs }: Ending): Unrendered<NextStep> {
   const days = Math.ceil(horizonMs / 86_400_000);
   return {
-    title: translate(growth, language),
+    title: message(growth),
     commands: [`regionwise size ${shellWord(cluster.path)} --horizon ${days}d`],
   };
 }

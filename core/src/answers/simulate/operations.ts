@@ -1,6 +1,15 @@
 /** How long each operation took, what held it up, and why it did not end. */
 
-import { type Message, message, render, type Template, tr } from '../../base/messages/message';
+import {
+  localized,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  type Wording,
+} from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printNumber } from '../../base/units/print';
 import type { Action } from '../../input/formats/scenario/scenario';
 import type { OperationResult } from '../../model/results/operation-result';
@@ -80,11 +89,16 @@ export function limitMessage({ name, value, stores }: Limit): Message {
   });
 }
 
+/** Returns a limit for use outside a sentence. Its translation may begin with a space, to set it off from the word before. */
+export function standingAlone(limit: Message): Message {
+  return localized((language) => render(limit, language).trim());
+}
+
 export function operationName({ operation: { what, subject } }: Progress): Message {
   return message(names[what], { subject });
 }
 
-export function operationResults(ending: Ending): OperationResult[] {
+export function operationResults(ending: Ending): Unrendered<OperationResult>[] {
   const { world } = ending.stage;
   return ending.operations.map((progress) => {
     const { operation, startsMs, endsMs, moves, leaders } = progress;
@@ -97,7 +111,7 @@ export function operationResults(ending: Ending): OperationResult[] {
       regions: Math.round(world.regionsOf(moves)),
       bytes: world.bytesOf(moves),
       leaders: Math.round(leaders * world.meanWeight),
-      bottleneck: bottleneck === undefined ? null : render(bottleneck, ending.language).trim(),
+      bottleneck: bottleneck === undefined ? null : standingAlone(bottleneck),
       blockedBy: endsMs === undefined ? whyOpen(ending, progress) : null,
     };
   });
@@ -105,7 +119,7 @@ export function operationResults(ending: Ending): OperationResult[] {
 
 /** Times count from the first event. A changed setting is told only where nothing else happens. */
 export function operationMessages(ending: Ending): Message[] {
-  const { language, stage, script } = ending;
+  const { stage, script } = ending;
   const isAllSettings = script.steps.every((step) => step.kind === 'do' && step.what === 'set');
   return ending.operations.flatMap((progress) => {
     const { startsMs, endsMs, moves, limit, timedOut, operation } = progress;
@@ -122,22 +136,11 @@ export function operationMessages(ending: Ending): Message[] {
     if (operation.data !== undefined && operation.what !== 'split') return [];
     if (endsMs === startsMs)
       return operation.what !== 'set' || isAllSettings ? [message(messages.instant, { name })] : [];
-    const args = {
-      name,
-      time: printDuration(endsMs),
-      bytes: printBytes(stage.world.bytesOf(moves)),
-    };
+    const args = { name, time: printDuration(endsMs), bytes: printBytes(stage.world.bytesOf(moves)) };
     const late =
       timedOut.length === 0
         ? []
-        : [
-            message(messages.timedOut, {
-              stores: listed(
-                timedOut.map(({ id }) => id),
-                language,
-              ),
-            }),
-          ];
+        : [message(messages.timedOut, { stores: listed(timedOut.map(({ id }) => id)) })];
     return [
       limit === undefined
         ? message(messages.takes, args)
@@ -163,13 +166,13 @@ export function bottleneckOf(
     : message(messages.leaders, { value: cluster.view.config.schedule.leaderScheduleLimit });
 }
 
-function whyOpen(ending: Ending, progress: Progress): string {
+function whyOpen(ending: Ending, progress: Progress): Wording {
   const [obstacle] = ending.stuck.get(progress) ?? [];
   const args = {
     replicas: ending.cluster.view.config.replication.maxReplicas,
     node: progress.waitsFor?.id ?? 'TiKV',
   };
-  return obstacle?.sentence ?? render(message(reasons[reasonOf(ending, progress)], args), ending.language);
+  return obstacle?.sentence ?? message(reasons[reasonOf(ending, progress)], args);
 }
 
 function reasonOf(

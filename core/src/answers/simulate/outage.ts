@@ -1,7 +1,8 @@
 /** The worst outage that lasts: how much data is offline, for how long, and which parts cause it. */
 
-import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
-import { joinSentences } from '../../base/messages/punctuation';
+import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { Node } from '../../model/description/nodes';
@@ -84,11 +85,14 @@ interface Stretch extends Omit<OutageResult, 'sentence'> {
 }
 
 /** `unavailable`: the share without a quorum over time. Its end also has the shares that are too small for the sample. */
-export function outageOf(ending: Ending, unavailable: readonly SharePoint[]): OutageResult | undefined {
+export function outageOf(
+  ending: Ending,
+  unavailable: readonly SharePoint[],
+): Unrendered<OutageResult> | undefined {
   const worst = worstLasting(stretchesOf(ending, unavailable.at(-1)?.share ?? 0));
   if (worst === undefined) return undefined;
   const { period, ...outage } = worst;
-  return { ...outage, sentence: joinSentences(causeOf(ending, worst), ending.language) };
+  return { ...outage, sentence: paragraph(causeOf(ending, worst)) };
 }
 
 /** Its duration is the downtime that applications see, where the outage is all of that. */
@@ -163,7 +167,6 @@ function partsDown({ script }: Ending, { domains, members, serving }: Period): P
 }
 
 function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
-  const { language } = ending;
   const { members, serving, noQuorum, lost } = period;
   const down = partsDown(ending, period);
   const noCopy = lost > 0 ? [message(messages.noCopy, { share: printShare(lost) })] : [];
@@ -171,9 +174,9 @@ function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
   const isOfRole = ({ role }: Node) => role === what;
   const parts = down.filter(({ nodes }) => nodes.some(isOfRole));
   const args = {
-    parts: namesIn(parts, language),
-    left: numberName(serving.filter(isOfRole).length, language),
-    count: numberName(members.filter(isOfRole).length, language),
+    parts: namesIn(parts),
+    left: numberName(serving.filter(isOfRole).length),
+    count: numberName(members.filter(isOfRole).length),
   };
   return [
     ...(parts.length === 0 ? [] : [message(messages[what], args)]),
@@ -183,7 +186,7 @@ function causeOf(ending: Ending, { what, period }: Stretch): Message[] {
 }
 
 function quorumCause(
-  { script, language }: Ending,
+  { script }: Ending,
   { offline }: Period,
   down: readonly Part[],
   noCopy: readonly Message[],
@@ -204,9 +207,9 @@ function quorumCause(
   const isEven = first.all > 1 && counts.every(({ all, down }) => all === first.all && down === first.down);
   const isOne = parts.length === 1;
   const cause = message(!isEven ? messages.holdsMany : isOne ? messages.holds : messages.hold, {
-    parts: namesIn(parts, language),
-    down: numberName(first.down, language),
-    voters: numberName(first.all, language),
+    parts: namesIn(parts),
+    down: numberName(first.down),
+    voters: numberName(first.all),
   });
   if (noCopy.length > 0) return [cause, ...noCopy];
   const isAnyEnough = parts.every(({ stores }) =>
@@ -215,13 +218,10 @@ function quorumCause(
   return [cause, message(isOne ? messages.itStarts : isAnyEnough ? messages.oneStarts : messages.allStart)];
 }
 
-function namesIn(parts: readonly Part[], language: Language): string {
-  return listed(
-    parts.map(({ name }) => name),
-    language,
-  );
+function namesIn(parts: readonly Part[]): Message {
+  return listed(parts.map(({ name }) => name));
 }
 
-function numberName(count: number, language: Language): string {
-  return (language === 'en' ? englishNumbers[count] : undefined) ?? String(count);
+function numberName(count: number): Message {
+  return localized((language) => (language === 'en' ? englishNumbers[count] : undefined) ?? String(count));
 }

@@ -1,8 +1,9 @@
 /** The conditions of `simulate`'s verdict. */
 
 import { roleName } from '../../base/facts/roles';
-import { type Message, message, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
@@ -57,11 +58,11 @@ const messages = {
 
 const serviceConditions: readonly string[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
 
-type Simulated = Omit<SimulateResult, 'outcome'>;
+type Simulated = Omit<Unrendered<SimulateResult>, 'outcome'>;
 
 /** The verdict on a simulation. Of equally bad conditions, the first makes the headline. */
-export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcome {
-  const { language, script } = ending;
+export function simulateOutcome(ending: Ending, result: Simulated): Unrendered<AnswerOutcome> {
+  const { script } = ending;
   const { client, operations, expect, verdict } = result;
   const cluster = script.start;
   const good = [
@@ -136,7 +137,7 @@ export function simulateOutcome(ending: Ending, result: Simulated): AnswerOutcom
     })),
   ];
   const isAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
-  return verdictOf(checks, isAboutWrites ? writes.headlines : good, language);
+  return verdictOf(checks, isAboutWrites ? writes.headlines : good);
 }
 
 /** Returns the headlines of a breach that failed or is unknown. */
@@ -147,7 +148,7 @@ function headlinesOf(
   { client, outage }: Simulated,
   good: readonly Message[],
 ): readonly Message[] {
-  const { language, script, stage } = ending;
+  const { script, stage } = ending;
   if (cause === 'unknown-cores') return [message(messages.cores)];
   if (status === 'unknown' && what === 'quorums' && quorums.onlyIf !== undefined) {
     const headlines = [...(quorums.mostOffline > 0 ? [] : good), message(messages.quorums)];
@@ -158,7 +159,7 @@ function headlinesOf(
   if (status === 'unknown') {
     const recovered = recoveryHeadline(ending);
     if (recovered !== undefined) return [recovered];
-    const roles = joinList(undecidedRoles(ending).map(roleName), language);
+    const roles = listOf(undecidedRoles(ending).map(roleName));
     return [
       ...good.map((headline) => message(messages.ifElsewhere, { headline, roles })),
       message(messages.places, { roles }),
@@ -199,10 +200,10 @@ function requestCheck(
 }
 
 /** `zone z3` or `h1 and h2`, where parts go down together and nothing else happens. */
-function lossOf({ script, failures: [failure, other], language }: Ending): string[] {
+function lossOf({ script, failures: [failure, other] }: Ending): Wording[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
   if (!isLoss || script.file !== undefined || other !== undefined) return [];
   const naming = { withLevel: failure.domains.length === 1, among: script.cluster.nodes };
   const names = new Set(failure.domains.map(({ path }) => partName(path, naming)));
-  return [joinList([...names], language)];
+  return [listOf([...names])];
 }

@@ -47,16 +47,14 @@ export function partialFailureMessages(ending: Ending): Message[] {
 }
 
 function messagesOf(ending: Ending, failure: Failure): Message[] {
-  const { stage, language, cluster } = ending;
+  const { stage, cluster } = ending;
   const { how, named, cut, domains } = failure;
   const name = (selector = failure.subject) => namesOf(ending, selector).join(' + ');
   const subject = name();
   if (how.kind === 'partition' && cut !== undefined) {
     const perhaps = perhapsFailed(domains, 'tidb');
     const unknown =
-      perhaps.length === 0
-        ? []
-        : [message(messages.perhapsCut, { why: unknownLocation(cluster, perhaps, language) })];
+      perhaps.length === 0 ? [] : [message(messages.perhapsCut, { why: unknownLocation(cluster, perhaps) })];
     return [
       message(messages.cut, { sides: `${name(how.from)} ${how.oneWay ? '→' : '↔'} ${name(how.to)}` }),
       ...unknown,

@@ -1,6 +1,7 @@
 /** The states of DR auto-sync, and what the loss of the primary site costs in each. */
 
-import { type Message, message, render, type Template, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
 import type { DrAutoSyncResult, DrMoment } from '../../model/results/simulation/replication-result';
 import type { Exposure } from '../../simulator/simulation/replication';
@@ -40,13 +41,13 @@ function primaryLossOf({ stage: { replication, world, faults }, cluster }: Endin
 }
 
 /** Undefined without DR auto-sync. */
-export function drAutoSyncOf(ending: Ending): DrAutoSyncResult | undefined {
-  const momentOf = (exposure: Exposure): DrMoment => ({
+export function drAutoSyncOf(ending: Ending): Unrendered<DrAutoSyncResult> | undefined {
+  const momentOf = (exposure: Exposure): Unrendered<DrMoment> => ({
     tMs: exposure.tMs,
     state: exposure.state,
     mayLoseWrites: exposure.unsyncedSinceMs !== null || exposure.lacksDrVoters,
     unsyncedSinceMs: exposure.unsyncedSinceMs,
-    loss: render(lossOf(exposure), ending.language),
+    loss: lossOf(exposure),
   });
   const states = ending.stage.replication?.states.map(momentOf);
   const lost = primaryLossOf(ending);

@@ -3,8 +3,8 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
-import { render } from '../../base/messages/message';
-import { joinSentences } from '../../base/messages/punctuation';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import { assumedDiskBytes } from '../../model/description/data';
 import { knowsFill } from '../../model/description/fill';
@@ -41,9 +41,9 @@ import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
 export function resultOf(
   ending: Ending,
   rtoMs: number | undefined,
-  tried: readonly NextStep[] = [],
-): SimulateResult {
-  const { script, cluster, stage, failures, healsMs, language, last } = ending;
+  tried: readonly Unrendered<NextStep>[] = [],
+): Unrendered<SimulateResult> {
+  const { script, cluster, stage, failures, healsMs, last } = ending;
   const stores = storesOf(ending);
   const client = clientOf(stage);
   const unavailable = unavailableOf(ending);
@@ -57,7 +57,7 @@ export function resultOf(
           stores.map(({ after }) => after),
         )
       : undefined;
-  const objectives = objectivesOf(ending, rtoMs, client.longestMs ?? Number.POSITIVE_INFINITY);
+  const objectives = objectivesOf(rtoMs, client.longestMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
   const written = writtenOf(ending);
   const expect = expectationResults(ending, unavailable, written);
@@ -85,7 +85,7 @@ export function resultOf(
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
   const outage = outageOf(ending, unavailable);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
-  const result: Omit<SimulateResult, 'outcome'> = {
+  const result: Omit<Unrendered<SimulateResult>, 'outcome'> = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
     path: cluster.path,
@@ -102,8 +102,8 @@ export function resultOf(
     ...(outage && { outage }),
     verdict: {
       ok,
-      sentence: joinSentences(sentences, language),
-      ...(cause && { cause: render(cause, language) }),
+      sentence: paragraph(sentences),
+      ...(cause && { cause }),
       objectives,
       next: withSetup([...nextStepsOf(ending), ...tried]),
     },
@@ -128,7 +128,7 @@ export function resultOf(
     ...written,
     assumptions: assumptionsOf(ending),
   };
-  return withOutageFirst({ ...result, outcome: simulateOutcome(ending, result) }, script.start, language);
+  return withOutageFirst({ ...result, outcome: simulateOutcome(ending, result) }, script.start);
 }
 
 function idsOf(nodes: readonly Node[]): string[] {
@@ -217,16 +217,15 @@ function absencesOf({ stage, operations }: Ending): Absence[] {
 }
 
 function objectivesOf(
-  { language }: Ending,
   wanted: number | undefined,
   recoveredMs: number,
-): SimulateResult['verdict']['objectives'] {
+): Unrendered<SimulateResult>['verdict']['objectives'] {
   if (wanted === undefined) return [];
   return [
     {
       name: 'rto',
-      wanted: render(printDuration(wanted), language),
-      got: render(printDuration(recoveredMs), language),
+      wanted: printDuration(wanted),
+      got: printDuration(recoveredMs),
       ok: recoveredMs <= wanted,
     },
   ];

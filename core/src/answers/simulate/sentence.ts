@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, render, type Template, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import type { SimulatedStore } from '../../model/results/results';
@@ -84,36 +84,26 @@ export function lossMessages(
     ...healing(ending),
     ...(full === undefined
       ? []
-      : [
-          message(messages.full, {
-            address: full.address,
-            ratio,
-            time: printDuration(full.fullAtMs ?? 0),
-          }),
-        ]),
+      : [message(messages.full, { address: full.address, ratio, time: printDuration(full.fullAtMs ?? 0) })]),
     ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
   ];
 }
 
 /** What a cluster survives one after the other, it may not survive at once. In a series, `a + b` fail together. */
 function failureMessage(ending: Ending): Message | undefined {
-  const { failures, language } = ending;
+  const { failures } = ending;
   const moments = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map((together) => [
     ...new Set(together.flatMap(({ subject }) => namesOf(ending, subject))),
   ]);
   const [first] = moments;
   if (first === undefined) return undefined;
   if (moments.length === 1)
-    return message(first.length === 1 ? messages.fails : messages.failTogether, {
-      failure: joinList(first, language),
-    });
+    return message(first.length === 1 ? messages.fails : messages.failTogether, { failure: listOf(first) });
   const subjects = [...groupBy(moments, (together) => together.join(' + '))].map(
     ([subject, { length: count }]) =>
-      count === 1 ? subject : render(message(messages.repeated, { subject, count }), language),
+      count === 1 ? subject : message(messages.repeated, { subject, count }),
   );
-  return message(subjects.length === 1 ? messages.fails : messages.inTurn, {
-    failure: joinList(subjects, language),
-  });
+  return message(subjects.length === 1 ? messages.fails : messages.inTurn, { failure: listOf(subjects) });
 }
 
 function quorums(ending: Ending): Message[] {
@@ -162,11 +152,9 @@ function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   );
 }
 
-function services({ worst, cluster, language, stage }: Ending): Message[] {
+function services({ worst, cluster, stage }: Ending): Message[] {
   const { service, domains, members, serving } = worst;
-  const why = (role: 'pd' | 'tidb') => ({
-    why: unknownLocation(cluster, perhapsFailed(domains, role), language),
-  });
+  const why = (role: 'pd' | 'tidb') => ({ why: unknownLocation(cluster, perhapsFailed(domains, role)) });
   const parts: Message[] = [];
   const outage = (isOut: (service: Service) => boolean, lasting: Template, over: Template) => {
     const at = stage.periods.findLastIndex((period) => isOut(period.service));
@@ -224,11 +212,7 @@ function rebuilding(ending: Ending): readonly Message[] {
   const isBlocked = obstacles.length > 0;
   const template =
     endsMs === undefined ? messages.rebuilding : isBlocked ? messages.rebuiltInPart : messages.rebuilt;
-  const args = {
-    bytes: printBytes(bytes),
-    start: printDuration(startsMs),
-    end: printDuration(endsMs ?? 0),
-  };
+  const args = { bytes: printBytes(bytes), start: printDuration(startsMs), end: printDuration(endsMs ?? 0) };
   const limit =
     isBlocked || ending.healsMs !== undefined ? undefined : stage.pd.pace.limitOf(stage.ledger.made);
   return [

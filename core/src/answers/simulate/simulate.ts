@@ -1,6 +1,7 @@
 /** A failure or a scenario, played from beginning to end. */
 
 import { type Language, message, tr } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview, toEnd } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
@@ -73,26 +74,26 @@ export function* simulatingScript(
       problem: message(messages.tooFar, { until: printDuration(untilMs), max: horizonMaxDays }),
     };
   }
-  const ending = yield* runningScript(script, untilMs, language, most);
+  const ending = yield* runningScript(script, untilMs, most);
   if (!ending.ok) return ending;
   const cure = cureOf(ending.result);
   const { horizonMs } = ending.result;
-  if (cure !== undefined) yield new Preview(resultOf(ending.result, objectives?.rtoMs));
+  if (cure !== undefined)
+    yield new Preview(rendered<SimulateResult>(resultOf(ending.result, objectives?.rtoMs), language));
   const cured =
     cure &&
     (yield* mapProgress(
-      runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, language, most),
+      runningScript({ ...cure.script, untilMs: horizonMs }, horizonMs, most),
       () => undefined,
     ));
   const tried = cure && cured?.ok ? cureStep(cure, ending.result, cured.result) : [];
-  return { ok: true, result: resultOf(ending.result, objectives?.rtoMs, tried) };
+  return { ok: true, result: rendered(resultOf(ending.result, objectives?.rtoMs, tried), language) };
 }
 
 /** Lays the Regions out and plays the script up to `untilMs` at most. */
 export function* runningScript(
   script: Script,
   untilMs: number,
-  language: Language,
   most = simulatedRegions(script),
 ): Generator<unknown, Result<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
@@ -107,7 +108,7 @@ export function* runningScript(
   const broken = brokenInvariants(run);
   if (broken.length > 0)
     return { ok: false, problem: message(messages.broken, { names: broken.join(', ') }) };
-  const ending = endingOf(run, layout, language);
+  const ending = endingOf(run, layout);
   yield doneAfter.play;
   return { ok: true, result: ending };
 }

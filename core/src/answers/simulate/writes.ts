@@ -1,6 +1,7 @@
 /** What came of the writes: the keys of the result, and its sentences. */
 
-import { type Message, message, render, type Template, tr } from '../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -63,7 +64,7 @@ const headlines = {
 };
 
 /** Undefined where nothing is written. */
-export function writtenOf(ending: Ending): WrittenResult | undefined {
+export function writtenOf(ending: Ending): Unrendered<WrittenResult> | undefined {
   const { stage, cluster } = ending;
   if (stage.writing === undefined) return undefined;
   const { record, pieces, merges, disks } = stage.writing.writes;
@@ -78,7 +79,7 @@ export function writtenOf(ending: Ending): WrittenResult | undefined {
     .map(({ place }) => stage.ledger.fullAtMs[place])
     .map((ms) => (ms === Number.POSITIVE_INFINITY ? 0 : ms));
   const growth = growthLimit(ending);
-  const notes = writeNotes(ending).map((note) => render(note, ending.language));
+  const notes = writeNotes(ending);
   return {
     series: stage.writing.series(),
     writes: {
@@ -122,7 +123,7 @@ function heldBytes({ stage }: Ending): number {
 
 export function writeMessages(
   ending: Ending,
-  written: WrittenResult | undefined,
+  written: Unrendered<WrittenResult> | undefined,
   stores: readonly SimulatedStore[],
 ): Message[] {
   const { stage } = ending;
@@ -159,7 +160,12 @@ export function writeMessages(
 }
 
 /** Writes that an outage refuses are judged with the outage. A trace of refused writes is no failure. */
-export function losesWrites({ limit, fullMs, offeredBytes, acceptedBytes }: WritesResult): boolean {
+export function losesWrites({
+  limit,
+  fullMs,
+  offeredBytes,
+  acceptedBytes,
+}: Unrendered<WritesResult>): boolean {
   return (
     fullMs !== null || (limit !== null && limit !== 'unavailable' && acceptedBytes < 0.99 * offeredBytes)
   );
@@ -168,7 +174,7 @@ export function losesWrites({ limit, fullMs, offeredBytes, acceptedBytes }: Writ
 /** The worst that is true of the writes, the fullest wording first. Undefined where there is nothing to say of them. */
 export function writesHeadline(
   ending: Ending,
-  { writes, series = [] }: Partial<WrittenResult>,
+  { writes, series = [] }: Partial<Unrendered<WrittenResult>>,
 ): { readonly status: OutcomeStatus; readonly headlines: readonly Message[] } | undefined {
   const { stage } = ending;
   if (writes === undefined || stage.writing === undefined) return undefined;

@@ -1,7 +1,8 @@
 /** The machines to add, and by when. */
 
 import { fewest } from '../../base/collections/fewest';
-import { type Language, message, render, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { Addition, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { dateAfter, dateRemark } from './dates';
@@ -17,8 +18,8 @@ const messages = {
 const monthsApart = 3;
 
 /** The earliest first. */
-export function additionsOf(needs: readonly Need[], language: Language, today?: string): Addition[] {
-  const additions: Addition[] = [];
+export function additionsOf(needs: readonly Unrendered<Need>[], today?: string): Unrendered<Addition>[] {
+  const additions: Unrendered<Addition>[] = [];
   for (const { component, present, byMonth } of needs) {
     let has = present;
     for (const { month, count: needed } of byMonth) {
@@ -26,14 +27,8 @@ export function additionsOf(needs: readonly Need[], language: Language, today?: 
       const count = Math.max(...byMonth.slice(month, month + monthsApart).map((point) => point.count));
       const more = count - has;
       const date = dateAfter(today, month);
-      const args = {
-        month,
-        date: dateRemark(date, language),
-        more,
-        count,
-        component: componentNames[component],
-      };
-      const sentence = render(message(month === 0 ? messages.now : messages.later, args), language);
+      const args = { month, date: dateRemark(date), more, count, component: componentNames[component] };
+      const sentence = message(month === 0 ? messages.now : messages.later, args);
       additions.push({ component, month, date, more, count, sentence });
       has = count;
     }

@@ -1,7 +1,8 @@
 /** What reaches its limit first, in words. */
 
-import { type Language, message, tr } from '../../base/messages/message';
-import { joinSentences } from '../../base/messages/punctuation';
+import { message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { resourceNames } from '../../model/results/resource';
 import type { Bottleneck, Use } from '../../model/results/size-result';
@@ -34,9 +35,8 @@ const figures: Readonly<Record<string, string>> = {
 export function bottleneckOf(
   [first]: readonly Use[],
   orders: readonly Order[],
-  language: Language,
   today?: string,
-): Bottleneck | null {
+): Unrendered<Bottleneck> | null {
   if (first === undefined) return null;
   const { scope, component, resource, use, limit, month } = first;
   const order = orders.find(
@@ -45,7 +45,7 @@ export function bottleneckOf(
   const template = month === null ? messages.never : month === 0 ? messages.now : messages.later;
   const date = dateAfter(today, month);
   const args = {
-    date: dateRemark(date, language),
+    date: dateRemark(date),
     resource: message(resourceNames[resource]),
     scope: scopeName(scope),
     use: printShare(use),
@@ -56,11 +56,10 @@ export function bottleneckOf(
     date,
     figure: figureOf(first),
     share: use / limit,
-    sentence: joinSentences(
+    sentence: paragraph(
       order === undefined
         ? [message(template, args)]
         : [...reasons(order, today), message(messages.beforeFailure, args)],
-      language,
     ),
   };
 }

@@ -1,5 +1,5 @@
 /** Months from now as months of the calendar. */
-import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { localized, type Message, message, tr, type Wording } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 
 /** `2027-03` for three months after `2026-12-25`. Null without a day or a month, and after the year 9999. */
@@ -12,8 +12,8 @@ export function dateAfter(today: string | undefined, months: number | null): str
 }
 
 /** The date in brackets, to follow a number of months in a sentence. */
-export function dateRemark(date: string | null, language: Language): string {
-  return date === null ? '' : punctuation(language).remark(date);
+export function dateRemark(date: string | null): Wording {
+  return date === null ? '' : localized((language) => punctuation(language).remark(date));
 }
 
 const monthNames = 'January February March April May June July August September October November December';

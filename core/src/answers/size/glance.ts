@@ -1,5 +1,7 @@
 /** The verdict of `size` with its bars and its curve, quickly enough for a slider. */
 
+import type { Language } from '../../base/messages/message';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { profiles } from '../../engines/formula/catalogue';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
@@ -27,7 +29,7 @@ const ownFigures =
  */
 export function glanceAtSize(
   described: Description,
-  options: Omit<CurveOptions, 'horizon'>,
+  options: Omit<CurveOptions, 'horizon'> & { readonly language: Language },
 ): Result<SizeGlance> {
   const { language, today } = options;
   const { demand } = described;
@@ -38,12 +40,12 @@ export function glanceAtSize(
   const steps = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);
-  const { outcome, uses } = judgeOrders(described, orders, horizon, language, undefined, steps);
+  const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, steps);
   const profile = demand.subject.plan?.profile?.value ?? 'physical';
   const other = profiles.find((name) => name !== profile) ?? profile;
   const context = figureContextOf(described, language);
   const [own, second] = [demand.sheet.with(hotDataInputs(described)), fillSheet(demand.subject, other).sheet];
-  const result: SizeGlance = {
+  const result: Unrendered<SizeGlance> = {
     outcome,
     profile,
     uses,
@@ -61,5 +63,5 @@ export function glanceAtSize(
     ]),
     curve: limitCurve(described, counters, orders, { ...options, horizon }),
   };
-  return { ok: true, result: withOutageFirst(result, described, language) };
+  return { ok: true, result: rendered(withOutageFirst(result, described), language) };
 }

@@ -1,6 +1,7 @@
 /** When the data outgrows the cluster. */
 
-import { type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
@@ -64,14 +65,10 @@ export function growthOf(cluster: Description): GrowthRow[] {
 }
 
 /** A row as the result has it, with its date if `today` is known. */
-export function toGrowthLimit(
-  { message: told, ...row }: GrowthRow,
-  language: Language,
-  today?: string,
-): GrowthLimit {
+export function toGrowthLimit({ message: told, ...row }: GrowthRow, today?: string): Unrendered<GrowthLimit> {
   const date = dateAfter(today, row.month);
-  const args = { ...told.args, date: dateRemark(date, language) };
-  return { ...row, date, sentence: render(message(told.template, args), language) };
+  const args = { ...told.args, date: dateRemark(date) };
+  return { ...row, date, sentence: message(told.template, args) };
 }
 
 /** Months that a curve can show, so that its quarters are whole ones. */

@@ -1,6 +1,6 @@
 /** The use of the deciding resource over the coming months. The judge of the orders gives every point. */
 
-import type { Language } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import {
   type Deciding,
@@ -22,7 +22,7 @@ import type { Order } from './order';
 
 export interface CurveOptions {
   readonly horizon: number;
-  readonly language: Language;
+
   readonly today?: string | undefined;
   /** For a curve that is drawn behind others, on their axis. */
   readonly withSequel?: boolean;
@@ -36,8 +36,8 @@ export function limitCurve(
   cluster: Description,
   counters: readonly Counter[],
   orders: readonly Order[],
-  { horizon, language, today, withSequel }: CurveOptions,
-): LimitCurve | null {
+  { horizon, today, withSequel }: CurveOptions,
+): Unrendered<LimitCurve> | null {
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
   const counted = counters.filter((counter) => orderOf(counter)?.because !== null);
@@ -74,7 +74,7 @@ export function limitCurve(
     : deciding;
   const curve = {
     orderMonth: order?.month ?? null,
-    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, language, when),
+    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, when),
     points,
   };
   if (!withSequel) return curve;

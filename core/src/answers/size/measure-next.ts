@@ -2,7 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Language, message, render, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
@@ -38,14 +39,17 @@ interface Asked {
   readonly counters: readonly Counter[];
   readonly profile: Profile;
   readonly horizon: number;
-  readonly language: Language;
 }
 
 /** The measurements that narrow a count, the one that settles most machines first. */
-export function measureNext(cluster: Description, needs: readonly Need[], asked: Asked): Measurement[] {
+export function measureNext(
+  cluster: Description,
+  needs: readonly Unrendered<Need>[],
+  asked: Asked,
+): Unrendered<Measurement>[] {
   const { subject, sheet } = cluster.demand;
   if (needs.every(({ count }) => widthOf(count) === 0)) return [];
-  const { counters, profile, horizon: month, language } = asked;
+  const { counters, profile, horizon: month } = asked;
   const tried = (key: string, of: Subject, pinned: readonly string[]) => {
     const sampling = { ...usualSampling, pinned: new Set(pinned) };
     const counts = countersOf(cluster, demandOf(of, profile, sampling)).map(({ count }, at) => {
@@ -54,7 +58,7 @@ export function measureNext(cluster: Description, needs: readonly Need[], asked:
       const [low, high] = [count({ month, end: 'low' }), count({ month, end: 'high' })];
       return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
     });
-    return narrowed(key, needs, counts, language);
+    return narrowed(key, needs, counts);
   };
   const measured = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
   const ofFormulas = Object.entries(settledBy).flatMap(([key, name]) => {
@@ -82,19 +86,18 @@ export function measureNext(cluster: Description, needs: readonly Need[], asked:
 
 function narrowed(
   key: string,
-  needs: readonly Need[],
+  needs: readonly Unrendered<Need>[],
   measured: readonly Interval[],
-  language: Language,
-): Measurement[] {
+): Unrendered<Measurement>[] {
   return needs.flatMap(({ component, count: before }, at) => {
     const after = measured[at] ?? before;
     const args = { key, component: componentNames[component], before: textOf(before), after: textOf(after) };
-    const sentence = render(message(narrowsCounts, args), language);
+    const sentence = message(narrowsCounts, args);
     return widthOf(after) < widthOf(before) ? [{ key, component, before, after, sentence }] : [];
   });
 }
 
-function gainOf({ before, after }: Measurement): number {
+function gainOf({ before, after }: Unrendered<Measurement>): number {
   return widthOf(before) - widthOf(after);
 }
 

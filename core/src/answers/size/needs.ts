@@ -3,7 +3,7 @@
 import { fewest } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import type { Language } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { roundedUp } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -202,9 +202,8 @@ export function needOf(
   order: Order,
   counters: readonly Counter[],
   horizon: number,
-  language: Language,
   today?: string,
-): Omit<Need, 'costPerMonth'> {
+): Omit<Unrendered<Need>, 'costPerMonth'> {
   const countIn = monthlyCount(order, counters);
   // The load only grows, so the months between two with equal counts have that count too.
   const between = (from: number, to: number): number[] => {
@@ -214,7 +213,7 @@ export function needOf(
     return [...between(from, middle), ...between(middle, to)];
   };
   const byMonth = [...between(0, horizon), countIn(horizon)].map((count, month) => ({ month, count }));
-  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, language, today) };
+  return { ...order, count: { ...order.count }, byMonth, sentence: needSentence(order, today) };
 }
 
 /**

@@ -2,8 +2,9 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
-import { joinList, joinSentences } from '../../base/messages/punctuation';
+import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { listOf, paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { pathOf } from '../../model/capacity/fleet';
 import { levelWord, partName } from '../../model/results/names';
@@ -79,28 +80,26 @@ export interface OrderContext {
   /** Months for which the counts hold. Undefined where the plan gives no growth. */
   readonly months: number | undefined;
   readonly families: Families;
-  readonly language: Language;
+
   readonly today: string | undefined;
 }
 
 /** The answer of `size`: what is to be ordered of each component, or that nothing is. */
-export function orderSentence(needs: readonly Need[], context: OrderContext): string {
+export function orderSentence(needs: readonly Unrendered<Need>[], context: OrderContext): Message {
   const {
     uses: [first],
     disks,
     months,
-    language,
     today,
   } = context;
-  const format = formatIn(language);
-  const due = replacement(needs, language)?.sentence;
+  const due = replacement(needs)?.sentence;
   const orders = [
     ...needs.flatMap((need) => orderMessages(need, context)),
     ...[...(due ? [due] : []), ...disks].map((order) => message(messages.sentence, { order })),
   ];
-  if (orders.length > 0) return joinSentences(orders, language);
+  if (orders.length > 0) return paragraph(orders);
   const known = loaded(needs);
-  if (known.length === 0) return format(messages.unknown);
+  if (known.length === 0) return message(messages.unknown);
   if (first !== undefined && first.month !== null) {
     const { scope, resource, use, month } = first;
     const args = {
@@ -109,26 +108,26 @@ export function orderSentence(needs: readonly Need[], context: OrderContext): st
       when: monthName({ month, date: dateAfter(today, month) }),
     };
     const limited = message(month === 0 ? messages.now : messages.later, args);
-    return format(messages.atLimit, { limited, use: printShare(use) });
+    return message(messages.atLimit, { limited, use: printShare(use) });
   }
-  const nodes = known.map((need) => render(enough(need), language));
-  return format(months === undefined ? messages.nothingToday : messages.nothing, {
+  const nodes = known.map(enough);
+  return message(months === undefined ? messages.nothingToday : messages.nothing, {
     months: months ?? 0,
-    nodes: joinList(nodes, language),
+    nodes: listOf(nodes),
   });
 }
 
-function orderMessages(need: Need, { families, language, today }: OrderContext): Message[] {
+function orderMessages(need: Unrendered<Need>, { families, today }: OrderContext): Message[] {
   const { component, present, count, short, larger, each } = need;
   const upgrade = larger === null ? [] : [message(messages.larger, { cores: larger.cores, own: each.cores })];
   if (short === null) return upgrade;
-  const places = newDomains(need, language);
+  const places = newDomains(need);
   return [
     message(present === 0 ? messages.first : messages.more, {
       name: componentNames[component],
       more: count.mid - present,
       total: total(need),
-      machine: machineText(each, families, language),
+      machine: machineText(each, families),
     }),
     ...reasons(need, today),
     ...(places === '' ? [] : [message(messages.where, { places })]),
@@ -137,10 +136,10 @@ function orderMessages(need: Need, { families, language, today }: OrderContext):
 }
 
 /** One component's part of it. */
-export function needSentence(need: Order, language: Language, today?: string): string {
-  if (need.short === null) return formatIn(language)(messages.needs, { nodes: enough(need) });
+export function needSentence(need: Order, today?: string): Message {
+  if (need.short === null) return message(messages.needs, { nodes: enough(need) });
   const lacks = message(messages.lacks, { total: total(need), present: need.present });
-  return joinSentences([lacks, ...reasons(need, today)], language);
+  return paragraph([lacks, ...reasons(need, today)]);
 }
 
 function enough({ component, present, count: { mid } }: Order): Message {
@@ -174,24 +173,20 @@ export function reasons(order: Order, today: string | undefined): Message[] {
 }
 
 /** `16 cores, 64 GiB and 2 TB`. */
-function machineText(
-  { cores, memoryBytes, diskBytes }: NodeMachine,
-  { memory, data }: Families,
-  language: Language,
-): string {
+function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, data }: Families): Message {
   const parts = [
-    formatIn(language)(messages.cores, { cores: printNumber(cores) }),
+    message(messages.cores, { cores: printNumber(cores) }),
     printBytes(memoryBytes, memory),
     ...(diskBytes > 0 ? [printBytes(diskBytes, data)] : []),
   ];
-  return joinList(parts, language);
+  return listOf(parts);
 }
 
 /** More places than this are summed up by their widest label. */
 const placesMost = 5;
 
 /** Where the missing nodes go: `1 in z1 and 2 in z2`. Empty where no label tells. */
-export function newDomains({ add }: Order, language: Language): string {
+export function newDomains({ add }: Order): Wording {
   const byLabels = groupBy(add, ({ labels }) =>
     pathOf(
       Object.entries(labels)
@@ -201,10 +196,7 @@ export function newDomains({ add }: Order, language: Language): string {
   );
   if (byLabels.has('') || byLabels.size === 0 || byLabels.size > placesMost) return '';
   const places = [...byLabels].map(([labels, own]) =>
-    formatIn(language)(messages.place, {
-      labels: partName(labels),
-      count: sum(own.map(({ count }) => count)),
-    }),
+    message(messages.place, { labels: partName(labels), count: sum(own.map(({ count }) => count)) }),
   );
-  return joinList(places, language);
+  return listOf(places);
 }

@@ -1,6 +1,7 @@
 /** The conditions of `size`'s verdict. */
 
-import { type Language, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import type { Usage } from '../../model/capacity/usage';
@@ -62,10 +63,9 @@ export function sizeOutcome(
   },
   objectives: readonly ObjectiveJudgement[],
   losses: readonly Check[],
-  language: Language,
-): AnswerOutcome {
+): Unrendered<AnswerOutcome> {
   const guesses = guessesOf(cluster);
-  const order = orderTrouble(needs, steps, guesses, language);
+  const order = orderTrouble(needs, steps, guesses);
   const larger = needs.find((need) => need.larger !== null)?.larger;
   const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
   // The condition `disks` speaks of an unknown disk.
@@ -111,14 +111,14 @@ export function sizeOutcome(
       horizon,
       needs.flatMap(({ component, short }) => (short === null ? [] : component)),
     ),
-    ...stateChecks(needs, language),
+    ...stateChecks(needs),
     ...losses,
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
   ];
   const months = monthsAhead(cluster, horizon);
   const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
-  return verdictOf(checks, [enough], language);
+  return verdictOf(checks, [enough]);
 }
 
 function assumptionBehind({ component, resource, missing }: Usage & Judgement): Assumption {
@@ -147,12 +147,11 @@ export function orderTrouble(
   needs: readonly Order[],
   steps: readonly Step[],
   guesses: readonly Usage[],
-  language: Language,
 ): Trouble | undefined {
   const short = needs.filter((need) => need.short !== null);
   if (short.length === 0) return undefined;
   const month = Math.min(...short.map((need) => need.short?.month ?? 0));
-  const headlines = orderHeadlines(short, steps, language);
+  const headlines = orderHeadlines(short, steps);
   const isGuessed = short.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );

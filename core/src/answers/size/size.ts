@@ -1,6 +1,7 @@
 /** What a workload needs of a cluster, and what the cluster has: the figures of `size`. */
 
-import { type Language, type Message, render } from '../../base/messages/message';
+import { type Language, localized, type Message, withoutRepeats } from '../../base/messages/message';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { toEnd } from '../../base/steps';
 import { profiles } from '../../engines/formula/catalogue';
@@ -68,7 +69,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
   const second = countedSheet(described, demandOf(subject, other), horizon);
   const needs = orders.map((order) => ({
-    ...needOf(order, counters, horizon, language, today),
+    ...needOf(order, counters, horizon, today),
     costPerMonth: costOf(order.component, subject, orders),
   }));
   const context = figureContextOf(described, language);
@@ -89,54 +90,49 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   ];
   const growth = growthOf(described);
   const latency = judgeLatency(described);
-  const additions = additionsOf(needs, language, today);
-  const { outcome, uses, objectives } = judgeOrders(
-    described,
-    needs,
-    horizon,
-    language,
-    undefined,
-    additions,
-  );
+  const additions = additionsOf(needs, today);
+  const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, undefined, additions);
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
   const notes = [
     ...smallFirstDiskNotes(cluster),
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, speedMonths(needs, horizon)),
-  ].map((note) => render(note, language));
-  const result: SizeResult = {
+  ];
+  const result: Unrendered<SizeResult> = {
     schema: 'regionwise/size/1',
     outcome,
     cluster: cluster.name,
     path: cluster.path,
     profile,
     answer: missed
-      ? render(missed.message, language)
+      ? missed.message
       : orderSentence(needs, {
           uses,
           disks: diskOrderMessages(described, horizon),
           months: monthsAhead(described, horizon),
           families: context.families,
-          language,
           today,
         }),
     needs,
     additions,
-    measureNext: measureNext(described, needs, { counters, profile, horizon, language }),
-    bottleneck: bottleneckOf(uses, needs, language, today),
+    measureNext: measureNext(described, needs, { counters, profile, horizon }),
+    bottleneck: bottleneckOf(uses, needs, today),
     uses,
-    latency: latency === undefined ? null : formatOutcome(judgedOutcome(latency, 'p99', language)),
+    latency:
+      latency === undefined
+        ? null
+        : localized((own) => formatOutcome(rendered(judgedOutcome(latency, 'p99'), own))),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     durations: durationsOf(described, horizon),
     figures,
-    growth: growth.map((row) => toGrowthLimit(row, language, today)),
+    growth: growth.map((row) => toGrowthLimit(row, today)),
     forecast: forecastOf(subject, sheet, growth),
-    curve: limitCurve(described, counters, needs, { horizon, language, today }),
+    curve: limitCurve(described, counters, needs, { horizon, today }),
     ...(notes.length === 0 ? {} : { notes }),
-    assumptions: [...new Set(assumptions.map((message) => render(message, language)))],
+    assumptions: withoutRepeats(assumptions),
   };
-  return { ok: true, result: withOutageFirst(result, described, language) };
+  return { ok: true, result: rendered(withOutageFirst(result, described), language) };
 }
 
 /** What the figures of `size` assume. */
@@ -154,7 +150,6 @@ export function judgeOrders(
   described: Description,
   needs: readonly Order[],
   horizon: number,
-  language: Language,
   names: readonly ('survive' | 'rpo' | 'p99' | 'restore')[] = ['survive', 'rpo', 'p99', 'restore'],
   steps?: readonly Step[],
 ) {
@@ -170,7 +165,7 @@ export function judgeOrders(
   );
   const losses = sizeLossChecks(described, horizon);
   return {
-    outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, losses, language),
+    outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, losses),
     uses,
     objectives,
   };

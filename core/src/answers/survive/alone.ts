@@ -1,3 +1,4 @@
+import type { Unrendered } from '../../base/messages/rendered';
 import { kinds, loneDomains } from '../../model/description/failures/levels';
 import type { LoneResult } from '../../model/results/results';
 import type { SurvivalModel } from '../judge/model';
@@ -12,7 +13,7 @@ export function* judgingAlone(
   { levels, where, equivalence }: SurvivalModel,
   judge: Judge,
   count?: (failed: Parameters<Judge>[0]) => string,
-): Generator<void, LoneResult[]> {
+): Generator<void, Unrendered<LoneResult>[]> {
   const domains = loneDomains(levels, where);
   const classes = new Classes(true);
   for (const domain of domains) {
@@ -21,7 +22,7 @@ export function* judgingAlone(
     classes.put(`${footing.key} ${counted}`, footing, undefined, 1);
     yield;
   }
-  const found: LoneResult[] = [];
+  const found: Unrendered<LoneResult>[] = [];
   for (const { example, alike, members } of classes.all()) {
     const judgement = judge(example, alike);
     for (const [domain] of members) {

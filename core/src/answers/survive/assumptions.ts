@@ -1,4 +1,4 @@
-import { type Language, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
 import { domainOf, type Node } from '../../model/description/nodes';
@@ -48,10 +48,10 @@ const messages = {
 };
 
 /** Everything that the answer takes for granted, a sentence each. */
-export function assumptionsOf(models: SurvivalModels, language: Language): string[] {
-  const lines: string[] = [];
+export function assumptionsOf(models: SurvivalModels): Message[] {
+  const lines: Message[] = [];
   const note: AddAssumption = (template, args = {}) => {
-    lines.push(render(message(template, args), language));
+    lines.push(message(template, args));
   };
   const model = models.main;
   const { cluster, where } = model;
@@ -59,15 +59,11 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   if (cluster.dumps.length > 0) note(messages.running, { what: cluster.dumps.join(', ') });
   else if (cluster.standings.replicas !== 'unknown')
     note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
-  lines.push(
-    ...[...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions].map((assumption) =>
-      render(assumption, language),
-    ),
-  );
-  noteClasses(models, note, language);
-  notePlacement(model, note, language);
-  noteLabels(model, note, language);
-  noteLocations(model, note, language);
+  lines.push(...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions);
+  noteClasses(models, note);
+  notePlacement(model, note);
+  noteLabels(model, note);
+  noteLocations(model, note);
   if (where.pd.length === 0) note(messages.noPd);
   if (cluster.demand.subject.isTikvAlone) note(assumed.tikvAlone);
   else note(where.tidb.length === 0 ? messages.noTidb : messages.balancer);
@@ -78,7 +74,7 @@ export function assumptionsOf(models: SurvivalModels, language: Language): strin
   return lines;
 }
 
-function noteLabels(model: SurvivalModel, note: AddAssumption, language: Language): void {
+function noteLabels(model: SurvivalModel, note: AddAssumption): void {
   const { cluster, where, levels } = model;
   const locationLabels = cluster.levels;
   if (cluster.refusedIsolation !== undefined)
@@ -97,7 +93,7 @@ function noteLabels(model: SurvivalModel, note: AddAssumption, language: Languag
     });
     if (lacking.length === 0) continue;
     if (lacking.length === where.stores.length) note(messages.levelMissing, { level });
-    else note(messages.labelMissing, { stores: listed(lacking.map(idOf), language), level });
+    else note(messages.labelMissing, { stores: listed(lacking.map(idOf)), level });
   }
   for (const [store] of model.tornMachines) {
     const machine = where.stores[store ?? -1]?.machineName;
@@ -116,19 +112,16 @@ function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   return isolationIndex >= 0 && folded.size < new Set(tuples).size;
 }
 
-function noteLocations({ where, levels }: SurvivalModel, note: AddAssumption, language: Language): void {
+function noteLocations({ where, levels }: SurvivalModel, note: AddAssumption): void {
   for (const kind of ['pd', 'tidb'] as const) {
     const stated = new Set<string>();
     for (const { level, domains } of levels) {
       const unknown = [...new Set(domains.flatMap(({ perhaps }) => perhaps[kind]))].sort((a, b) => a - b);
-      const names = listed(
-        unknown.flatMap((index) => nameOf(where[kind][index])),
-        language,
-      );
+      const names = unknown.flatMap((index) => nameOf(where[kind][index]));
       // Who stands in no known zone stands in no known rack either.
-      if (unknown.length === 0 || stated.has(names)) continue;
-      stated.add(names);
-      note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names, level });
+      if (unknown.length === 0 || stated.has(names.join())) continue;
+      stated.add(names.join());
+      note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names: listed(names), level });
     }
   }
 }

@@ -1,3 +1,4 @@
+import type { Unrendered } from '../../base/messages/rendered';
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, LevelResult } from '../../model/results/results';
@@ -88,7 +89,7 @@ export function levelResult(
   { level, domains, ofPods }: FailureLevel,
   classes: readonly JudgedClass[],
   { top }: MatrixOptions,
-): LevelResult {
+): Unrendered<LevelResult> {
   const failures = classes.flatMap(({ example, count, members, judgement }) =>
     members.length === 0
       ? [resultOf(example, count, judgement)]
@@ -102,7 +103,11 @@ export function levelResult(
   };
 }
 
-function resultOf(failed: readonly FailureDomain[], count: number, judgement: Judgement): FailureResult {
+function resultOf(
+  failed: readonly FailureDomain[],
+  count: number,
+  judgement: Judgement,
+): Unrendered<FailureResult> {
   return { domains: failed.map(({ path }) => path), count, ...judgement };
 }
 

@@ -1,7 +1,8 @@
 /** What to add to the files where `survive` does not know a location. */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { takesSites, unnamedZoneSpread } from '../../input/formats/operator/domains';
 import type { Description } from '../../model/description/describe';
 import { kinds } from '../../model/description/failures/levels';
@@ -25,32 +26,30 @@ const messages = {
 const names = { stores: 'TiKV', tiflash: 'TiFlash', pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
 
 /** One step for the coarsest level that lacks something; none where all locations are known. */
-export function locationSteps({ cluster, levels }: SurvivalModel, language: Language): NextStep[] {
-  const format = formatIn(language);
-  if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster, language)];
+export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
+  if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster)];
   const steps = levels.flatMap(({ level, domains }) => {
     const nodes = kinds.flatMap((kind) => {
       const count = new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-      return count === 0 ? [] : format(messages.nodes, { count, name: names[kind] });
+      return count === 0 ? [] : message(messages.nodes, { count, name: names[kind] });
     });
-    const args = { level: levelWord(level), nodes: joinList(nodes, language) };
-    return nodes.length === 0 ? [] : { title: format(messages.hosts, args), commands: [], keys: ['hosts'] };
+    const args = { level: levelWord(level), nodes: listOf(nodes) };
+    return nodes.length === 0 ? [] : { title: message(messages.hosts, args), commands: [], keys: ['hosts'] };
   });
   const lacksPd =
     cluster.standings.memberStates !== 'unknown' && !cluster.nodes.some(({ role }) => role === 'pd');
-  return [...steps, ...(lacksPd ? [{ title: format(messages.pd), commands: [] }] : [])].slice(0, 1);
+  return [...steps, ...(lacksPd ? [{ title: message(messages.pd), commands: [] }] : [])].slice(0, 1);
 }
 
 /** The names of the zones place only those Pods that the manifest spreads evenly. */
-function podStep({ kind, demand }: Description, language: Language): NextStep {
-  const format = formatIn(language);
+function podStep({ kind, demand }: Description): Unrendered<NextStep> {
   const commands = ['kubectl get nodes --show-labels'];
   const { cluster } = demand.subject;
-  if (takesSites(cluster)) return { title: format(messages.sites), commands, keys: ['sites'] };
+  if (takesSites(cluster)) return { title: message(messages.sites), commands, keys: ['sites'] };
   const isSpread = cluster.kubernetes?.podSets.every(
     (set) => set.role !== 'tikv' || set.scheduling.zones?.even || unnamedZoneSpread(set),
   );
-  if (isSpread) return { title: format(messages.dump), commands: [] };
+  if (isSpread) return { title: message(messages.dump), commands: [] };
   const key = kind === 'operator-v2' ? 'schedulePolicies' : 'topologySpreadConstraints';
-  return { title: format(messages.spread, { key }), commands };
+  return { title: message(messages.spread, { key }), commands };
 }

@@ -2,8 +2,8 @@
 
 import { spareMembers } from '../../base/facts/majority';
 import { roleName } from '../../base/facts/roles';
-import type { Language } from '../../base/messages/catalogues';
 import { type Message, message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { type SurviveLevel, surviveLevel } from '../../input/cluster/survive-objective';
 import { absentNodes } from '../../model/description/absent-nodes';
@@ -73,26 +73,21 @@ const messages = {
 };
 
 /** The verdict on a cluster whose failures cannot be worked out. */
-export function unknownOutcome(language: Language): AnswerOutcome {
-  return verdictOf(
-    [{ what: 'quorums', trouble: trouble('unknown', message(messages.noAnswer)) }],
-    [],
-    language,
-  );
+export function unknownOutcome(): Unrendered<AnswerOutcome> {
+  return verdictOf([{ what: 'quorums', trouble: trouble('unknown', message(messages.noAnswer)) }], []);
 }
 
 /** Judges the level of `--require` or of `objectives.survive`, or else the coarsest one, and all finer levels. */
 export function* surviveOutcome(
   models: Models | undefined,
-  safety: Safety | undefined,
-  language: Language,
-): Generator<void, AnswerOutcome> {
-  if (models === undefined) return unknownOutcome(language);
+  safety: Unrendered<Safety> | undefined,
+): Generator<void, Unrendered<AnswerOutcome>> {
+  if (models === undefined) return unknownOutcome();
   const [{ cluster, levels: all }] = models;
   const wanted = safety ? surviveLevel(safety.level) : cluster.demand.subject.plan?.objectives.survive;
   const levels = yield* judgingLevels(models, levelsFrom(all, wanted));
   const [coarsest] = levels;
-  if (coarsest === undefined) return unknownOutcome(language);
+  if (coarsest === undefined) return unknownOutcome();
   const level = safety === undefined ? lossName(cluster, coarsest.level) : levelWord(safety.level);
   const [unknownLabel] = wanted === undefined ? cluster.unknownLabels : [];
   const hasDomains = levels.some(({ level: own }) => !own.isMachine && own.level !== 'store');
@@ -109,7 +104,7 @@ export function* surviveOutcome(
     };
   });
   const asked = objectiveChecks(cluster, all, wanted, safety);
-  return verdictOf([...checks, ...asked], [message(messages.survives, { level })], language);
+  return verdictOf([...checks, ...asked], [message(messages.survives, { level })]);
 }
 
 /** Returns the conditions for the losses of these levels. A failure is named by the finest level, as that is the likeliest. */
@@ -210,7 +205,7 @@ function objectiveChecks(
   cluster: Description,
   levels: readonly FailureLevel[],
   wanted: SurviveLevel | undefined,
-  safety: Safety | undefined,
+  safety: Unrendered<Safety> | undefined,
 ): Check[] {
   if (wanted === undefined || wanted.unit === 'nothing') return [];
   const level = levelWord(wanted.value);

@@ -1,7 +1,7 @@
 /** What an answer takes for granted of where the copies are, a sentence each. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
-import { type Language, message, render, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { type AddAssumption, listed, nameOf } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
@@ -51,23 +51,23 @@ const messages = {
 };
 
 /** Where the copies of one class of data are taken to be. */
-export function placementAssumptions(model: SurvivalModel, language: Language): string[] {
-  const lines: string[] = [];
-  const note: AddAssumption = (template, args = {}) => lines.push(render(message(template, args), language));
-  notePlacement(model, note, language);
+export function placementAssumptions(model: SurvivalModel): Message[] {
+  const lines: Message[] = [];
+  const note: AddAssumption = (template, args = {}) => lines.push(message(template, args));
+  notePlacement(model, note);
   return lines;
 }
 
-export function noteClasses({ main, others }: SurvivalModels, note: AddAssumption, language: Language): void {
+export function noteClasses({ main, others }: SurvivalModels, note: AddAssumption): void {
   const parts = [main, ...others].flatMap((model) => model.parts);
   const names = others.flatMap(({ data }) => data.names);
-  if (names.length > 0) note(messages.classes, { names: listed(names, language) });
+  if (names.length > 0) note(messages.classes, { names: listed(names) });
   if (parts.some(({ votes }) => !votes)) note(messages.learners);
   if (parts.some(({ hasData }) => !hasData)) note(messages.witnesses);
 }
 
 /** Where the Regions are: counted from a dump or a sample, or expected. */
-export function notePlacement(model: SurvivalModel, note: AddAssumption, language: Language): void {
+export function notePlacement(model: SurvivalModel, note: AddAssumption): void {
   const { cluster, parts, copysets, down, where, levels, nowhere } = model;
   if (where.stores.length === 0) return;
   for (const rule of nowhere) note(messages.nowhere, { rule: ruleWords(rule) });
@@ -95,7 +95,7 @@ export function notePlacement(model: SurvivalModel, note: AddAssumption, languag
   if (copysets === undefined && !parts.every(({ tree }) => tree.exact)) note(messages.inexact);
   if (down.size > 0) {
     const names = [...down].flatMap((index) => nameOf(where.stores[index]));
-    note(messages.down, { stores: listed(names, language) });
+    note(messages.down, { stores: listed(names) });
   }
   const placed = Math.min(model.placed, steady?.fewest ?? model.placed);
   const { replicas } = model;

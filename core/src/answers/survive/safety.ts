@@ -1,7 +1,9 @@
 /** Whether any one more domain of a level may fail now, for every class of data. */
 
-import { type Language, localized, type Message, message, render, tr } from '../../base/messages/message';
-import { joinList, joinSentences } from '../../base/messages/punctuation';
+import { unhashed } from '../../base/findings/fingerprint';
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf, paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { processDomain } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import { absentNodes } from '../../model/description/absent-nodes';
@@ -40,7 +42,7 @@ interface Trouble {
   readonly paths: readonly string[];
 }
 
-/** The answer to a question of safety, before it is put into a language. */
+/** The answer to a question of safety, with its reasons. */
 export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unknown'> {
   /** Why it is not safe, or not known. */
   readonly why?: Message;
@@ -99,12 +101,11 @@ export function unknownSafety(why: Message): SafetyJudgement {
 export function safetyOf(
   { answer, why, troubles, notes, unsafe, unknown }: SafetyJudgement,
   { level, down }: SafetyQuestion,
-  language: Language,
-): Safety {
+): Unrendered<Safety> {
   const domain = partName(troubles[0]?.paths[0] ?? '');
   const template = answer === 'unsafe' && domain === '' ? messages.already : messages[answer];
   const parts = [message(template, { level: levelWord(level), domain, why: why ?? '' }), ...notes];
-  const sentence = joinSentences(parts, language);
+  const sentence = paragraph(parts);
   return { answer, sentence, level, down: down.map(({ path }) => path), unsafe, unknown };
 }
 
@@ -113,8 +114,7 @@ function gapIn(
   { isUnknown, level, domains }: SafetyQuestion,
 ): Message | undefined {
   const missing = where.stores.length === 0 ? ['TiKV'] : cluster.missing;
-  if (missing.length > 0)
-    return message(messages.missing, { missing: localized((language) => joinList(missing, language)) });
+  if (missing.length > 0) return message(messages.missing, { missing: listOf(missing) });
   if (isUnknown) return message(messages.unknownLevel, { level: levelWord(level) });
   const largest = Math.max(0, ...domains.map(({ stores }) => stores.length));
   const condition = placementDoubt(cluster, largest, levelWord(level));
@@ -129,9 +129,7 @@ function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Mess
     ...question.down.map(({ path }) => partName(path)),
     ...dumped.map(({ role, id, name }) => partName(processDomain(role, id, name))),
   ];
-  return names.length === 0
-    ? []
-    : [message(messages.down, { names: localized((language) => joinList(names, language)) })];
+  return names.length === 0 ? [] : [message(messages.down, { names: listOf(names) })];
 }
 
 /** Returns the worst breach of a loss that makes it unsafe, or may. A warning does not. */
@@ -161,10 +159,7 @@ function troubleOf(
   return [
     {
       isCertain,
-      why:
-        isCertain || worst.what === 'quorums'
-          ? worst.why
-          : localized((language) => render(unknownLocation(cluster, unplaced, language), language)),
+      why: isCertain || worst.what === 'quorums' ? worst.why : unhashed(unknownLocation(cluster, unplaced)),
       kind: mostOffline > 0 ? 'quorum' : isCertain && worst.what === 'load' ? 'overload' : 'service',
       weight: lost + offline + Number(stopsService(after.service)),
       paths: domains.map(({ path }) => path),

@@ -1,5 +1,6 @@
-import { type Language, message, render, tr } from '../../base/messages/message';
-import { joinSentences, punctuation } from '../../base/messages/punctuation';
+import { type Language, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { voterCount } from '../../model/description/classes';
@@ -56,11 +57,10 @@ export function* surviving(
   options: SurviveOptions,
   question?: SafetyQuestion,
 ): Generator<unknown, SurviveResult> {
-  const { language } = options;
-  const result = withOutageFirst(yield* judgingFailures(cluster, options, question), cluster, language);
+  const result = withOutageFirst(yield* judgingFailures(cluster, options, question), cluster);
   const { now, verdict } = result;
-  if (now === undefined) return result;
-  return { ...result, verdict: now.sentence + punctuation(language).sentence + verdict, next: now.next };
+  const first = now && { verdict: paragraph([now.sentence, verdict]), next: now.next };
+  return rendered<SurviveResult>({ ...result, ...first }, options.language);
 }
 
 /** The outcome of `surviving`, which single failures decide. It takes a fraction of the time. */
@@ -68,16 +68,15 @@ export function* survivalOutcome(
   cluster: Description,
   language: Language,
 ): Generator<unknown, AnswerOutcome> {
-  const outcome = yield* surviveOutcome(modelsToJudge(cluster, 'sample'), undefined, language);
-  return withOutageFirst({ outcome }, cluster, language).outcome;
+  const outcome = yield* surviveOutcome(modelsToJudge(cluster, 'sample'), undefined);
+  return rendered<AnswerOutcome>(withOutageFirst({ outcome }, cluster).outcome, language);
 }
 
 function* judgingFailures(
   cluster: Description,
   options: SurviveOptions,
   question: SafetyQuestion | undefined,
-): Generator<unknown, SurviveResult> {
-  const { language } = options;
+): Generator<unknown, Unrendered<SurviveResult>> {
   const schema = 'regionwise/survive/1';
   const down = [...absentNodes(cluster).silent].map(({ id }) => id);
   const result = {
@@ -90,14 +89,14 @@ function* judgingFailures(
   const beyond = beyondReach(classes);
   if (beyond !== undefined) {
     const replicas = voterCount(classes[0]?.rules ?? []);
-    const safety = question && safetyOf(unknownSafety(beyond), question, language);
+    const safety = question && safetyOf(unknownSafety(beyond), question);
     return {
       schema,
-      outcome: unknownOutcome(language),
+      outcome: unknownOutcome(),
       ...(safety && { safety }),
       ...result,
       replicas,
-      verdict: render(beyond, language),
+      verdict: beyond,
       levels: [],
       cuts: [],
       next: [],
@@ -106,20 +105,20 @@ function* judgingFailures(
   }
   const models = survivalModels(cluster, question?.down);
   const main = yield* answering(models.main, options);
-  const others: DataClassResult[] = [];
+  const others: Unrendered<DataClassResult>[] = [];
   for (const model of models.others) others.push(yield* classResult(model, options));
   const toJudge = acceptedModels(models)?.sample;
-  const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question, language);
+  const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question);
   return {
     schema,
-    outcome: yield* surviveOutcome(toJudge, safety, language),
+    outcome: yield* surviveOutcome(toJudge, safety),
     ...(safety && { safety }),
     ...result,
     replicas: models.main.replicas,
     ...main,
     ...(others.length === 0 ? {} : { classes: others }),
-    next: locationSteps(models.main, language),
-    assumptions: assumptionsOf(models, language),
+    next: locationSteps(models.main),
+    assumptions: assumptionsOf(models),
   };
 }
 
@@ -127,12 +126,11 @@ function* judgingFailures(
 export function* answeringSafety(
   cluster: Description,
   question: SafetyQuestion,
-  language: Language,
-): Generator<unknown, Safety> {
-  return safetyOf(yield* examiningSafety(cluster, question), question, language);
+): Generator<unknown, Unrendered<Safety>> {
+  return safetyOf(yield* examiningSafety(cluster, question), question);
 }
 
-/** The same with its reasons, in no language yet. */
+/** The same with its reasons. */
 export function* examiningSafety(
   cluster: Description,
   question: SafetyQuestion,
@@ -159,13 +157,13 @@ function* judgingModels(
 /** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */
 const [settledShare, judgedShare] = [0.4, 0.9];
 
-type Answer = Pick<SurviveResult, 'verdict' | 'levels' | 'cuts' | 'alone'>;
+type Answer = Pick<Unrendered<SurviveResult>, 'verdict' | 'levels' | 'cuts' | 'alone'>;
 
 function* answering(model: SurvivalModel, options: SurviveOptions): Generator<unknown, Answer> {
-  const { language, all, top } = options;
+  const { all, top } = options;
   const refused = refusedPart(model);
   if (refused !== undefined) {
-    const verdict = render(message(messages.refused, { rule: ruleWords(refused.rule) }), language);
+    const verdict = message(messages.refused, { rule: ruleWords(refused.rule) });
     return { verdict, levels: [], cuts: [] };
   }
   yield* model.settling();
@@ -174,35 +172,37 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   const keyOf = failureKeyOf(model);
   const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
-    const answer = judgeOf(model, language);
+    const answer = judgeOf(model);
     judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
   const levels = judged.map(({ level, classes }) => levelResult(level, classes, options));
-  const alone =
-    options.alone === true ? yield* judgingAlone(model, judgeOf(model, language), keyOf) : undefined;
+  const alone = options.alone === true ? yield* judgingAlone(model, judgeOf(model), keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
   const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
   return {
-    verdict: joinSentences([...verdictMessages(model, judged, language), ...nowhere, ...refusals], language),
+    verdict: paragraph([...verdictMessages(model, judged), ...nowhere, ...refusals]),
     levels,
     cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
     ...(alone === undefined ? {} : { alone }),
   };
 }
 
-function judgeOf(model: SurvivalModel, language: Language): Judge {
-  return (failed, alike) => judge(model, failed, language, alike);
+function judgeOf(model: SurvivalModel): Judge {
+  return (failed, alike) => judge(model, failed, alike);
 }
 
-function* classResult(model: SurvivalModel, options: SurviveOptions): Generator<unknown, DataClassResult> {
+function* classResult(
+  model: SurvivalModel,
+  options: SurviveOptions,
+): Generator<unknown, Unrendered<DataClassResult>> {
   const { names, rules } = model.data;
   return {
     names,
-    rules: rules.map((rule) => render(ruleWords(rule), options.language)),
+    rules: rules.map(ruleWords),
     replicas: model.replicas,
     ...(yield* answering(model, { ...options, alone: false })),
-    assumptions: refusedPart(model) === undefined ? placementAssumptions(model, options.language) : [],
+    assumptions: refusedPart(model) === undefined ? placementAssumptions(model) : [],
   };
 }

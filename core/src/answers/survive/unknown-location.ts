@@ -1,7 +1,7 @@
 /** What to say where the location of PD’s members or of TiDB servers is unknown. */
 
 import type { Role } from '../../base/facts/roles';
-import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
@@ -19,10 +19,9 @@ const messages = {
 export function unknownLocation(
   { isKubernetes, view }: Pick<Description, 'isKubernetes' | 'view'>,
   nodes: readonly Node[],
-  language: Language,
 ): Message {
   if (nodes.length === 0) return message(messages.unlisted);
-  const names = listed([...new Set(nodes.map(({ name }) => name))], language);
+  const names = listed([...new Set(nodes.map(({ name }) => name))]);
   if (isKubernetes) return message(messages.pods, { names });
   const level = view.config.replication.locationLabels.find((key) =>
     nodes.every(({ domains }) => !domains.has(key.toLowerCase())),

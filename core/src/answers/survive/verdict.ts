@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { type Language, type Message, message, type Template, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printShare } from '../../base/units/print';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelName, partName } from '../../model/results/names';
@@ -37,11 +37,7 @@ const messages = {
 };
 
 /** Which single failures the cluster survives, and what the others do. If it survives all, what two failures do. */
-export function verdictMessages(
-  model: SurvivalModel,
-  levels: readonly JudgedLevel[],
-  language: Language,
-): Message[] {
+export function verdictMessages(model: SurvivalModel, levels: readonly JudgedLevel[]): Message[] {
   if (model.where.stores.length === 0) return [message(messages.noStores)];
   const harmful = (level: JudgedLevel) => singles(level).find(({ judgement }) => !judgement.service.ok);
   // What survives a machine survives each of its stores.
@@ -50,13 +46,13 @@ export function verdictMessages(
   const survived = shown.filter((level) => harmful(level) === undefined);
   const good = [...groupBy(survived, repairTemplate)].map(([template, alike]) => {
     const words = alike.map(({ level }) => (level.ofPods === true ? 'Pod' : levelName(level.level)));
-    return message(template, { levels: joinList(words, language, 'or') });
+    return message(template, { levels: listOf(words, 'or') });
   });
-  const harms = shown.flatMap((level) => harmful(level) ?? []).map((one) => harmOf(model, one, language));
+  const harms = shown.flatMap((level) => harmful(level) ?? []).map((one) => harmOf(model, one));
   // Of each kind of harm, the smallest failure is the likeliest.
   const bad = [...new Map(harms.map((harm) => [harm.template, harm])).values()];
   const pair = bad.every(({ template }) => template === messages.unknown) ? worstPair(levels) : undefined;
-  return [...good, ...bad, ...(pair === undefined ? [] : [harmOf(model, pair, language)])];
+  return [...good, ...bad, ...(pair === undefined ? [] : [harmOf(model, pair)])];
 }
 
 function singles({ classes }: JudgedLevel): JudgedClass[] {
@@ -76,14 +72,10 @@ function repairTemplate(level: JudgedLevel): Template {
   return lacksTiflash ? messages.notTiflash : messages.repairs;
 }
 
-function harmOf(
-  { cluster, where, gone }: SurvivalModel,
-  { judgement, example }: JudgedClass,
-  language: Language,
-): Message {
+function harmOf({ cluster, where, gone }: SurvivalModel, { judgement, example }: JudgedClass): Message {
   const { unavailable, range, service } = judgement;
   const names = example.map(({ path }) => partName(path, { withLevel: true }));
-  const failure = joinList(names, language);
+  const failure = listOf(names);
   const isOpen = unavailable === 0 || example.some(({ perhaps }) => perhaps.stores.length > 0);
   if (range.high > 0 && isOpen) return message(messages.upTo, { failure, share: printShare(range.high) });
   if (unavailable > 0) return message(messages.unavailable, { failure, share: printShare(unavailable) });
@@ -96,7 +88,7 @@ function harmOf(
   const unplaced = (['pd', 'tidb', 'tiproxy'] as const).flatMap((kind) =>
     [gone, ...example].flatMap(({ perhaps }) => perhaps[kind].flatMap((at) => where[kind][at] ?? [])),
   );
-  return message(messages.unknown, { failure, why: unknownLocation(cluster, unplaced, language) });
+  return message(messages.unknown, { failure, why: unknownLocation(cluster, unplaced) });
 }
 
 /** Of the finest level that has one, stores last: two small failures are likelier than two large ones. */

@@ -1,5 +1,7 @@
 /** Next steps for states that only a dump shows. */
-import { type Language, message, render, tr, translate } from '../../base/messages/message';
+
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { Region } from '../../engines/placement/model/region';
 import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { isDisconnected } from '../../engines/placement/store/state';
@@ -22,18 +24,11 @@ const messages = {
 };
 
 /** `leaderless` is an example of the dump's Regions without a leader. */
-export function dumpSteps(
-  cluster: Description,
-  leaderless: Region | undefined,
-  language: Language,
-): NextStep[] {
+export function dumpSteps(cluster: Description, leaderless: Region | undefined): Unrendered<NextStep>[] {
   const access = subjectOf(cluster, []);
-  const steps = cluster.schedulers.paused.map((type): NextStep => {
+  const steps = cluster.schedulers.paused.map((type): Unrendered<NextStep> => {
     const name = schedulerOf(type)?.name ?? type;
-    return {
-      title: render(message(messages.resume, { name }), language),
-      ...withOwnSetup([resumeScheduler(name)], access, language),
-    };
+    return { title: message(messages.resume, { name }), ...withOwnSetup([resumeScheduler(name)], access) };
   });
   const answers = (id: number) => {
     const store = cluster.storeById.get(id)?.store;
@@ -43,7 +38,7 @@ export function dumpSteps(
   if (leaderless?.id && leaderless.peers.every(({ storeId }) => answers(storeId))) {
     const id = String(leaderless.id);
     steps.unshift({
-      title: render(message(messages.leaderless, { id }), language),
+      title: message(messages.leaderless, { id }),
       ...withOwnSetup(
         [
           pdRead(access, `region ${id}`),
@@ -53,9 +48,8 @@ export function dumpSteps(
           }),
         ],
         access,
-        language,
       ),
-      unless: translate(messages.dataLoss, language),
+      unless: message(messages.dataLoss),
     });
   }
   return steps;

@@ -1,7 +1,8 @@
 /** The conditions of `why`'s verdict. */
 
-import { type Language, localized, message, type Template, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { areRulesOpen } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
@@ -49,18 +50,15 @@ const waiting: readonly string[] = [
 /** Returns the verdict on PD's scheduling. A supposed failure also gets the conditions that every command gives it. */
 export function whyOutcome(
   { service, whole, failed, domains }: Supposed,
-  { verdict, overall, store }: Pick<WhyResult, 'verdict' | 'overall' | 'store'>,
+  { verdict, overall, store }: Pick<Unrendered<WhyResult>, 'verdict' | 'overall' | 'store'>,
   noQuorum: number,
-  language: Language,
-): AnswerOutcome {
+): Unrendered<AnswerOutcome> {
   const { stuck = 0, count = 1 } = overall?.regions ?? {};
   const share = printShare(stuck / count);
   const when = (isTrue: boolean, status: Trouble['status'], template: Template) =>
     isTrue ? trouble(status, message(template, { share })) : undefined;
   const after = domains.length === 0 ? undefined : afterNamedLoss(whole, domains);
-  const failure = localized((own) =>
-    joinList([...new Set(domains.map(({ path }) => partName(path, { among: whole.nodes })))], own),
-  );
+  const failure = listOf([...new Set(domains.map(({ path }) => partName(path, { among: whole.nodes })))]);
   const waits =
     after !== undefined &&
     stuck > 0 &&
@@ -104,6 +102,5 @@ export function whyOutcome(
   return verdictOf(
     [pd, scheduling, ...(failed.size > 0 ? [room] : []), ...others],
     [message(good, { failure })],
-    language,
   );
 }

@@ -1,4 +1,6 @@
 /** The Regions of the whole cluster: what PD does for them now, or has done long after a failure. */
+import type { Wording } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { downTimeMs } from '../../engines/placement/store/state';
@@ -11,9 +13,9 @@ import type { Supposed } from './supposed';
 import { verdictAfter } from './verdict';
 
 export interface OverallAnswer {
-  readonly why: OverallWhy;
+  readonly why: Unrendered<OverallWhy>;
   readonly ok: boolean;
-  readonly sentence: string;
+  readonly sentence: Wording;
   readonly census: Census;
 }
 
@@ -29,12 +31,12 @@ export function answerOverall(
   // All Regions of a dump are looked at under their own ids.
   const isNumbered = after !== undefined || origin === 'made';
   const census = isNumbered ? withExamples(supposed, found) : found;
-  const later = after === undefined ? explainer : new Explainer(after.cluster, explainer.language);
+  const later = after === undefined ? explainer : new Explainer(after.cluster);
   const { why, ...verdict } = whyOverall({ explainer, later, census, origin, circumstances, index });
   if (domains.length === 0) return { why, ...verdict, census };
   const { together = 0, roomUpTo } = after ?? {};
   const outcome = { counts: census.counts, blockedBy: why.blockedBy, together, roomUpTo };
-  return { why, ...verdictAfter(supposed, outcome, explainer.language), census };
+  return { why, ...verdictAfter(supposed, outcome), census };
 }
 
 /** Where a failure is asked about, the few Regions that a dump lists tell nothing of the cluster. */

@@ -1,7 +1,8 @@
 /** The answer in a few sentences where something is supposed to fail. */
 
-import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
-import { joinList, joinSentences, punctuation } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { listOf, paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { deadMembers } from '../../model/description/nodes';
@@ -28,15 +29,15 @@ const messages = {
 /** What came of a failure. */
 export interface Outcome {
   readonly counts: Omit<RegionCounts, 'source'>;
-  readonly blockedBy: readonly BlockedBy[];
+  readonly blockedBy: readonly Unrendered<BlockedBy>[];
   readonly together: number;
   readonly roomUpTo: number | undefined;
 }
 
-type Verdict = WhyResult['verdict'];
+type Verdict = Unrendered<WhyResult>['verdict'];
 
 /** Quorums first, then what is repaired. */
-export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Language): Verdict {
+export function verdictAfter(supposed: Supposed, outcome: Outcome): Verdict {
   const { counts, blockedBy } = outcome;
   const share = (regions: number) => printShare(regions / Math.max(1, counts.count));
   const withReason = (template: Template, isMeant: (reason: string) => boolean): Message[] =>
@@ -45,44 +46,36 @@ export function verdictAfter(supposed: Supposed, outcome: Outcome, language: Lan
       .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
   const quorums = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
   const stays = withReason(messages.stays, (reason) => reason !== 'no-leader');
-  const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0, language)];
-  const verdict = withPd(
-    supposed,
-    { ok: counts.stuck === 0, sentence: joinSentences(parts, language) },
-    language,
-  );
+  const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0)];
+  const verdict = withPd(supposed, { ok: counts.stuck === 0, sentence: paragraph(parts) });
   if (supposed.service.pd !== 'lost') return verdict;
-  return { ok: false, sentence: inRow([verdict.sentence, joinSentences(quorums, language)], language) };
+  return { ok: false, sentence: paragraph([verdict.sentence, paragraph(quorums)]) };
 }
 
 /** Without a majority of PD nothing else counts; where that is not known, the answer says how to tell it. */
-export function withPd({ service, domains, whole }: Supposed, verdict: Verdict, language: Language): Verdict {
+export function withPd({ service, domains, whole }: Supposed, verdict: Verdict): Verdict {
   if (service.pd === 'quorum') return verdict;
   if (service.pd === 'lost') {
     const lost = [
       ...deadMembers(whole.nodes),
       ...domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'pd')),
     ];
-    const members = joinList([...new Set(lost.map(({ name }) => name))], language);
-    return { ok: false, sentence: render(message(messages.noPd, { members }), language) };
+    const members = listOf([...new Set(lost.map(({ name }) => name))]);
+    return { ok: false, sentence: message(messages.noPd, { members }) };
   }
-  const why = unknownLocation(whole, perhapsFailed(domains, 'pd'), language);
+  const why = unknownLocation(whole, perhapsFailed(domains, 'pd'));
   const doubt = message(messages.perhapsPd, { why });
-  return { ...verdict, sentence: inRow([verdict.sentence, render(doubt, language)], language) };
+  return { ...verdict, sentence: paragraph([verdict.sentence, doubt]) };
 }
 
 function repaired(
   { whole, domains, failed: lost }: Supposed,
   { counts, together, roomUpTo }: Outcome,
   isShort: boolean,
-  language: Language,
 ): readonly Message[] {
   const stores = new Set(domains.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv')));
   const isReplaced = isShort && stores.size > 0 && stores.size <= whole.failoverPods;
-  const failed = joinList(
-    domains.map(({ path }) => partName(path, { among: whole.nodes })),
-    language,
-  );
+  const failed = listOf(domains.map(({ path }) => partName(path, { among: whole.nodes })));
   const share = printShare(counts.helped / Math.max(1, counts.count));
   // Without a store that fails PD may still have other work.
   const isHelped = lost.size > 0 && counts.helped > 0;
@@ -96,8 +89,4 @@ function repaired(
     ...togetherMessage(together),
     ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
   ];
-}
-
-function inRow(sentences: readonly string[], language: Language): string {
-  return sentences.filter((sentence) => sentence !== '').join(punctuation(language).sentence);
 }

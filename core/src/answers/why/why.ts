@@ -1,7 +1,8 @@
 /** `why`: a question about PD's decisions on one cluster, answered with the engine. */
 
-import { type Language, type Message, message, render, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
@@ -57,7 +58,8 @@ export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: Wh
   if (whole.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
   const failure = request.fail === undefined ? undefined : resolveFailure(whole, request.fail);
   if (failure !== undefined && !failure.ok) return failure;
-  return new Question(whole, failure?.result ?? [], request).answer();
+  const answer = new Question(whole, failure?.result ?? [], request).answer();
+  return answer.ok ? { ok: true, result: rendered(answer.result, request.language) } : answer;
 }
 
 /** What an answer found, as the next steps need it. */
@@ -77,17 +79,17 @@ class Question {
     private readonly request: WhyRequest,
   ) {
     this.supposed = new Supposed(whole, domains);
-    this.explainer = new Explainer(this.supposed.cluster, request.language);
+    this.explainer = new Explainer(this.supposed.cluster);
     this.assumptions = [...whole.assumptions];
   }
 
-  answer(): Result<WhyResult> {
+  answer(): Result<Unrendered<WhyResult>> {
     const { store, region } = this.request;
     if (region !== undefined) return this.ofRegion(region, store);
     return store === undefined ? this.overall() : this.ofStore(store);
   }
 
-  private ofStore(name: string): Result<WhyResult> {
+  private ofStore(name: string): Result<Unrendered<WhyResult>> {
     const { cluster, circumstances } = this.supposed;
     const found = findStore(cluster, name);
     if (!found.ok) return found;
@@ -117,7 +119,7 @@ class Question {
     );
   }
 
-  private ofRegion(text: string, storeName: string | undefined): Result<WhyResult> {
+  private ofRegion(text: string, storeName: string | undefined): Result<Unrendered<WhyResult>> {
     const { cluster, circumstances } = this.supposed;
     const found = findRegion(cluster, text);
     if (!found.ok) return found;
@@ -133,7 +135,7 @@ class Question {
     return this.result(question, this.withPd(verdict), { region: why }, findings);
   }
 
-  private overall(): Result<WhyResult> {
+  private overall(): Result<Unrendered<WhyResult>> {
     const { why, census, ...verdict } = answerOverall(this.supposed, this.explainer, this.index());
     const findings = this.findings(census);
     const { domains, cluster } = this.supposed;
@@ -150,8 +152,8 @@ class Question {
     );
   }
 
-  private withPd(verdict: WhyResult['verdict']): WhyResult['verdict'] {
-    return withPd(this.supposed, verdict, this.request.language);
+  private withPd(verdict: Unrendered<WhyResult>['verdict']): Unrendered<WhyResult>['verdict'] {
+    return withPd(this.supposed, verdict);
   }
 
   private findings({ counts, stuck, lost }: Census): Findings {
@@ -182,49 +184,45 @@ class Question {
 
   private result(
     question: Message,
-    verdict: WhyResult['verdict'],
-    part: Pick<WhyResult, 'overall' | 'store' | 'region'>,
+    verdict: Unrendered<WhyResult>['verdict'],
+    part: Pick<Unrendered<WhyResult>, 'overall' | 'store' | 'region'>,
     findings: Findings,
-  ): Result<WhyResult> {
-    const { language } = this.request;
+  ): Result<Unrendered<WhyResult>> {
     const { domains, service, hasMade } = this.supposed;
     const reached = { cluster: this.whole, domains, service, ...findings };
     const assumptions = [...this.assumptions, ...(hasMade ? [message(messages.made)] : [])];
-    const result: WhyResult = {
+    const result: Unrendered<WhyResult> = {
       schema: 'regionwise/why/1',
-      outcome: whyOutcome(this.supposed, { verdict, ...part }, findings.noQuorum, language),
+      outcome: whyOutcome(this.supposed, { verdict, ...part }, findings.noQuorum),
       cluster: this.whole.name,
       path: this.whole.path,
-      question: render(question, language),
+      question,
       failed: domains.map(({ path }) => path),
       verdict,
       next: verdict.ok
         ? []
         : withSetup([
-            ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless, language) : []),
-            ...stepsFrom(reached, language),
+            ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless) : []),
+            ...stepsFrom(reached),
           ]),
       ...part,
-      assumptions: assumptions.map((assumption) => render(assumption, language)),
+      assumptions,
     };
     return { ok: true, result: this.withOutage(result) };
   }
 
   /** What is offline now comes first. Its recovery replaces all other steps, unless a failure is supposed. */
-  private withOutage(plain: WhyResult): WhyResult {
-    const { language } = this.request;
-    const result = withOutageFirst(plain, this.whole, language);
+  private withOutage(plain: Unrendered<WhyResult>): Unrendered<WhyResult> {
+    const result = withOutageFirst(plain, this.whole);
     const { now, overall, verdict, next } = result;
     if (now === undefined) return result;
     const isSupposed = this.supposed.domains.length > 0;
     const isCovered = !isSupposed && (now.isPdLost || overall !== undefined);
-    const own = isSupposed
-      ? render(message(messages.further, { answer: verdict.sentence }), language)
-      : verdict.sentence;
+    const own = isSupposed ? message(messages.further, { answer: verdict.sentence }) : verdict.sentence;
     const sentences = isCovered ? [now.sentence] : [now.sentence, own];
     return {
       ...result,
-      verdict: { ok: false, sentence: sentences.join(punctuation(language).sentence) },
+      verdict: { ok: false, sentence: paragraph(sentences) },
       next: isSupposed ? next : now.next,
     };
   }

@@ -9,9 +9,9 @@ export function fingerprint({ message, upstreamPath = '' }: Finding): string {
   return fnv1a(`${upstreamPath}\n${named(message.args)}`);
 }
 
-/** Returns an argument that fingerprints leave out. It is for an estimate, which may move while the finding stays the same. */
-export function unhashed(estimate: Message): Message {
-  return localized((language) => render(estimate, language));
+/** Returns an argument that fingerprints leave out. It is for an estimate or a list of names, which may change while the finding stays the same. */
+export function unhashed(argument: Message): Message {
+  return localized((language) => render(argument, language));
 }
 
 function named(args: Arguments): string {

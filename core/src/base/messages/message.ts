@@ -59,9 +59,9 @@ export function translate(template: Template, language: Language): string;
 export function translate(template: Template | undefined, language: Language): string | undefined;
 export function translate(template: Template | undefined, language: Language): string | undefined {
   if (template === undefined) return undefined;
-  const { en, context, compose } = template;
-  if (language === 'en') return en;
-  return compose?.(language) ?? translationOf(catalogueKey(en, context), language) ?? en;
+  if (language === 'en') return template.en;
+  if (template.compose !== undefined) return template.compose(language);
+  return translationOf(catalogueKey(template.en, template.context), language) ?? template.en;
 }
 
 /** What fills the holes; a message fills one in the reader's language (`{found}` is “a list”). */
@@ -73,6 +73,9 @@ export interface Message {
   readonly args: Arguments;
 }
 
+/** A message, or a text that is the same in every language, such as a name. */
+export type Wording = Message | string;
+
 export function message(template: Template, args: Arguments = {}): Message {
   return { template, args };
 }
@@ -81,12 +84,14 @@ export function message(template: Template, args: Arguments = {}): Message {
  * Fills the holes; an unknown hole stays as written, so that a slip is seen and not hidden. What comes from a user's
  * file stays text in the sentence: it ends no line and commands no terminal. The password of an address is covered.
  */
-export function render(message: Message, language: Language): string {
-  return translate(message.template, language).replace(/\{(\w+)\}/g, (hole, name: string) => {
-    const value = message.args[name];
+export function render(wording: Wording, language: Language): string {
+  if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
+  const { template, args } = wording;
+  return translate(template, language).replace(/\{(\w+)\}/g, (hole, name: string) => {
+    // The text of a list may have a user's name such as `{constructor}`.
+    const value = Object.hasOwn(args, name) ? args[name] : undefined;
     if (value === undefined) return hole;
-    if (typeof value === 'object') return render(value, language);
-    return typeof value === 'string' ? sanitizeLine(coverAddresses(value)) : String(value);
+    return typeof value === 'number' ? String(value) : render(value, language);
   });
 }
 
@@ -97,9 +102,20 @@ export function formatIn(language: Language): Format {
   return (template, args = {}) => render({ template, args }, language);
 }
 
-/** A message from text that is printed differently in each language, such as a duration. */
-export function localized(print: (language: Language) => string): Message {
-  return message(composed(print));
+/** Returns a message whose text is built each time that it is rendered, and not before. */
+export function localized(compose: (language: Language) => string): Message {
+  return message({
+    get en() {
+      return compose('en');
+    },
+    compose,
+  });
+}
+
+/** Returns the first of each group of wordings that read the same. */
+export function withoutRepeats(wordings: readonly Wording[]): Wording[] {
+  const seen = new Set<string>();
+  return wordings.filter((wording) => seen.size < seen.add(render(wording, 'en')).size);
 }
 
 /** Returns a template with its arguments filled in, for a place that takes no message. */

@@ -1,7 +1,17 @@
 /** The signs between texts that are put together from parts. Each comes with the spaces that its language has around it. */
 
 import { cached } from '../collections/maps';
-import { composed, type Language, type Message, render, type Template, trAs, translate } from './message';
+import {
+  composed,
+  type Language,
+  localized,
+  type Message,
+  render,
+  type Template,
+  trAs,
+  translate,
+  type Wording,
+} from './message';
 
 const signs = {
   colon: trAs('colon', ': '),
@@ -45,9 +55,30 @@ export function joinList(items: readonly string[], language: Language, word: 'an
   return `${some}${space(some.at(-1))}${conjunction}${space(last[0])}${last}`;
 }
 
+/** Does the same as a message. */
+export function listOf(items: readonly Wording[], word: 'and' | 'or' = 'and'): Message {
+  return localized((language) =>
+    joinList(
+      items.map((item) => render(item, language)),
+      language,
+      word,
+    ),
+  );
+}
+
+/** Returns the parts with a sign between them. Empty parts are left out. */
+export function joined(parts: readonly Wording[], sign: keyof typeof signs): Message {
+  return localized((language) =>
+    parts
+      .map((part) => render(part, language))
+      .filter((text) => text !== '')
+      .join(punctuation(language)[sign]),
+  );
+}
+
 /** Returns whole sentences as one paragraph. */
-export function joinSentences(sentences: readonly Message[], language: Language): string {
-  return sentences.map((sentence) => render(sentence, language)).join(punctuation(language).sentence);
+export function paragraph(sentences: readonly Wording[]): Message {
+  return joined(sentences, 'sentence');
 }
 
 /** Returns a template that lists words which are the same in every language, with commas only. */

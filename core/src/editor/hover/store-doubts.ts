@@ -1,7 +1,15 @@
 /** For a glance: what keeps PD from a store, where there is something. */
 
 import { Explainer } from '../../answers/diagnosis/explainer';
-import { type Language, type Message, message, render, type Template, tr } from '../../base/messages/message';
+import {
+  type Language,
+  type Message,
+  message,
+  render,
+  type Template,
+  tr,
+  type Wording,
+} from '../../base/messages/message';
 import { explainStore } from '../../engines/placement/explain/explain-store';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -25,8 +33,8 @@ export function storeDoubts(
   const { node, store } = described.stores.find((one) => one.node.id === instance.id) ?? {};
   if (store === undefined || node === undefined) return [];
   const { view, rules } = described;
-  const explainer = new Explainer(described, language);
-  const report = (template: Template, why: string): Message => message(template, { store: node.id, why });
+  const explainer = new Explainer(described);
+  const report = (template: Template, why: Wording): Message => message(template, { store: node.id, why });
   if (rules?.rules.every(({ labelConstraints }) => !matchesConstraints(store, labelConstraints)) === true) {
     // TiFlash gets its rule from TiDB with the first replica.
     return node.role === 'tiflash' ? [] : [render(report(messages.noRule, ''), language)];

@@ -140,12 +140,7 @@ function stepsOf(
     format(messages.unavailable, { breaks: breaking(model.placed), share }),
   );
   if (range.low < range.high) {
-    steps.push(
-      format(messages.range, {
-        low: printShare(range.low),
-        high: printShare(range.high),
-      }),
-    );
+    steps.push(format(messages.range, { low: printShare(range.low), high: printShare(range.high) }));
   }
   return steps;
 }
@@ -178,10 +173,7 @@ function placeSteps(
     const failsWhole = hit.failed.get(child) === child.shape.stores;
     if (more !== undefined)
       steps.push(
-        format(copies === 1 ? messages.single : messages.chosen, {
-          ...args,
-          chance: fraction(more.chance),
-        }),
+        format(copies === 1 ? messages.single : messages.chosen, { ...args, chance: fraction(more.chance) }),
       );
     else if (failsWhole && copies > 1) steps.push(format(messages.settled, args));
     placeSteps(part, child, certain, hit, format, steps);

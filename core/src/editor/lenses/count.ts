@@ -71,7 +71,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure {
     return { status: 'failed', titles: [format(messages.larger, larger), format(messages.cores, larger)] };
   const { guesses, uses } = countsOf(described);
   const args = { count: count.mid, present };
-  const explain = () => [needSentence(order, language, context.today)];
+  const explain = () => [render(needSentence(order, context.today), language)];
   // A shortage stands whatever else is guessed. "Enough" does not.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
   if (guess?.resource === 'disk-space' && guess.missing === 'hardware')
@@ -113,11 +113,14 @@ function servingFigure(
   const status = isWorse(other, own) ? other : own;
   if (status === 'unknown' || (order.short === null && order.larger !== null)) return listed;
   const needs = format(messages.needs, { count: order.count.mid, present: order.present - count });
-  const due = replacement([order], language);
+  const due = replacement([order]);
   return {
     status,
     titles: [format(messages.outOfService, { needs, count }), needs],
-    explain: () => [needSentence(order, language, today), ...(due ? [render(due.sentence, language)] : [])],
+    explain: () => [
+      render(needSentence(order, today), language),
+      ...(due ? [render(due.sentence, language)] : []),
+    ],
   };
 }
 

@@ -13,6 +13,7 @@ import { judgeOrders } from '../../answers/size/size';
 import { safetyQuestion } from '../../answers/survive/question';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, tr } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
 import { mapProgress, type Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
@@ -20,6 +21,7 @@ import type { SurviveLevel } from '../../input/cluster/survive-objective';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Design } from '../../model/results/design-result';
+import type { SizeResult } from '../../model/results/size-result';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import type { Accepted, Rejection } from './attempt';
@@ -65,8 +67,9 @@ export function* accept(
   const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { cause: 'other', reason: problem };
   const needs = ordersOf(cluster, horizon, cluster.demand, counters);
-  const { outcome, uses } = judgeOrders(cluster, needs, horizon, language, wish.isTrial ? [] : undefined);
-  const size = { outcome, needs, uses, bottleneck: bottleneckOf(uses, needs, language) };
+  const { outcome, uses } = judgeOrders(cluster, needs, horizon, wish.isTrial ? [] : undefined);
+  const words = { outcome, bottleneck: bottleneckOf(uses, needs) };
+  const size = { needs, uses, ...rendered<Pick<SizeResult, 'outcome' | 'bottleneck'>>(words, language) };
   yield;
   const ordered = localized(() => size.outcome.headline);
   const short = size.needs.filter((need) => need.short !== null);
@@ -81,7 +84,9 @@ export function* accept(
     ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
   );
   if (isStuck) return { cause: 'other', reason: ordered };
-  const repair = outcome.conditions.find(({ what, status }) => what === 'repair' && status === 'warning');
+  const repair = size.outcome.conditions.find(
+    ({ what, status }) => what === 'repair' && status === 'warning',
+  );
   if (repair !== undefined)
     return { cause: 'other', reason: localized(() => repair.reason ?? ''), needsStores: true };
   const slow = tooSlow(cluster);

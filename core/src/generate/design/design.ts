@@ -4,6 +4,7 @@ import { speedNotes } from '../../answers/conditions/disk-speed';
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, tr } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import { durationsOf } from '../../model/capacity/durations';
@@ -202,9 +203,8 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
   const rejected = rejectedOf(wish, attempt.rejected);
   return {
     schema,
-    outcome: verdictOf(
-      [{ what: 'design', trouble: trouble('failed', message(messages.nothing)) }],
-      [],
+    outcome: rendered(
+      verdictOf([{ what: 'design', trouble: trouble('failed', message(messages.nothing)) }], []),
       language,
     ),
     ok: false,

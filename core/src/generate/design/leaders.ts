@@ -5,6 +5,7 @@ import { inPod, pdChange } from '../../answers/actions/pd-ctl';
 import { setupLines } from '../../answers/actions/setup';
 import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, render, tr } from '../../base/messages/message';
+import { rendered, type Words } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
@@ -75,7 +76,7 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
     '#!/bin/sh',
     ...[messages.purpose, messages[platform]].map((one) => `# ${render(message(one, { zone }), language)}`),
     'set -e',
-    ...setupLines({ commands, access }, language),
+    ...rendered<Words[]>(setupLines({ commands, access }), language),
     ...commands,
   ];
   return [

@@ -7,6 +7,7 @@ import { isCompanion } from '../../base/facts/hardware';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
+import { rendered } from '../../base/messages/rendered';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
@@ -117,7 +118,7 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
     },
     { what: 'files', trouble: warning(findings.some(({ severity }) => severity === 'warning')) },
   ];
-  return verdictOf(checks, headlines, language);
+  return rendered(verdictOf(checks, headlines), language);
 }
 
 function headlineOf({ nodes: all, survives: level }: Found['design'], { options }: Wish): Message {

@@ -11,6 +11,7 @@ import {
   translate,
 } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
+import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
@@ -197,9 +198,11 @@ function resultOf(
         });
   return {
     schema: 'regionwise/import/1',
-    outcome: verdictOf(
-      [{ what: 'sources', trouble: warnings.length > 0 ? trouble('warning', headline) : undefined }],
-      [headline],
+    outcome: rendered(
+      verdictOf(
+        [{ what: 'sources', trouble: warnings.length > 0 ? trouble('warning', headline) : undefined }],
+        [headline],
+      ),
       language,
     ),
     ...(version !== undefined && { version }),

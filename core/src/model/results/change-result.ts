@@ -1,4 +1,5 @@
 /** The JSON of `change`: plain data, keys may be added and never renamed within a version. */
+import type { Unrendered, Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Warned } from './results';
 
@@ -9,23 +10,23 @@ export interface ChangeResult extends Warned {
   readonly from: string;
   readonly to: string;
   readonly ok: boolean;
-  readonly summary: string;
+  readonly summary: Words;
   /** What differs between the two sides. */
   readonly diff: readonly DiffLine[];
   /** Of all steps, with the waiting for data to move; null where something is refused. */
   readonly minutes: Interval | null;
   /** To run before any step: the variables and shell functions that the commands need. */
-  readonly setup: readonly string[];
+  readonly setup: readonly Words[];
   /** The commands that take back step `n` before the next one has begun, the last step first. */
-  readonly rollback: readonly { readonly n: number; readonly commands: readonly string[] }[];
+  readonly rollback: readonly { readonly n: number; readonly commands: readonly Words[] }[];
   /** The steps after which no rollback leads to the old cluster, the last first. The rollback of later steps stops there. */
-  readonly noRollback: readonly { readonly n: number; readonly reason: string }[];
+  readonly noRollback: readonly { readonly n: number; readonly reason: Words }[];
   /** Empty where something is refused. */
   readonly steps: readonly ChangeStep[];
   readonly refused: readonly RefusedChange[];
   /** What is allowed, and should be known before. */
-  readonly risks: readonly string[];
-  readonly assumptions: readonly string[];
+  readonly risks: readonly Words[];
+  readonly assumptions: readonly Words[];
 }
 
 /** A node, object, rule or policy that comes (`+`) or goes (`-`), or a value that changes (`~`). */
@@ -47,19 +48,19 @@ export interface ChangedLine {
 export interface ChangeStep {
   /** From 1. */
   readonly n: number;
-  readonly title: string;
+  readonly title: Words;
   /** Ready for a shell; some have several lines. `${NAME}` stands for what no file gives. */
-  readonly commands: readonly string[];
+  readonly commands: readonly Words[];
   /** What must hold before. */
-  readonly before: readonly string[];
-  readonly waitFor: string;
+  readonly before: readonly Words[];
+  readonly waitFor: Words;
   readonly minutes: Interval;
-  readonly bottleneck: string;
+  readonly bottleneck: Words;
   readonly effect: StepEffect;
-  readonly ifSkipped: string;
-  readonly undo: string;
+  readonly ifSkipped: Words;
+  readonly undo: Words;
   /** What no rollback brings back. */
-  readonly destroys: readonly string[];
+  readonly destroys: readonly Words[];
   /** Some of that is data on a disk. */
   readonly deletesData: boolean;
   /** It cannot be taken back, not even with the old values at hand. */
@@ -77,17 +78,17 @@ export interface StepEffect {
   readonly fill: number | null;
   /** PD or TiDB is gone for a while. */
   readonly stopsService: boolean;
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 export interface RefusedChange {
-  readonly reason: string;
-  readonly subject: string;
-  readonly instead: string;
+  readonly reason: Words;
+  readonly subject: Words;
+  readonly instead: Words;
   readonly lines: readonly ChangedLine[];
 }
 
 /** Whether applications see an outage during a step. */
-export function interrupts({ effect }: Pick<ChangeStep, 'effect'>): boolean {
+export function interrupts({ effect }: Pick<Unrendered<ChangeStep>, 'effect'>): boolean {
   return effect.stopsService || effect.unavailable > 0;
 }

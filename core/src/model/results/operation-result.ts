@@ -1,3 +1,4 @@
+import type { Words } from '../../base/messages/rendered';
 import type { Action } from '../../input/formats/scenario/scenario';
 
 /** One `do` event of a scenario in the JSON of `simulate`. */
@@ -12,6 +13,6 @@ export interface OperationResult {
   readonly bytes: number;
   readonly leaders: number;
   /** What decides how long it takes, and why it does not start or end. */
-  readonly bottleneck: string | null;
-  readonly blockedBy: string | null;
+  readonly bottleneck: Words | null;
+  readonly blockedBy: Words | null;
 }

@@ -1,6 +1,7 @@
 /** The first line of every answer. */
 
-import { type Language, type Message, render } from '../../base/messages/message';
+import { localized, type Message, render } from '../../base/messages/message';
+import type { Unrendered, Words } from '../../base/messages/rendered';
 import type { NextStep } from './next-step';
 import { shortened, width } from './width';
 
@@ -16,9 +17,9 @@ export const statusMarks: Readonly<Record<OutcomeStatus, string>> = {
 export interface Headline {
   readonly status: OutcomeStatus;
   /** At most 80 characters. */
-  readonly headline: string;
+  readonly headline: Words;
   /** The same in a few words, for a lens. Absent where the headline has no shorter form. */
-  readonly short?: string;
+  readonly short?: Words;
 }
 
 /** One thing that must hold for a tick. */
@@ -29,7 +30,7 @@ export interface Condition {
   /** The assumed facts that could turn it round, by their key in the plan or by the dump that gives them. */
   readonly rests: readonly string[];
   /** Why it is not `ok`. */
-  readonly reason?: string;
+  readonly reason?: Words;
 }
 
 /** The `what` of the condition that nothing is offline now. It is listed only where it does not hold. */
@@ -39,7 +40,7 @@ export const nowCondition = 'now';
 export interface AnswerOutcome extends Headline {
   readonly conditions: readonly Condition[];
   /** The assumptions that are most likely to turn the verdict round, as a sentence. */
-  readonly assumes?: string;
+  readonly assumes?: Words;
 }
 
 /** An outage that the dumps or other output show: Regions without a quorum, or PD without a majority. */
@@ -51,7 +52,7 @@ export interface OutageNowResult {
   readonly isPdLost: boolean;
   /** The ids of the nodes whose return ends it. */
   readonly down: readonly string[];
-  readonly sentence: string;
+  readonly sentence: Words;
   /** The recovery, in order. */
   readonly next: readonly NextStep[];
 }
@@ -62,24 +63,22 @@ const headlineMost = 80;
 const columnsMost = 98;
 
 /** The headline is the first of the messages that is short enough, else the last one cut. The last one gives the short form. */
-export function headlineOf(
-  status: OutcomeStatus,
-  language: Language,
-  ...choices: readonly Message[]
-): Headline {
-  const texts = choices.map((choice) => render(choice, language));
-  const headline =
-    texts.find((text) => text.length <= headlineMost && width(text) <= columnsMost) ??
-    shortened(texts.at(-1) ?? '', headlineMost);
+export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]): Unrendered<Headline> {
+  const headline = localized((language) => {
+    const texts = choices.map((choice) => render(choice, language));
+    return (
+      texts.find((text) => text.length <= headlineMost && width(text) <= columnsMost) ??
+      shortened(texts.at(-1) ?? '', headlineMost)
+    );
+  });
   const last = choices.at(-1);
   if (last?.template.short === undefined) return { status, headline };
-  const short = render(shortMessage(last), language);
-  // An English short form may begin with the name of a level.
-  return {
-    status,
-    headline,
-    short: language === 'en' ? short.replace(/^./, (first) => first.toUpperCase()) : short,
-  };
+  const short = localized((language) => {
+    const text = render(shortMessage(last), language);
+    // An English short form may begin with the name of a level.
+    return language === 'en' ? text.replace(/^./, (first) => first.toUpperCase()) : text;
+  });
+  return { status, headline, short };
 }
 
 function shortMessage({ template, args }: Message): Message {

@@ -1,6 +1,8 @@
 /** What a cluster can run out of: one list for `size`, `survive` and `simulate`. */
+
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Template, tr, trAs } from '../../base/messages/message';
+import type { Words } from '../../base/messages/rendered';
 
 /** What uses resources, and has its nodes counted. */
 export type Component = SizedRole | 'tiflash-write' | 'tiflash-compute';
@@ -44,6 +46,6 @@ export interface DecidingLimit {
   /** That month in the calendar, `2027-06`; null if it is not known. */
   readonly date: string | null;
   /** `Fullest TiKV disk after one store is lost`. */
-  readonly title: string;
-  readonly sentence: string;
+  readonly title: Words;
+  readonly sentence: Words;
 }

@@ -1,6 +1,7 @@
 /** The JSON that the commands print: plain data, keys may be added and never renamed within a version. */
 
 import type { Severity } from '../../base/findings/finding';
+import type { Words } from '../../base/messages/rendered';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
@@ -134,7 +135,7 @@ export interface Healing {
   readonly copies: number;
   /** Where full disks block the repair: the share of the Regions that stay a copy short. */
   readonly lacking?: number;
-  readonly reason: string;
+  readonly reason: Words;
   /** The other keys are about TiKV. Absent where the failure takes no TiFlash replica. */
   readonly tiflash?: TiflashHealing;
 }
@@ -142,7 +143,7 @@ export interface Healing {
 export interface TiflashHealing {
   /** `unknown`: it is blocked if the failure hits TiFlash nodes of unknown location. */
   readonly outcome: 'full' | 'blocked' | 'unknown';
-  readonly reason: string;
+  readonly reason: Words;
 }
 
 export interface LevelResult {
@@ -191,7 +192,7 @@ export interface SurviveResult extends Warned {
   /** The ids of the nodes that a file shows as down. Every failure comes on top of theirs. Absent without any. */
   readonly down?: readonly string[];
   /** A few sentences: what the cluster survives, whether it repairs itself, and what it does not survive. */
-  readonly verdict: string;
+  readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
   /** Every place and process by itself, for a drawing; only where it is asked for. */
@@ -200,7 +201,7 @@ export interface SurviveResult extends Warned {
   readonly classes?: readonly DataClassResult[];
   /** What to tell Regionwise where the answer is not known. */
   readonly next: readonly NextStep[];
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Words[];
 }
 
 /** What data under placement rules of its own survives, as if all data were under them. */
@@ -208,13 +209,13 @@ export interface DataClassResult {
   /** Policies, or groups of rules. */
   readonly names: readonly string[];
   /** The rules in words: `2 voters with zone=z1`. */
-  readonly rules: readonly string[];
+  readonly rules: readonly Words[];
   readonly replicas: number;
-  readonly verdict: string;
+  readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
   /** What is assumed of where these copies are. */
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Words[];
 }
 
 export interface SimulateResult extends Warned, Partial<WrittenResult> {
@@ -262,16 +263,16 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly curve: readonly CurvePoint[];
   /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
   readonly lowSpaceRatio?: number;
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Words[];
 }
 
 export interface ExpectationResult {
   /** As the scenario has it: `rto < 30 s`. */
   readonly text: string;
   /** For people: `time without a leader < 30 s`. */
-  readonly title: string;
+  readonly title: Words;
   /** The worst value, for people. */
-  readonly got: string;
+  readonly got: Words;
   readonly ok: boolean;
   /** In the scenario file, from 0. */
   readonly line: number;
@@ -309,14 +310,14 @@ export interface TimeRange {
 
 export interface SimulateVerdict {
   /** The part of `sentence` that names a restart as the cause of an outage, if it is one. */
-  readonly cause?: string;
+  readonly cause?: Words;
   /** Service returns and carries the load, every operation ends, and all objectives and expectations are met. */
   readonly ok: boolean;
-  readonly sentence: string;
+  readonly sentence: Words;
   readonly objectives: readonly {
     readonly name: string;
-    readonly wanted: string;
-    readonly got: string;
+    readonly wanted: Words;
+    readonly got: Words;
     readonly ok: boolean;
   }[];
   /** What to do now, in order. */

@@ -1,7 +1,9 @@
+import type { Words } from '../../base/messages/rendered';
+
 /** The answer of `survive` to "is it safe now?": whether any one more domain of a level may fail, for all data. */
 export interface Safety {
   readonly answer: 'safe' | 'unsafe' | 'unknown';
-  readonly sentence: string;
+  readonly sentence: Words;
   readonly level: string;
   /** What was given as gone already. */
   readonly down: readonly string[];

@@ -1,5 +1,6 @@
 /** The JSON of `size`: plain data, keys may be added and never renamed within a version. */
 
+import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
@@ -13,7 +14,7 @@ export interface SizeResult extends Warned {
   readonly path: string;
   readonly profile: Profile;
   /** What to order, in a sentence. */
-  readonly answer: string;
+  readonly answer: Words;
   /** The machines to have, by component. */
   readonly needs: readonly Need[];
   /** The machines to add, the earliest first. */
@@ -25,7 +26,7 @@ export interface SizeResult extends Warned {
   /** All that was looked at for it, the first to reach its limit first. */
   readonly uses: readonly Use[];
   /** Whether `objectives.p99` is met on the nodes that are there, in a sentence; null without that objective. */
-  readonly latency: string | null;
+  readonly latency: Words | null;
   /** What fills the memory and the disks of the nodes that are there, at the horizon. */
   readonly budgets: readonly Budget[];
   /** The same today. */
@@ -39,8 +40,8 @@ export interface SizeResult extends Warned {
   /** The limit that decides when nodes must be added; null where the load or the hardware is unknown. */
   readonly curve: LimitCurve | null;
   /** What to look at before nodes are bought. Absent where there is nothing. */
-  readonly notes?: readonly string[];
-  readonly assumptions: readonly string[];
+  readonly notes?: readonly Words[];
+  readonly assumptions: readonly Words[];
 }
 
 /** What the bars and the curve show of a `SizeResult`. `figures` may be only those of storage and hot data. */
@@ -123,7 +124,7 @@ export interface Need {
   /** `count.mid` as the load grows, from now on. */
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];
   /** `9 TiKV (has 6): disk space decides, from month 11 on`. */
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 export interface Addition {
@@ -135,7 +136,7 @@ export interface Addition {
   readonly more: number;
   /** The total afterwards. */
   readonly count: number;
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 export interface Measurement {
@@ -145,7 +146,7 @@ export interface Measurement {
   /** Its count now, and if the measurement confirmed the middle value. */
   readonly before: Interval;
   readonly after: Interval;
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 /** How much of a resource is used, all nodes up. */
@@ -169,7 +170,7 @@ export interface Bottleneck extends Use {
   readonly figure: string;
   /** Of what may be used; above 1 it does not suffice. */
   readonly share: number;
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 export interface LimitCurve extends DecidingLimit {
@@ -212,7 +213,7 @@ export interface GrowthLimit {
   readonly bytes: number;
   readonly lowBytes: number;
   readonly highBytes: number;
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 /** The nodes of a component that are down or leaving. */

@@ -1,3 +1,4 @@
+import type { Unrendered } from '../../base/messages/rendered';
 import { overloadOf } from './overload';
 import type { FailureResult } from './results';
 import { stopsService } from './service';
@@ -11,7 +12,7 @@ export const failureStates = ['serves', 'thin', 'unknown', 'overload', 'partial'
 
 export type FailureState = (typeof failureStates)[number];
 
-export function failureState(failure: FailureResult): FailureState {
+export function failureState(failure: Unrendered<FailureResult>): FailureState {
   if (failure.lost > 0) return 'loss';
   if (failure.unavailable >= 1 || stopsService(failure.service)) return 'outage';
   if (failure.unavailable > 0) return 'partial';
@@ -30,7 +31,7 @@ export type Recovery = 'not-needed' | 'back' | 'together' | 'unknown' | 'missing
 export function recoveryOf({
   healing: { outcome },
   service: { pd },
-}: Pick<FailureResult, 'healing' | 'service'>): Recovery {
+}: Pick<Unrendered<FailureResult>, 'healing' | 'service'>): Recovery {
   if (outcome === 'not-needed') return outcome;
   if (pd === 'quorum' && (outcome === 'full' || outcome === 'isolation-lowered')) return 'back';
   if (outcome === 'blocked' || outcome === 'no-quorum') return 'missing';

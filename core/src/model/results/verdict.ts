@@ -1,7 +1,8 @@
 /** Makes the verdict of every answer from its conditions. */
 
-import { type Language, type Message, message, render, tr } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { type Message, message, tr, withoutRepeats } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
 
 /** A fact that no file gives, and that a condition takes for granted. */
@@ -21,7 +22,7 @@ export interface Trouble {
   readonly weight?: number;
 }
 
-/** A condition before it is put into a language. It holds if it has no trouble. */
+/** A condition with all its wordings. It holds if it has no trouble. */
 export interface Check {
   readonly what: string;
   readonly trouble?: Trouble | undefined;
@@ -45,49 +46,40 @@ export function isWorse(status: OutcomeStatus, than: OutcomeStatus): boolean {
 }
 
 /** The worst trouble gives the mark and the headline. `good` is the headline where all conditions hold. */
-export function verdictOf(
-  checks: readonly Check[],
-  good: readonly Message[],
-  language: Language,
-): AnswerOutcome {
+export function verdictOf(checks: readonly Check[], good: readonly Message[]): Unrendered<AnswerOutcome> {
   const rank = ({ status }: Trouble) => statuses.indexOf(status);
   const [worst] = checks
     .flatMap((check) => check.trouble ?? [])
     .sort((a, b) => rank(b) - rank(a) || (b.weight ?? 0) - (a.weight ?? 0));
-  const clauses = checks
-    .flatMap(({ rests = [] }) => rests)
-    .flatMap(({ clause }) => (clause === undefined ? [] : render(clause, language)));
-  const shown = worst?.status === 'failed' ? [] : [...new Set(clauses)].slice(0, shownMost);
+  const clauses = checks.flatMap(({ rests = [] }) => rests).flatMap(({ clause }) => clause ?? []);
+  const shown = worst?.status === 'failed' ? [] : withoutRepeats(clauses).slice(0, shownMost);
   return {
-    ...headlineOf(worst?.status ?? 'ok', language, ...(worst?.headlines ?? good)),
-    conditions: checks.map((check) => conditionOf(check, language)),
-    ...(shown.length > 0 && {
-      assumes: render(message(assumes, { clauses: shown.join(punctuation(language).semicolon) }), language),
-    }),
+    ...headlineOf(worst?.status ?? 'ok', ...(worst?.headlines ?? good)),
+    conditions: checks.map(conditionOf),
+    ...(shown.length > 0 && { assumes: message(assumes, { clauses: joined(shown, 'semicolon') }) }),
   };
 }
 
 /** Adds a condition to a verdict. It takes over the headline if it is worse than all others, or with `leads` as bad. */
 export function withCheck(
-  outcome: AnswerOutcome,
+  outcome: Unrendered<AnswerOutcome>,
   check: Check,
-  language: Language,
   leads = false,
-): AnswerOutcome {
-  const conditions = [...outcome.conditions, conditionOf(check, language)];
+): Unrendered<AnswerOutcome> {
+  const conditions = [...outcome.conditions, conditionOf(check)];
   const { status = 'ok', headlines = [] } = check.trouble ?? {};
   const takesOver = leads ? !isWorse(outcome.status, status) : isWorse(status, outcome.status);
   if (!takesOver || status === 'ok') return { ...outcome, conditions };
   const kept = status !== 'failed' && outcome.assumes !== undefined && { assumes: outcome.assumes };
-  return { ...headlineOf(status, language, ...headlines), conditions, ...kept };
+  return { ...headlineOf(status, ...headlines), conditions, ...kept };
 }
 
-function conditionOf({ what, trouble, rests = [] }: Check, language: Language): Condition {
+function conditionOf({ what, trouble, rests = [] }: Check): Unrendered<Condition> {
   const [reason] = trouble?.headlines ?? [];
   return {
     what,
     status: trouble?.status ?? 'ok',
     rests: [...new Set(rests.flatMap(({ sources }) => sources))],
-    ...(reason && { reason: render(reason, language) }),
+    ...(reason && { reason }),
   };
 }

@@ -1,5 +1,6 @@
 /** The JSON of `why`: plain data, keys may be added and never renamed within a version. */
 
+import type { Words } from '../../base/messages/rendered';
 import type { Figures } from '../../engines/placement/trace';
 import type { NextStep } from './next-step';
 import type { Warned } from './results';
@@ -9,25 +10,25 @@ export interface WhyResult extends Warned {
   readonly cluster: string;
   readonly path: string;
   /** What was asked, in words. */
-  readonly question: string;
+  readonly question: Words;
   /** Failure domains that are taken to be gone, as given. */
   readonly failed: readonly string[];
   /** `ok`: PD can do all that it should; nothing is in the way. */
-  readonly verdict: { readonly ok: boolean; readonly sentence: string };
+  readonly verdict: { readonly ok: boolean; readonly sentence: Words };
   /** What to do now, in order; none where nothing is stuck. */
   readonly next: readonly NextStep[];
   /** Exactly one of these three. */
   readonly overall?: OverallWhy;
   readonly store?: StoreWhy;
   readonly region?: RegionWhy;
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Words[];
 }
 
 /** What a filter of PD says of a store. */
 export interface RefusalResult {
   readonly code: string;
   readonly filter: string;
-  readonly sentence: string;
+  readonly sentence: Words;
   readonly figures: Figures;
 }
 
@@ -68,14 +69,14 @@ export interface BlockedBy {
   readonly rule?: string;
   /** The store that would have to take the peer but for this. */
   readonly store?: StoreName;
-  readonly sentence: string;
+  readonly sentence: Words;
   /** One of the Regions: its id in the dump, or its stores, the leader's with a star. */
   readonly example: string;
 }
 
 export interface Obstacle {
   readonly code: string;
-  readonly sentence: string;
+  readonly sentence: Words;
   readonly store?: StoreName;
   readonly rule?: string;
   /** As `pd-ctl scheduler add` or `remove` takes it. */
@@ -85,7 +86,7 @@ export interface Obstacle {
 export interface SchedulerWhy {
   readonly name: string;
   readonly isIdle: boolean;
-  readonly sentence: string;
+  readonly sentence: Words;
   /** What it would do next, of what is equally right. */
   readonly moves: readonly OperatorWhy[];
 }
@@ -94,7 +95,7 @@ export interface OperatorWhy {
   readonly regionId: number;
   readonly description: string;
   readonly priority: string;
-  readonly steps: readonly string[];
+  readonly steps: readonly Words[];
 }
 
 /** What PD would have a store do. */
@@ -124,7 +125,7 @@ export interface RuleOfStore {
   readonly role: string;
   readonly count: number;
   readonly matches: boolean;
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 export interface StoreScores extends StoreName {
@@ -170,7 +171,7 @@ export interface RuleWhy {
   readonly peers: readonly string[];
   readonly wrongRole: readonly string[];
   readonly isolationScore: number;
-  readonly sentence: string;
+  readonly sentence: Words;
   /** Every store as a place for one copy more. */
   readonly stores: readonly TargetWhy[];
 }
@@ -183,6 +184,6 @@ export interface TargetWhy extends StoreName {
 
 export interface TriedStep {
   readonly scope: string;
-  readonly sentence: string;
+  readonly sentence: Words;
   readonly steps: readonly TriedStep[];
 }

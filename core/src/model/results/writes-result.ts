@@ -1,5 +1,6 @@
 /** What the JSON of `simulate` has besides where data is written. Bytes are of one copy before compression, unless they are on a disk. */
 
+import type { Words } from '../../base/messages/rendered';
 import type { DecidingLimit } from './resource';
 
 /** What keeps the cluster from taking all writes. */
@@ -51,7 +52,7 @@ export interface WritesResult {
   /** The table with a Region that took more than a store's share of all writes for the longest time, and its last leader. */
   readonly hot: { readonly table: string; readonly store: string } | null;
   /** What a reader needs to understand these figures, as sentences. Absent where there is nothing. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Words[];
   /** Only where the plan's growth is all that happens: the limit that `size` finds first. */
   readonly growth?: DecidingLimit;
 }

@@ -104,10 +104,7 @@ function hottestValue(
   const text = format(messages.leads, { share: printShare(led / all) });
   if (hot !== null) return { text, status: 'warning', note: format(messages.hotTable, hot) };
   const count = stores.filter(({ role, after }) => role === 'tikv' && after.state === 'Up').length;
-  return {
-    text,
-    note: count === 0 ? undefined : format(messages.even, { share: printShare(1 / count) }),
-  };
+  return { text, note: count === 0 ? undefined : format(messages.even, { share: printShare(1 / count) }) };
 }
 
 function diskValue(

@@ -296,10 +296,7 @@ function fullestDiskNote({ load, stores, operations, writes }: SimulateResult, l
     load.filter(({ scope, resource }) => resource === 'disk-space' && addresses.has(scope)),
   );
   if (disk === undefined || disk === busiestOf(load) || writes !== undefined) return [];
-  const text = formatIn(language)(messages.fullest, {
-    address: disk.scope,
-    share: printShare(disk.peak),
-  });
+  const text = formatIn(language)(messages.fullest, { address: disk.scope, share: printShare(disk.peak) });
   if (disk.peak > busyShare) return [{ text, status: 'warning' }];
   return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
 }

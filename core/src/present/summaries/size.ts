@@ -224,7 +224,7 @@ function nextSteps(
   const orders = needs
     .filter(({ short }) => short !== null)
     .map((need) => {
-      const places = newDomains(need, language);
+      const places = newDomains(need);
       const isStaged = additions.filter(({ component }) => component === need.component).length > 1;
       const own = componentNames[need.component];
       const name = isStaged ? format(messages.inAll, { name: own }) : own;
@@ -234,7 +234,7 @@ function nextSteps(
   const lacksLoad =
     outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
   // The counts take the nodes that are down for present.
-  const due = replacement(needs, language)?.sentence;
+  const due = replacement(needs)?.sentence;
   const titles = [...orders, ...(due ? [format(messages.sentence, { due })] : [])];
   const memory = outcome.conditions.find(({ what }) => what === 'memory');
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))

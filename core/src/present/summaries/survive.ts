@@ -66,7 +66,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ...(safety === undefined ? [] : [{ text: safety.sentence, status: safetyStatus[safety.answer] }]),
     ...(down === undefined || safety !== undefined || result.now !== undefined
       ? []
-      : [{ text: format(messages.down, { names: listed(down, language) }), status: 'warning' as const }]),
+      : [{ text: format(messages.down, { names: listed(down) }), status: 'warning' as const }]),
     ...(rows.length === 0 ? [{ text: result.verdict }] : []),
     ...(result.classes ?? [])
       .filter((data) => data.levels.length === 0)

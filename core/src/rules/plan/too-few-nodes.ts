@@ -6,8 +6,8 @@ import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
 import { wholeSteps } from '../../answers/size/verdict/order-headline';
-import type { Language } from '../../base/messages/catalogues';
-import { localized, render, tr } from '../../base/messages/message';
+import { unhashed } from '../../base/findings/fingerprint';
+import { tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -65,22 +65,14 @@ export const tooFewNodes: Rule = {
       ? ordersOf(described, 0).filter((order) => isDue(order, isReported))
       : [];
     for (const order of due) {
-      const headline = (language: Language) =>
-        orderTrouble([order], wholeSteps([order]), guessesOf(described), language);
-      if (headline('en')?.status !== 'failed') continue;
+      const trouble = orderTrouble([order], wholeSteps([order]), guessesOf(described));
+      const headline = trouble?.status === 'failed' ? trouble.headlines[0] : undefined;
+      if (headline === undefined) continue;
       const fix = moreNodesFix(described, [order], clusters);
       yield {
         at: countPlace(cluster, roleOf(order.component)),
         template: messages.order,
-        args: {
-          order: localized(
-            (language) =>
-              headline(language)
-                ?.headlines.slice(0, 1)
-                .map((one) => render(one, language))
-                .join() ?? '',
-          ),
-        },
+        args: { order: unhashed(headline) },
         fixes: fix === undefined ? [] : [fix],
       };
     }

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { Access } from '#core/answers/actions/action';
 import { setupLines, sharedSetup } from '#core/answers/actions/setup';
+import { rendered, type Words } from '#core/base/messages/rendered';
 
 const access: Access = { platform: 'tiup', cluster: 'shop', version: 'v8.5.0', pdAddress: '10.0.0.1:2379' };
 
@@ -8,8 +9,8 @@ describe('the setup of several steps', () => {
   const heads = (lines: readonly string[]) => lines.map((line) => line.replace(/ \{.*/s, ''));
   const shared = (...others: Partial<Access>[]) => {
     const blocks = [{}, ...others].map((own) => ({ commands: ['pd store'], access: { ...access, ...own } }));
-    const { setup, commands } = sharedSetup(blocks, 'en');
-    return [setup, ...commands].map((lines) => heads(lines).join('; '));
+    const { setup, commands } = sharedSetup(blocks);
+    return [setup, ...commands].map((lines) => heads(rendered<Words[]>(lines, 'en')).join('; '));
   };
 
   it('defines once what all share', () => {
@@ -30,6 +31,6 @@ describe('the setup of several steps', () => {
 
   it('takes the name of a component for no call', () => {
     const commands = ['tiup cluster reload shop -R pd --force', "cat > a <<'EOF'\npd x\nEOF"];
-    assert.deepEqual(setupLines({ commands, access }, 'en'), []);
+    assert.deepEqual(setupLines({ commands, access }), []);
   });
 });

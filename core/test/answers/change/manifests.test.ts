@@ -148,7 +148,7 @@ describe('the summary of a change of manifests', () => {
     it(`${name}: ${expected}`, () => {
       const { difference } = runbook(objectsOf(v1.base, []), objectsOf(v1.base, [v1.planned[name] ?? {}]));
       assert.deepEqual(
-        phrasesOf(difference, 'en').map(({ text }) => text),
+        phrasesOf(difference).map(({ text }) => render(text, 'en')),
         [expected],
       );
     });

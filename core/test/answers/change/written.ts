@@ -5,6 +5,7 @@ import { rollbackResult } from '#core/answers/change/rollback/result';
 import type { Runbook } from '#core/answers/change/runbook';
 import { printedCommands } from '#core/answers/change/step-result';
 import { type Message, message, render } from '#core/base/messages/message';
+import { rendered, type Words } from '#core/base/messages/rendered';
 import { openBoth, runbookRequest } from '#core/commands/change';
 import { withDumps } from '../../dumps';
 
@@ -29,7 +30,10 @@ export function commandsOf({ steps }: Runbook): string[] {
 
 /** The last step first. */
 export function rollbackOf(book: Runbook): string[] {
-  return rollbackResult(book).rollback.flatMap(({ commands }) => commands);
+  return rendered<Words[]>(
+    rollbackResult(book).rollback.flatMap(({ commands }) => commands),
+    'en',
+  );
 }
 
 /** A plan as lines, without what all commands of a program share. Each line that is no command has a prefix. */
@@ -49,7 +53,7 @@ export function linesOf(book: Runbook): string[] {
     ]),
     ...book.risks.map(text('risk')),
     ...rollbackOf(book).map((command) => `rollback: ${shortened(command)}`),
-    ...rollbackResult(book).noRollback.map(({ reason }) => `no rollback: ${reason}`),
+    ...rollbackResult(book).noRollback.map(({ reason }) => `no rollback: ${render(reason, 'en')}`),
   ];
 }
 

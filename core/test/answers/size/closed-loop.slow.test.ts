@@ -8,6 +8,7 @@ import type { Order } from '#core/answers/size/order';
 import { safetyQuestion } from '#core/answers/survive/question';
 import { answeringSafety } from '#core/answers/survive/survive';
 import { groupBy } from '#core/base/collections/maps';
+import { rendered } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { check, type InputFile, simulate } from '#core/index';
@@ -75,7 +76,7 @@ function safetyOf(files: readonly InputFile[], level: string): Safety {
   const cluster = described(files);
   const asked = safetyQuestion(cluster, { require: level });
   assert.ok(asked.ok);
-  return toEnd(answeringSafety(cluster, asked.result, 'en'));
+  return rendered(toEnd(answeringSafety(cluster, asked.result)), 'en');
 }
 
 function withNodes(files: readonly InputFile[], needs: readonly Order[]): InputFile[] {

@@ -76,7 +76,7 @@ describe('equivalent failures', () => {
     fc.assert(
       fc.property(drawn, (cluster) => {
         const model = survivalModel(describedBy(topology(cluster)));
-        const judgeOne = (failed: readonly FailureDomain[]) => judge(model, failed, 'en');
+        const judgeOne = (failed: readonly FailureDomain[]) => judge(model, failed);
         for (const level of model.levels) {
           const expected: FailureDomain[][] = [];
           level.domains.forEach((one, index) => {
@@ -142,7 +142,7 @@ describe('equivalent failures', () => {
     ].join('\n');
     const model = survivalModel(describedBy(text));
     const counts = model.levels.map((level) =>
-      toEnd(judgingLevel(level, model.equivalence, (failed) => judge(model, failed, 'en'), {})).map(
+      toEnd(judgingLevel(level, model.equivalence, (failed) => judge(model, failed), {})).map(
         ({ example, count }) => `${example.length} × ${count}`,
       ),
     );

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { message, tr } from '#core/base/messages/message';
+import { message, render, tr } from '#core/base/messages/message';
 import { headlineOf } from '#core/model/results/outcome';
 
 const chosen = (...texts: string[]) =>
-  headlineOf('ok', 'en', ...texts.map((text) => message(tr('{order}'), { order: text }))).headline;
+  render(headlineOf('ok', ...texts.map((text) => message(tr('{order}'), { order: text }))).headline, 'en');
 
 describe('a headline', () => {
   for (const [title, texts, expected] of [

@@ -1,5 +1,5 @@
 import { differenceOf, type Phrase, phrasesOf } from '#core/answers';
-import { render } from '#core/base';
+import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
 import { type ChangeFiles, changing, openBoth, priceTag } from '#core/commands';
 import { type ChangeResult, describeCluster } from '#core/model';
@@ -62,7 +62,10 @@ function* compared(asked: ChangeAsked) {
   if (!opened.ok) return undefined;
   yield;
   const both = opened.result;
-  const phrases = phrasesOf(differenceOf(both.sides.today.cluster, both.sides.wanted.cluster), language);
+  const phrases = rendered<Phrase[]>(
+    phrasesOf(differenceOf(both.sides.today.cluster, both.sides.wanted.cluster)),
+    language,
+  );
   return phrases.length === 0 ? undefined : { both, phrases };
 }
 

@@ -1,5 +1,5 @@
 import { type Judgement, judgedOutcome, judgingObjectives } from '#core/answers';
-import { render, translate } from '#core/base';
+import { render, rendered, translate, type Unrendered } from '#core/base';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
 import { sizeDescribed } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
@@ -49,7 +49,8 @@ export function* plan(
   const refusal = refusalOf(cluster, analysis, language);
   if (refusal !== undefined) return refusal;
   /** `sentence`: what the headline says, however long. */
-  const answerOf = (found: AnswerOutcome, sentence: string): LensAnswer => {
+  const answerOf = (verdict: Unrendered<AnswerOutcome>, sentence: string): LensAnswer => {
+    const found = rendered<AnswerOutcome>(verdict, language);
     const outcome = errorsFirst(found, cluster, analysis, language);
     const mark = statusMarks[outcome.status];
     const isCapacity = ['needs', 'headroom', 'p99', 'restore'].includes(question);
@@ -69,7 +70,7 @@ export function* plan(
     const answer = sizeDescribed(cluster, own, language);
     if (!answer.ok)
       return answerOf(
-        verdictOf([{ what: 'nodes', trouble: trouble('failed', answer.problem) }], [], language),
+        verdictOf([{ what: 'nodes', trouble: trouble('failed', answer.problem) }], []),
         render(answer.problem, language),
       );
     const summary = sizeSummary(withErrors(answer.result, cluster, analysis, language), { language });
@@ -83,7 +84,7 @@ export function* plan(
   const missed = missedBesides(cluster, own, judged);
   if (missed !== undefined) {
     const what = `objectives.${missed.objective}`;
-    const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], [], language);
+    const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], []);
     const answer = answerOf(outcome, render(missed.message, language));
     if (answer.tab === 'findings') return answer;
     const titles = [
@@ -106,7 +107,7 @@ export function* plan(
   }
   const fail = question === 'rto' ? judgement.failure : undefined;
   return {
-    ...answerOf(judgedOutcome(judgement, question, language), render(judgement.message, language)),
+    ...answerOf(judgedOutcome(judgement, question), render(judgement.message, language)),
     ...(fail ? { fail } : {}),
   };
 }

@@ -1,14 +1,8 @@
 /** A difference in a few words: "adds 2 TiKV in z2". For the summary of a plan, and for the lenses of changed sections. */
 
 import { roleName } from '../../../base/facts/roles';
-import {
-  type Language,
-  type Message,
-  message,
-  render,
-  type Template,
-  tr,
-} from '../../../base/messages/message';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import type { Unrendered, Words } from '../../../base/messages/rendered';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { objectKey } from '../../actions/kubectl-objects';
 import type { Difference } from './difference';
@@ -33,9 +27,9 @@ export interface Phrase {
   readonly role: Role | undefined;
   /** It is about `server_configs`, and not about the section of its role. */
   readonly isShared: boolean;
-  readonly text: string;
+  readonly text: Words;
   /** The same in fewer words where there are some: `+2 TiKV`. */
-  readonly short: string;
+  readonly short: Words;
 }
 
 /** `2 TiKV in z2`; the instances have one role. */
@@ -50,7 +44,7 @@ export function countedNodes({ after }: Difference, instances: readonly Instance
   });
 }
 
-export function phrasesOf(difference: Difference, language: Language): Phrase[] {
+export function phrasesOf(difference: Difference): Unrendered<Phrase>[] {
   const { before, after, placement, fields, manifests } = difference;
   const keys = new Set([
     ...fields.flatMap(({ instance, name }) => (instance === undefined ? [name] : [])),
@@ -66,20 +60,19 @@ export function phrasesOf(difference: Difference, language: Language): Phrase[] 
   ];
   const roles = new Set([...after.instances, ...before.instances].map(({ role }) => role));
   return [
-    ...whole.map((message) => ({ role: undefined, isShared: false, ...wordsOf(message, language) })),
+    ...whole.map((message) => ({ role: undefined, isShared: false, ...wordsOf(message) })),
     ...[...roles].flatMap((role) =>
       messagesOf(difference, role).map((message) => ({
         role,
         isShared: message.template === messages.changes && areShared(difference, role),
-        ...wordsOf(message, language),
+        ...wordsOf(message),
       })),
     ),
   ];
 }
 
-function wordsOf({ template, args }: Message, language: Language): Pick<Phrase, 'text' | 'short'> {
-  const words = (wording: Template) => render(message(wording, args), language);
-  return { text: words(template), short: words(template.short ?? template) };
+function wordsOf({ template, args }: Message): Pick<Unrendered<Phrase>, 'text' | 'short'> {
+  return { text: message(template, args), short: message(template.short ?? template, args) };
 }
 
 function named(keys: ReadonlySet<string>): Message | string {

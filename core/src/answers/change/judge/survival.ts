@@ -20,7 +20,7 @@ export function survivalJudge(book: Runbook): (state: ClusterState, ids: Readonl
   const { sides } = book;
   const ends = [sides.today.description, afterChange(sides)];
   const endFacts = once(() => ends.map(factsOf));
-  const safety = (cluster: Description, level: string) => toEnd(safetyOf(book, cluster, level));
+  const safety = (cluster: Description, level: string) => toEnd(safetyOf(cluster, level));
   const levels = [...judgedLevels(sides)].map((level) => ({
     level,
     isKept: once(() => ends.every((end) => safety(end, level)?.answer === 'safe')),

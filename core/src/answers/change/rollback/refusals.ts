@@ -41,7 +41,7 @@ function refusalsOf(
   { step, from, to }: StepBack,
   read: (state: ClusterState) => Cluster | undefined,
 ): Refusal[] {
-  const { sides, steps, language } = book;
+  const { sides, steps } = book;
   const at = steps.indexOf(step);
   const [now, then] = [membersAfter(book, at + 1), membersAfter(book, at)];
   const operations = (step.operations ?? []).map((one) => ({ ...one, joins: one.leaves, leaves: one.joins }));
@@ -57,7 +57,6 @@ function refusalsOf(
       wanted: { ...sides.today, cluster: difference.after, description: withOnly(to.cluster, then) },
     },
     difference,
-    language,
   );
   reversed.state = to;
   const draft = { ...step, commands: step.rollback, operations };

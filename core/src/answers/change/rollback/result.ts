@@ -1,7 +1,8 @@
 /** What the answer says of the rollback. */
 
-import { type Language, message, render, tr, translate } from '../../../base/messages/message';
-import { punctuation } from '../../../base/messages/punctuation';
+import { message, tr, verbatim, withoutRepeats } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
 import type { ChangeResult, ChangeStep } from '../../../model/results/change-result';
 import { listed } from '../../conditions/name-lists';
 import type { Runbook, StepRollback } from '../runbook';
@@ -17,26 +18,26 @@ const messages = {
 };
 
 /** The step with what the plan of its rollback has shown. */
-export function withRollback(step: ChangeStep, { steps, rollback, language }: Runbook): ChangeStep {
+export function withRollback(
+  step: Unrendered<ChangeStep>,
+  { steps, rollback }: Runbook,
+): Unrendered<ChangeStep> {
   const { refusal, keeps = [], ends = [] }: Partial<StepRollback> = rollback[step.n - 1] ?? {};
   const hasEarlier = rollback.slice(0, step.n - 1).some(({ actions }) => actions.length > 0);
   const sentences = [
-    refusal === undefined ? step.undo : render(message(messages.refused, { reason: refusal }), language),
-    ...(keeps.length === 0
-      ? []
-      : [render(message(messages.keeps, { names: listed(keeps, language) }), language)]),
-    ...(ends.length > 0 && hasEarlier ? [translate(messages.earlier, language)] : []),
+    refusal === undefined ? step.undo : message(messages.refused, { reason: refusal }),
+    ...(keeps.length === 0 ? [] : [message(messages.keeps, { names: listed(keeps) })]),
+    ...(ends.length > 0 && hasEarlier ? [message(messages.earlier)] : []),
   ];
   const isFinal = step.isFinal || refusal !== undefined || steps[step.n - 1]?.lost.length !== 0;
-  return { ...step, undo: joined(sentences, language), isFinal };
+  return { ...step, undo: paragraph(sentences), isFinal };
 }
 
 /** Both lists have the last step first. */
 export function rollbackResult({
   steps,
   rollback,
-  language,
-}: Runbook): Pick<ChangeResult, 'rollback' | 'noRollback'> {
+}: Runbook): Pick<Unrendered<ChangeResult>, 'rollback' | 'noRollback'> {
   const numbered = rollback.map((one, at) => ({ ...one, n: at + 1, step: steps[at] })).reverse();
   return {
     rollback: numbered
@@ -47,7 +48,7 @@ export function rollbackResult({
             ? []
             : // Without the comments, the commands would seem to be the whole rollback.
               [
-                ...step.noted.map((one) => `# ${render(one, language)}`),
+                ...step.noted.map((one) => message(verbatim('# {one}'), { one })),
                 ...printedCommands(actions, step.access),
               ],
       }))
@@ -55,12 +56,8 @@ export function rollbackResult({
     noRollback: numbered
       .filter(({ ends }) => ends.length > 0)
       .map(({ n, ends }) => {
-        const sentences = [message(messages.ends, { n }), ...ends].map((one) => render(one, language));
-        return { n, reason: joined([...new Set(sentences)], language) };
+        const sentences = [message(messages.ends, { n }), ...ends];
+        return { n, reason: paragraph(withoutRepeats(sentences)) };
       }),
   };
-}
-
-function joined(sentences: readonly string[], language: Language): string {
-  return sentences.join(punctuation(language).sentence);
 }

@@ -1,7 +1,7 @@
 /** Why the running cluster cannot take a step now. The same step may be safe later, once a dead node has left. */
 
 import type { Role } from '../../../base/facts/roles';
-import { type Arguments, tr } from '../../../base/messages/message';
+import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
@@ -60,7 +60,7 @@ const refusals = {
 
 export interface Obstacle {
   readonly kind: RefusalKind;
-  readonly subject: string;
+  readonly subject: Wording;
   readonly args: Arguments;
 }
 
@@ -71,7 +71,7 @@ interface Progress {
   readonly deadNodes: DeadNodes;
   readonly start: ClusterState;
   readonly state: ClusterState;
-  readonly names: (nodes: readonly Node[]) => string;
+  readonly names: (nodes: readonly Node[]) => Message;
 }
 
 interface Step {

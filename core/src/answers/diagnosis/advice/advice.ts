@@ -1,9 +1,9 @@
-import { type Language, type Message, message, type Template, trAs } from '../../../base/messages/message';
-import { joinList, punctuation } from '../../../base/messages/punctuation';
+import { type Message, message, type Template, trAs, type Wording } from '../../../base/messages/message';
+import { joined, listOf } from '../../../base/messages/punctuation';
 import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';
 
-/** A step before it is put into the reader's language. */
+/** A step before its commands are printed. */
 export interface Advice {
   readonly title: Message;
   readonly commands: readonly Command[];
@@ -16,9 +16,9 @@ export interface Advice {
 /** What every case looks at. */
 export interface Situation {
   readonly trouble: Trouble;
-  readonly language: Language;
+
   /** Names for a sentence: the first few, and how many more. */
-  readonly names: (addresses: readonly string[]) => Message | string;
+  readonly names: (addresses: readonly string[]) => Wording;
 }
 
 /** One kind of trouble, and what helps; nothing where it is not there. */
@@ -33,13 +33,12 @@ const andMore = trAs('with the total', '{names} and {count} more') satisfies Tem
 
 const namedMost = 3;
 
-export function situationOf(trouble: Trouble, language: Language): Situation {
+export function situationOf(trouble: Trouble): Situation {
   return {
     trouble,
-    language,
     names: (addresses) => {
-      if (addresses.length <= namedMost) return joinList(addresses, language);
-      const names = addresses.slice(0, namedMost).join(punctuation(language).comma);
+      if (addresses.length <= namedMost) return listOf(addresses);
+      const names = joined(addresses.slice(0, namedMost), 'comma');
       const count = addresses.length - namedMost;
       return message(andMore, { names, count, all: addresses.length });
     },

@@ -1,4 +1,5 @@
-import { type Language, render } from '../../../base/messages/message';
+import { render } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';
 import { type Access, type Command, commandLines } from '../../actions/action';
 import { setupLines } from '../../actions/setup';
@@ -51,23 +52,23 @@ const cases: readonly Case[] = [
 const ofDisks: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'disk-full']);
 
 /** What to do now, in order; nothing where nothing is wrong. */
-export function adviceFor(trouble: Trouble, language: Language): readonly Advice[] {
-  const plain = situationOf({ ...trouble, obstacles: joinedObstacles(trouble) }, language);
-  const names = (ids: readonly string[]) => namedByDomain(trouble, ids, language) ?? plain.names(ids);
+export function adviceFor(trouble: Trouble): readonly Advice[] {
+  const plain = situationOf({ ...trouble, obstacles: joinedObstacles(trouble) });
+  const names = (ids: readonly string[]) => namedByDomain(trouble, ids) ?? plain.names(ids);
   const advice = (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one({ ...plain, names }));
-  return withDomainsBack(advice, trouble, language);
+  return withDomainsBack(advice, trouble);
 }
 
 /** The advice as text and commands. */
-export function nextSteps(trouble: Trouble, language: Language): readonly NextStep[] {
+export function nextSteps(trouble: Trouble): readonly Unrendered<NextStep>[] {
   // Without a survivor, commands go to the first member of the new PD.
   const [pdAddress = ''] =
     trouble.pd === 'lost' && survivorOf(trouble) === undefined ? emptyMembers(trouble) : [trouble.pdAddress];
   return withSetup(
-    adviceFor(trouble, language).map(({ title, commands, unless, isFallback }) => ({
-      title: render(title, language),
-      ...withOwnSetup(commands, { ...trouble, pdAddress }, language),
-      ...(unless === undefined ? {} : { unless: render(unless, language) }),
+    adviceFor(trouble).map(({ title, commands, unless, isFallback }) => ({
+      title,
+      ...withOwnSetup(commands, { ...trouble, pdAddress }),
+      ...(unless === undefined ? {} : { unless }),
       ...(isFallback && { isFallback }),
     })),
   );
@@ -77,18 +78,17 @@ export function nextSteps(trouble: Trouble, language: Language): readonly NextSt
 export function withOwnSetup(
   actions: readonly Command[],
   access: Access,
-  language: Language,
-): Pick<NextStep, 'commands' | 'setup'> {
+): Pick<Unrendered<NextStep>, 'commands' | 'setup'> {
   const commands = commandLines(actions, access);
-  return { commands, setup: setupLines({ commands, access }, language) };
+  return { commands, setup: setupLines({ commands, access }) };
 }
 
 /** Each name is defined once, above the first step that needs it: a later step may never be taken. */
-export function withSetup(steps: readonly NextStep[]): NextStep[] {
+export function withSetup(steps: readonly Unrendered<NextStep>[]): Unrendered<NextStep>[] {
   const asked = new Set<string>();
   return steps.map(({ setup: needed = [], ...step }) => {
-    const setup = needed.filter((line) => !asked.has(line));
-    for (const line of setup) asked.add(line);
+    const setup = needed.filter((line) => !asked.has(render(line, 'en')));
+    for (const line of setup) asked.add(render(line, 'en'));
     return setup.length === 0 ? step : { ...step, setup };
   });
 }

@@ -1,6 +1,6 @@
 /** The one way from a state of a cluster to the advice: what is supposed, played or dumped ends here. */
 
-import type { Language } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
@@ -29,8 +29,8 @@ export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' |
   readonly about?: ReadonlySet<number>;
 }
 
-export function stepsFrom(reached: Reached, language: Language): readonly NextStep[] {
-  return nextSteps(troubleOf(reached), language);
+export function stepsFrom(reached: Reached): readonly Unrendered<NextStep>[] {
+  return nextSteps(troubleOf(reached));
 }
 
 export function troubleOf(reached: Reached): Trouble {

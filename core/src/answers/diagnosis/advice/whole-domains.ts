@@ -1,7 +1,7 @@
 /** After the loss of a zone or a rack, advice names it in place of its nodes. */
 
-import { type Language, message, tr } from '../../../base/messages/message';
-import { joinList } from '../../../base/messages/punctuation';
+import { message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { type FailedDomain, fixedKinds } from '../../../model/description/failures/failure-domain';
 import { partName } from '../../../model/results/names';
@@ -28,18 +28,18 @@ export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
 }
 
 /** The names of the failed domains that hold these nodes. Undefined if a node is in none of them. */
-function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[], language: Language) {
+function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[]) {
   const own = all.filter(({ nodes }) => nodes.some(({ id }) => ids.includes(id)));
   const nodes = own.flatMap((domain) => domain.nodes);
   const held = new Set(idsOf(nodes));
   if (own.length === 0 || !ids.every((id) => held.has(id))) return undefined;
   const names = own.map(({ path }) => partName(path, { withLevel: true }));
-  return { nodes, domains: joinList(names, language) };
+  return { nodes, domains: listOf(names) };
 }
 
 /** The words for several nodes that are all the stores of failed domains. */
-export function namedByDomain(trouble: Trouble, ids: readonly string[], language: Language) {
-  const found = ids.length < 2 ? undefined : domainsOf(trouble, ids, language);
+export function namedByDomain(trouble: Trouble, ids: readonly string[]) {
+  const found = ids.length < 2 ? undefined : domainsOf(trouble, ids);
   if (found === undefined) return undefined;
   const stores = idsOf(found.nodes.filter(isStore));
   const isAllStores = stores.length === ids.length && stores.every((id) => ids.includes(id));
@@ -47,16 +47,10 @@ export function namedByDomain(trouble: Trouble, ids: readonly string[], language
 }
 
 /** One step in place of those that bring back PD, the stores and TiDB of failed domains. TiUP starts them in the right order. */
-export function withDomainsBack(
-  advice: readonly Advice[],
-  trouble: Trouble,
-  language: Language,
-): readonly Advice[] {
-  const parts = advice.filter(
-    ({ bringsBack = [] }) => domainsOf(trouble, bringsBack, language) !== undefined,
-  );
+export function withDomainsBack(advice: readonly Advice[], trouble: Trouble): readonly Advice[] {
+  const parts = advice.filter(({ bringsBack = [] }) => domainsOf(trouble, bringsBack) !== undefined);
   const asked = parts.flatMap(({ bringsBack = [] }) => bringsBack);
-  const found = domainsOf(trouble, asked, language);
+  const found = domainsOf(trouble, asked);
   if (found === undefined) return advice;
   const dead = new Set(idsOf(trouble.deadNodes));
   const servers = idsOf(found.nodes.filter((node) => !isStore(node) && dead.has(node.id)));

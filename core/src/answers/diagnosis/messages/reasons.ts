@@ -1,5 +1,7 @@
 /** Why a Region does not get what it wants, as a sentence that names the figures and the way out. */
-import { type Message, message, type Template, tr } from '../../../base/messages/message';
+
+import { type Message, message, render, type Template, tr } from '../../../base/messages/message';
+import { joined } from '../../../base/messages/punctuation';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Explainer } from '../explainer';
 import type { Blocked, Reason } from '../want';
@@ -59,8 +61,12 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
   });
   const [why = ''] = sentences;
   if (why === '') return message(messages.unexplained);
-  const alike = stores.filter((_, at) => sentences[at] === why).slice(0, namedMost);
-  const names = explainer.list(alike.map(({ storeId }) => explainer.nameOf(storeId)));
+  const text = render(why, 'en');
+  const alike = stores.filter((_, at) => render(sentences[at] ?? '', 'en') === text).slice(0, namedMost);
+  const names = joined(
+    alike.map(({ storeId }) => explainer.nameOf(storeId)),
+    'comma',
+  );
   const count = stores.length - alike.length;
   return message(messages.place, {
     rule: rule === undefined ? message(messages.replication) : ruleName(rule),

@@ -1,13 +1,6 @@
 /** A sentence for everything that keeps a store, or a Region, out of a decision of PD; figures stand in it where they decide. */
 
-import {
-  type Language,
-  type Message,
-  message,
-  render,
-  type Template,
-  tr,
-} from '../../../base/messages/message';
+import { type Message, message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
 import type { Figures, RefusalCode } from '../../../engines/placement/trace';
 
@@ -64,8 +57,8 @@ const special = {
   ),
 };
 
-export function refusalMessage(code: RefusalCode, figures: Figures, language: Language): Message {
-  const shown = Object.entries(figures).map(([name, value]) => [name, shownFigure(name, value, language)]);
+export function refusalMessage(code: RefusalCode, figures: Figures): Message {
+  const shown = Object.entries(figures).map(([name, value]) => [name, shownFigure(name, value)]);
   return message(templateOf(code, figures), Object.fromEntries(shown));
 }
 
@@ -76,11 +69,11 @@ function templateOf(code: RefusalCode, { exclusive, coStores, pausedBy }: Figure
 }
 
 /** By the unit in the figure's name. */
-function shownFigure(name: string, value: Figures[string], language: Language): string {
+function shownFigure(name: string, value: Figures[string]): Wording {
   if (value === null || value === '') return '–';
   if (typeof value !== 'number') return String(value);
-  if (name.endsWith('Ms')) return render(printDuration(value), language);
+  if (name.endsWith('Ms')) return printDuration(value);
   if (name.endsWith('Bytes')) return printBytes(value);
-  if (name.endsWith('Share') || name.endsWith('Ratio')) return render(printShare(value), language);
+  if (name.endsWith('Share') || name.endsWith('Ratio')) return printShare(value);
   return String(value);
 }

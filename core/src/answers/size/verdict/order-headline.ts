@@ -2,16 +2,8 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import {
-  type Language,
-  type Message,
-  message,
-  render,
-  type Template,
-  tr,
-  translate,
-} from '../../../base/messages/message';
-import { punctuation } from '../../../base/messages/punctuation';
+import { type Message, message, type Template, tr, withoutRepeats } from '../../../base/messages/message';
+import { joined } from '../../../base/messages/punctuation';
 import { resourceNames } from '../../../model/results/resource';
 import type { Addition } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
@@ -47,26 +39,23 @@ export function wholeSteps(orders: readonly Order[]): Step[] {
 }
 
 /** The fullest wording first. `steps`: those of the orders in `short`, the earliest first. */
-export function orderHeadlines(
-  short: readonly Order[],
-  [first, ...others]: readonly Step[],
-  language: Language,
-): Message[] {
+export function orderHeadlines(short: readonly Order[], [first, ...others]: readonly Step[]): Message[] {
   if (first === undefined) return [];
-  const { comma } = punctuation(language);
+
   const soonest = [first, ...others.filter(({ month }) => month === first.month)];
   const rest = others.filter(({ month }) => month > first.month);
   const nodes = (steps: readonly Step[], each: Template) =>
-    [...groupBy(steps, ({ component }) => component)]
-      .map(([component, own]) => {
+    joined(
+      [...groupBy(steps, ({ component }) => component)].map(([component, own]) => {
         const args = {
           name: componentNames[component],
           more: sum(own.map(({ more }) => more)),
           total: own[0].count,
         };
-        return render(message(each, args), language);
-      })
-      .join(comma);
+        return message(each, args);
+      }),
+      'comma',
+    );
   const start = (each: Template) =>
     message(first.month === 0 ? messages.now : messages.later, {
       nodes: nodes(soonest, each),
@@ -83,7 +72,7 @@ export function orderHeadlines(
             when: monthName(next),
           }),
         ];
-  const reasons = [...new Set(short.map((order) => translate(reasonOf(order), language)))].join(comma);
+  const reasons = joined(withoutRepeats(short.map((order) => message(reasonOf(order)))), 'comma');
   const limited = message(messages.limited, { reasons });
   const [lost, other] = new Set(short.map(lossOf));
   const isRepair = short.every(lacksRepairRoom) && lost !== undefined && other === undefined;

@@ -1,8 +1,8 @@
 /** Whether the nodes that serve are enough without those that are down or leaving. */
 
 import { fewest } from '../../../base/collections/fewest';
-import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
-import { joinList } from '../../../base/messages/punctuation';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { lacksNodes } from '../../../model/capacity/judge';
 import { onStatedDisks } from '../../../model/capacity/stated-disks';
@@ -54,32 +54,28 @@ export function serviceStatus({ down, month }: OutOfService): Exclude<OutcomeSta
 }
 
 /** The nodes that must return first, and by when. Undefined where the others are enough until the horizon. */
-export function replacement(
-  orders: readonly Counted[],
-  language: Language,
-): { month: number; sentence: Message } | undefined {
+export function replacement(orders: readonly Counted[]): { month: number; sentence: Message } | undefined {
   const month = Math.min(...orders.flatMap((order) => order.outOfService?.month ?? []));
   const due = orders.filter((order) => order.outOfService?.month === month);
   if (due.length === 0) return undefined;
-  const args = { nodes: nodesText(due, language), when: monthName({ month, date: null }) };
+  const args = { nodes: nodesText(due), when: monthName({ month, date: null }) };
   return { month, sentence: message(month === 0 ? messages.now : messages.later, args) };
 }
 
 /** The condition `states`. */
-export function stateChecks(orders: readonly Counted[], language: Language): Check[] {
+export function stateChecks(orders: readonly Counted[]): Check[] {
   const having = (status: OutcomeStatus) =>
     orders.filter((order) => order.outOfService && serviceStatus(order.outOfService) === status);
   const [failed, warned] = [having('failed'), having('warning')];
   if (failed.length + warned.length === 0) return [];
   const template = warned.every(({ because }) => because !== null) ? messages.spare : messages.down;
-  const sentence =
-    replacement(orders, language)?.sentence ?? message(template, { nodes: nodesText(warned, language) });
+  const sentence = replacement(orders)?.sentence ?? message(template, { nodes: nodesText(warned) });
   return [{ what: 'states', trouble: trouble(failed.length > 0 ? 'failed' : 'warning', sentence) }];
 }
 
-function nodesText(orders: readonly Counted[], language: Language): string {
+function nodesText(orders: readonly Counted[]): Message {
   const texts = orders.map(({ component, outOfService: { count } = { count: 0 } }) =>
-    render(message(messages.nodes, { count, name: componentNames[component] }), language),
+    message(messages.nodes, { count, name: componentNames[component] }),
   );
-  return joinList(texts, language);
+  return listOf(texts);
 }

@@ -1,6 +1,7 @@
 /** The deciding limit in words. */
 
-import { formatIn, type Language, type Message, message, tr } from '../../../base/messages/message';
+import { type Message, message, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
 import { printShare } from '../../../base/units/print';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
@@ -28,11 +29,9 @@ const counted = tr('month {month}');
 export function toDecidingLimit(
   { usage: { component, resource, failure, limit }, month }: Deciding,
   use: number,
-  language: Language,
   when?: { readonly date: string | null; readonly name: Message },
-): DecidingLimit {
-  const format = formatIn(language);
-  const what = format(
+): Unrendered<DecidingLimit> {
+  const what = message(
     titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
     {
       name: componentNames[component],
@@ -43,13 +42,8 @@ export function toDecidingLimit(
   const after =
     level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
   const title =
-    failure === undefined
-      ? what
-      : format(after, {
-          title: what,
-          level: scopeName(levelName(level ?? '')),
-        });
-  const sentence = format(month === null ? sentences.never : month === 0 ? sentences.now : sentences.later, {
+    failure === undefined ? what : message(after, { title: what, level: scopeName(levelName(level ?? '')) });
+  const sentence = message(month === null ? sentences.never : month === 0 ? sentences.now : sentences.later, {
     title,
     use: printShare(use),
     limit: printShare(limit),

@@ -1,5 +1,7 @@
 /** What lasts in a simulation. Its figures describe that, and not the seconds in which leaders are elected. */
 
+import type { Words } from '../../../base/messages/rendered';
+
 /** Elections and retries are over within this time. What takes longer is a state. */
 export const lastingMs = 60_000;
 
@@ -12,7 +14,7 @@ export interface OutageResult {
   /** Null where it does not end by itself. */
   readonly toMs: number | null;
   /** Which parts cause it, and what ends it. */
-  readonly sentence: string;
+  readonly sentence: Words;
 }
 
 interface Span {

@@ -1,5 +1,7 @@
 /** The course of DR auto-sync in a simulation. */
 
+import type { Words } from '../../../base/messages/rendered';
+
 /** A state at a moment, and what the loss of the primary site costs in it. */
 export interface DrMoment {
   readonly tMs: number;
@@ -9,7 +11,7 @@ export interface DrMoment {
   /** Writes from this moment on may be at the primary site alone; null where all wait for both sites. */
   readonly unsyncedSinceMs: number | null;
   /** The same for people. */
-  readonly loss: string;
+  readonly loss: Words;
 }
 
 export interface DrAutoSyncResult {

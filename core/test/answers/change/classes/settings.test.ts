@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { changeOutcome } from '#core/answers/change/outcome';
-import { message } from '#core/base/messages/message';
+import { message, render } from '#core/base/messages/message';
 import { type Manifests, objectsOf, v1, v2, yamlOf } from '../manifest-pairs';
 import { adding, base, cluster, configured, table } from '../table';
 import { runbookOf } from '../written';
@@ -162,6 +162,6 @@ describe('the verdict of a change of settings', () => {
       const { status, conditions } = changeOutcome(runbookOf(today, wanted), [], message({ en: '' }));
       const doubt = conditions.find(({ what }) => what === 'settings');
       assert.equal(status, key === undefined ? 'ok' : 'unknown');
-      assert.equal(doubt?.reason?.includes(key ?? ''), key && true);
+      assert.equal(doubt?.reason && render(doubt.reason, 'en').includes(key ?? ''), key && true);
     });
 });

@@ -9,6 +9,7 @@ import { nextSteps } from '#core/answers/diagnosis/advice/next-steps';
 import { troubleOf } from '#core/answers/diagnosis/advice/reached';
 import type { Trouble } from '#core/answers/diagnosis/advice/trouble';
 import { render } from '#core/base/messages/message';
+import { rendered, type Words } from '#core/base/messages/rendered';
 import type { RuleRole } from '#core/engines/placement/model/rule';
 import { describeCluster } from '#core/model/description/describe';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
@@ -120,7 +121,10 @@ export function failed(text: string, version: string, failure: string, loss: Los
 
 /** Returns the printed lines of a recovery. */
 export function linesOf(trouble: Trouble): string[] {
-  return nextSteps(trouble, 'en').flatMap(({ setup = [], commands }) => [...setup, ...commands]);
+  return rendered<Words[]>(
+    nextSteps(trouble).flatMap(({ setup = [], commands }) => [...setup, ...commands]),
+    'en',
+  );
 }
 
 /** Returns the printed lines of all recoveries, for clusters with TLS. */

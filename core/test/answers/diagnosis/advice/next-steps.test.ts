@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import type { NodeName } from '#core/answers/actions/processes';
 import { nextSteps } from '#core/answers/diagnosis/advice/next-steps';
 import type { ObstacleReason, Trouble, TroubledStore } from '#core/answers/diagnosis/advice/trouble';
+import { rendered } from '#core/base/messages/rendered';
+import type { NextStep } from '#core/model/results/next-step';
 import { type FixtureCommand, runFixtures } from '../../../fixtures';
 
 /** A cluster without trouble: each case says what is different. */
@@ -105,7 +107,7 @@ const next: FixtureCommand = ({ args }) => {
       return [{ reason, stores: list(word), ...detailOf(reason, detail), ...tiflash }];
     }),
   };
-  return nextSteps(trouble, args.has('zh-cn') ? 'zh-cn' : 'en')
+  return rendered<readonly NextStep[]>(nextSteps(trouble), args.has('zh-cn') ? 'zh-cn' : 'en')
     .flatMap(({ title, setup = [], commands, unless }) => [
       `- ${title}`,
       ...[...setup, ...commands].flatMap((command) => command.split('\n')).map((command) => `    ${command}`),
@@ -133,6 +135,6 @@ describe('next steps', () => {
   runFixtures(join(import.meta.dirname, 'testdata'), { next });
 
   it('are none where nothing is wrong', () => {
-    assert.deepEqual(nextSteps(well, 'en'), []);
+    assert.deepEqual(nextSteps(well), []);
   });
 });

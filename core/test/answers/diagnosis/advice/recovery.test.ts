@@ -47,7 +47,7 @@ describe('a recovery ends with a serving cluster', () => {
         const [before, trouble] = failed(text, version, failure, loss);
         assert.notDeepEqual(faultsOf(before, before, loss), []);
         // Nothing comes back: the steps that ask for that are left out.
-        const steps = adviceFor(trouble, 'en').filter(
+        const steps = adviceFor(trouble).filter(
           ({ title }) => !/^Bring back|^No TiKV/.test(render(title, 'en')),
         );
         const actions = steps.flatMap(({ commands }) =>
