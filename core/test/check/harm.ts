@@ -30,6 +30,8 @@ export function* eachFix(files: readonly InputFile[]): Iterable<MadeFix> {
   const analysis = analyse(files, options);
   const findings = [...analysis.byFile.values()].flat();
   if (findings.every(({ fixes }) => fixes.length === 0)) return;
+  // No edit of such a file can be checked, so none is made.
+  if (findings.some(({ code }) => code === 'yaml/alias-expansion')) return;
   const before = conditionOf(analysis);
   for (const finding of findings) {
     for (const { title, edits } of finding.fixes) {

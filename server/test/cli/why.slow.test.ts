@@ -60,7 +60,7 @@ describe('why on the command line', () => {
   it('tells what holds Regions up, with the figures of the filter', () => {
     const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
-    assert.match(out, /^✕ PD cannot place 100 % of the Regions as the rules ask\n/);
+    assert.match(out, /^▲ PD cannot place 100 % of the Regions as the rules ask\n/);
     assert.match(out, /\n1 of the 1 Regions in the dump are stuck/);
     assert.match(out, /10\.0\.1\.4:20160: low space \(85 % of 107 GB used, 16\.1 GB free\)/);
     assert.match(out, /balance-region: /);

@@ -194,6 +194,8 @@ function planOf(cluster: Drawn, machines: readonly Machine[]): string {
   return [
     'version: v8.5.1',
     'workload:',
+    // The two tables are all of the data, however much the stores hold.
+    '  data: 800 GB',
     '  tables:',
     `    - { name: orders, rows: 3000000000, row: 200 B, tiflash: ${replicas} }`,
     '    - { name: archive, rows: 1000000000, row: 200 B }',

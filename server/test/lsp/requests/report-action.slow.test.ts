@@ -45,7 +45,7 @@ describe('language server: the buttons of a report', () => {
     assert.match((await act(uri, action)).message ?? '', /have changed/);
   });
 
-  it('adds the nodes of the headline, after which they are enough', async () => {
+  it('adds the nodes of the headline, after which no more are ordered', async () => {
     const uri = client.openAt('file:///order/topology.yaml', topologyText(3, 1));
     client.openAt(
       'file:///order/topology.plan.yaml',
@@ -54,7 +54,9 @@ describe('language server: the buttons of a report', () => {
     const action = await button(uri, 'Add to topology');
     client.apply((await act(uri, action)).edit);
     const { html } = await client.request<ReportAnswer>('regionwise/report', { uri });
-    assert.match(html, /The nodes are enough/);
+    // With two stores in a zone, the repair of one doubles the other. That is a warning, and no order.
+    assert.match(html, /the repair fills a disk/);
+    assert.doesNotMatch(html, /Add \d+ TiKV/);
     assert.match((await act(uri, action)).message ?? '', /have changed/);
   });
 

@@ -39,8 +39,11 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    [{}, /Data 2 TB.*TiKV − 6 \+.*Survives any one zone Enough until.*Move a slider/],
-    [{ tikv: 9 }, /today What if.*as before.* was .*\+2,190.*What if: 9 TiKV.*The files: 6 TiKV/],
+    [{}, /Data 2 TB.*TiKV − 6 \+.*Survives, repair fills a disk Enough until.*Move a slider/],
+    [
+      { tikv: 9 },
+      /today What if.*✓ Survives any one zone was: ▲.* was .*\+2,190.*What if: 9 TiKV.*The files: 6 TiKV/,
+    ],
     [{ data: '8000000000000' }, /Storage: 8 TB.*✕ not enough now was .*✕ ?Add \d+ TiKV now/],
     [{ growth: 0 }, /What if: 6 TiKV.*The files: 6 TiKV/],
     [{ tiflash: 2 }, /Data 2 TB.*✕ ?The cluster has no value “tiflash”\.$/],
