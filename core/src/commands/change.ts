@@ -36,7 +36,7 @@ import { checkerOf } from './change-checker';
 const messages = {
   broken: tr('{path}, line {line}: {problem} No plan is made from half a file.'),
   others: tr(
-    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster.',
+    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster. If every machine is replaced, give its name with --cluster-name.',
   ),
   namesakes: tr(
     'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
@@ -173,7 +173,7 @@ function linesOf({ files }: Workspace) {
   };
 }
 
-/** A side without a plan borrows the other's. The newer plan says how much data there is; today's tables stay today's. */
+/** A side without a plan borrows the other's. The newer plan gives the objectives and the amount of data; today's tables stay today's. */
 function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
   const side = (own: Opened, cluster: Cluster, plan: Plan | undefined, running = cluster): Side => ({
     ...{ cluster: withMonitors(cluster, filesBeside(own)), plan, hasOwnPlan: own.plan !== undefined },
@@ -190,6 +190,7 @@ function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
   const current = old &&
     now && {
       ...old,
+      objectives: now.objectives,
       observed: { ...old.observed, ...now.observed },
       workload: { ...old.workload, ...now.workload, tables: old.workload.tables },
     };
@@ -223,7 +224,8 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
   const namespaces = new Set([before, after].flatMap(({ kubernetes }) => kubernetes?.namespace || []));
   const isSame =
     (before.kubernetes ?? after.kubernetes) === undefined
-      ? after.instances.some(({ id }) => ids.has(id))
+      ? after.instances.some(({ id }) => ids.has(id)) ||
+        (before.tiupName !== undefined && before.tiupName === after.tiupName)
       : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
   if (!isSame) return message(messages.others, { from: nameOf(before), to: nameOf(after) });
   const pod = renamedPod(before, after) ?? renamedPod(after, before);

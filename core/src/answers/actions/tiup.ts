@@ -284,7 +284,8 @@ export function prune(isForced = false): Action {
     apply: (state) => ({
       state: { ...state, topology: withoutServers(state.topology, [...state.topology.leaving]) },
     }),
-    undo: () => ({ destroys: message(messages.pruned), isData: true }),
+    // PD has moved all of their copies away, so the directories hold nothing that is needed.
+    undo: () => ({ destroys: message(messages.pruned) }),
   };
 }
 

@@ -45,7 +45,9 @@ export function changeOutcome(
         : risks.length > 0 || drafts.some(({ kind }) => kind.effect)
           ? verdict
           : message(messages.online, { verdict });
-  const final = steps.find(({ deletesData }) => deletesData) ?? steps.find(({ isFinal }) => isFinal);
+  const final =
+    steps.find(({ deletesData }) => deletesData) ??
+    steps.find(({ isFinal }, at) => isFinal && !drafts[at]?.kind.isCleanUp);
   const noted = drafts.findIndex((draft) => draft.noted.length > 0);
   const whole =
     final !== undefined

@@ -17,20 +17,20 @@ import { runningScript } from '../simulate/simulate';
 import { differenceOf } from './difference/difference';
 import { differenceLines } from './difference/lines';
 import { phrasesOf } from './difference/phrases';
+import { judgingEnd } from './end';
 import { duringOutage, impossible } from './impossible';
 import type { Checker } from './judge/files';
 import { noOrder, passingRisk } from './judge/passing';
 import { stateJudge } from './judge/state';
 import { writingSteps } from './order';
 import { changeOutcome } from './outcome';
+import { judgePlay } from './play';
 import { prove, type TopologyReader } from './proof';
 import { rollbackResult, withRollback } from './rollback/result';
 import { planRollback } from './rollback/rollback';
 import { type Phase, Runbook } from './runbook';
 import type { Sides } from './sides';
 import { stepResult } from './step-result';
-import { judgingSurvival } from './survival';
-import { judgeSimulation } from './unsafe';
 
 const messages = {
   nothing: tr('Nothing to do: both describe the same cluster.'),
@@ -85,14 +85,14 @@ function* writingRunbook(
 export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Result<ChangeResult>> {
   const { language } = request;
   const book = yield* writingRunbook(sides, request);
-  if (book.refusals.length === 0) yield* judgingSurvival(book);
+  if (book.refusals.length === 0) yield* judgingEnd(book);
   const { script } = book;
   const played =
     book.refusals.length === 0 && script.steps.length > 0
       ? yield* runningScript(script, horizonMs)
       : undefined;
   if (played?.ok === false) return played;
-  if (played !== undefined) judgeSimulation(book, played.result);
+  if (played !== undefined) judgePlay(book, played.result);
   return {
     ok: true,
     result: rendered(

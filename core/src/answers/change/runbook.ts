@@ -42,6 +42,8 @@ export interface StepKind {
   readonly undo: Template;
   /** `undo` says already what the step destroys. */
   readonly isFinal?: true;
+  /** It only removes what nodes have left behind, so nobody misses its rollback. */
+  readonly isCleanUp?: true;
   /** All nodes are down at once, which the simulator does not run. */
   readonly stopsCluster?: true;
   /** For its commands, besides what is played. Our assumption. */

@@ -23,9 +23,10 @@ const templates = {
 
   serves: tr('All Regions keep serving.'),
   unavailable: tr('Up to {share} of the Regions are unavailable.'),
-  stops: tr('The cluster stops while PD or TiDB restarts: there are too few to spare one.'),
+  stops: tr('The cluster stops while PD, TiDB or TiProxy restarts: there are too few to spare one.'),
   connections: tr('Connections to each TiDB server break once.'),
   degraded: tr('Up to {share} of the Regions are one copy short.'),
+  tiflash: tr('While a TiFlash node restarts, its tables have one TiFlash replica fewer.'),
   leaders: tr('{share} of the leaders move.'),
   bytes: tr('{bytes} are copied.'),
   fill: tr('The fullest TiKV disk ends at {share}.'),
@@ -102,16 +103,15 @@ function effectOf(
     fill: bytesMoved > 0 && ending !== undefined && knowsFill(ending) ? (played.at(-1)?.fill ?? null) : null,
   };
   const stops = periods.some(({ service }) => stopsService(service));
+  const restarted = played.flatMap(({ operation }) => operation.nodes);
+  const isOfTiflash = restarted.length > 0 && restarted.every(({ role }) => role === 'tiflash');
   const note: readonly (readonly [Template | undefined, number | boolean | null])[] = [
     [templates.stops, stops],
     [templates.serves, !stops && !kind.stopsCluster && figures.unavailable === 0],
     [templates.unavailable, figures.unavailable],
     [kind.effect, true],
-    [
-      templates.connections,
-      played.some(({ operation }) => operation.nodes.some(({ role }) => role === 'tidb')),
-    ],
-    [templates.degraded, figures.degraded],
+    [templates.connections, restarted.some(({ role }) => role === 'tidb')],
+    [isOfTiflash ? templates.tiflash : templates.degraded, figures.degraded],
     [templates.leaders, figures.leadersMoved],
     [templates.bytes, bytesMoved > 0],
     [templates.fill, figures.fill],

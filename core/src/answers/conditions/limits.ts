@@ -95,6 +95,7 @@ function troubleOf({ component, resource, use }: Usage, month: number): Trouble 
     status: month === 0 && isBeyond(use, 1) ? 'failed' : 'warning',
     headlines: [message(month === 0 ? messages.now : messages.later, args)],
     weight: -2,
+    amount: use,
   };
 }
 

@@ -3,12 +3,16 @@
 import type { Role } from '../../base/facts/roles';
 import type { Unrendered } from '../../base/messages/rendered';
 import { loadAfter } from '../../model/capacity/serving-load';
+import { isBeyond } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import { busiestFirst } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
 import type { OutageResult } from '../../model/results/simulation/lasting';
+import type { Progress } from '../../simulator/simulation/operations';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
+import type { Period } from '../../simulator/simulation/stage';
 import type { AfterLoss } from '../conditions/breaches';
 import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
@@ -16,6 +20,7 @@ import { repairStop } from '../judge/held-up';
 import { afterNamedLoss } from '../judge/losses';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
+import { workLoadOf } from './load';
 import { recoveryHeadline } from './recovery';
 
 type Played = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
@@ -42,11 +47,6 @@ function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played):
   const stores = domain?.nodes.filter(({ role }) => role === 'tikv').length ?? 0;
   const onlyIf =
     domain && others.length === 0 ? placementDoubt(cluster, stores, levelOfPath(domain.path)) : undefined;
-  const tiflash = stage.periods.map(({ members, serving, domains }) => {
-    const nodes = members.filter(({ role }) => role === 'tiflash');
-    const lost = new Set(nodes.filter((node) => !serving.includes(node)));
-    return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')));
-  });
   const noRoom = knowsFill(ending)
     ? repair?.blockedBy.find(({ reason }) => reason === 'low-space')
     : undefined;
@@ -61,8 +61,7 @@ function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played):
       onlyIf,
     },
     service: serviceOf(ending, worst?.what),
-    tiflash:
-      tiflash.find((state) => state === 'fails') ?? tiflash.find((state) => state === 'unknown') ?? 'serves',
+    tiflash: tiflashIn(cluster, stage.periods),
     load: {
       busy: busiestFirst(load.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
       open: overloadedIfLost(ending),
@@ -70,6 +69,44 @@ function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played):
     repair: setting
       ? { cause: 'repair-off', component: 'tikv', setting }
       : noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },
+  };
+}
+
+function tiflashIn(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
+  const states = periods.map(({ members, serving, domains }) => {
+    const nodes = members.filter(({ role }) => role === 'tiflash');
+    const lost = new Set(nodes.filter((node) => !serving.includes(node)));
+    return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')));
+  });
+  return states.find((state) => state === 'fails') ?? states.find((state) => state === 'unknown') ?? 'serves';
+}
+
+/**
+ * Returns the worst that these operations do to TiProxy, TiFlash and the load while they run. What was as bad before the play
+ * is left out. Undefined without operations.
+ */
+export function duringOperations(ending: Ending, operations: readonly Progress[]): AfterLoss | undefined {
+  const { stage, cluster } = ending;
+  const periods = stage.periods.filter(({ tMs }) =>
+    operations.some(({ startsMs = 0, endsMs = 0 }) => tMs >= startsMs && tMs < endsMs),
+  );
+  const [first] = periods;
+  if (first === undefined) return undefined;
+  const restarts = (role: Role) =>
+    operations.some(({ operation }) => operation.nodes.some((node) => node.role === role));
+  const rising = workLoadOf(ending, periods).filter(({ peak, before }) => isBeyond(peak, before));
+  const { tiproxy = 1 } = restarts('tiproxy')
+    ? (periods.find(({ service }) => service.tiproxy === 0) ?? first).service
+    : {};
+  return {
+    quorums: { offline: 0, lost: 0, unwritable: 0, mostOffline: 0 },
+    service: { ...first.service, pd: 'quorum', tidb: 1, tiproxy },
+    tiflash: restarts('tiflash') ? tiflashIn(cluster, periods) : 'serves',
+    load: {
+      busy: busiestFirst(rising.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
+      open: [],
+    },
+    repair: undefined,
   };
 }
 

@@ -6,6 +6,7 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import type { Description } from '../../model/description/describe';
+import type { Component } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
@@ -45,8 +46,20 @@ export function memoryCheck(cluster: Description, horizon: number, isOrdered: bo
   return { what: 'memory', trouble: found && { ...found, weight }, rests: [{ sources }] };
 }
 
-function troubleOf(cluster: Description, horizon: number): Trouble | undefined {
-  const worstIn = (month: number) => worstExcesses(memoryBudgetsOf(cluster, month))[0];
+/** Returns today's trouble of the machines or Pods on which each component runs. */
+export function memoryTroubles(cluster: Description): [component: Component, trouble: Trouble][] {
+  const components = new Set(memoryBudgetsOf(cluster, 0).flatMap((budget) => budget.components));
+  return [...components].flatMap((component): [Component, Trouble][] => {
+    const found = troubleOf(cluster, 0, component);
+    return found === undefined ? [] : [[component, found]];
+  });
+}
+
+function troubleOf(cluster: Description, horizon: number, only?: Component): Trouble | undefined {
+  const worstIn = (month: number) =>
+    worstExcesses(
+      memoryBudgetsOf(cluster, month).filter(({ components }) => !only || components.includes(only)),
+    )[0];
   const failsIn = (month: number) => worstIn(month)?.status === 'failed';
   const month = fewest(failsIn, horizon, horizon) ?? horizon;
   const worst = worstIn(month);
@@ -54,12 +67,16 @@ function troubleOf(cluster: Description, horizon: number): Trouble | undefined {
   const { subject } = cluster.demand;
   const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
   const scope = worst.capped?.instance.id ?? worst.budget.scope;
+  const amount = worst.bytes / worst.ofBytes;
   if (worst.status === 'warning') {
     const args = { scope, total: print(worst.ofBytes), limit: print(worst.bytes) };
-    return trouble('warning', message(messages.overcommitted, args), message(overcommitted, args));
+    return {
+      ...trouble('warning', message(messages.overcommitted, args), message(overcommitted, args)),
+      amount,
+    };
   }
   return month === 0
-    ? trouble('failed', ...failedHeadlines(worst, scope, print))
+    ? { ...trouble('failed', ...failedHeadlines(worst, scope, print)), amount }
     : trouble('warning', message(messages.later, { scope, month }));
 }
 

@@ -48,8 +48,19 @@ const messages = {
   enoughToday: tr('The nodes are enough for today’s workload'),
 };
 
-/** `objectives`: those of the plan, judged on the nodes that are there. `losses`: the conditions of `sizeLossChecks`. */
+/** Returns the verdict from the conditions of `sizeChecks`. */
 export function sizeOutcome(
+  cluster: Description,
+  checks: readonly Check[],
+  horizon: number,
+): Unrendered<AnswerOutcome> {
+  const months = monthsAhead(cluster, horizon);
+  const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
+  return verdictOf(checks, [enough]);
+}
+
+/** `objectives`: those of the plan, judged on the nodes that are there. `losses`: the conditions of `sizeLossChecks`. */
+export function sizeChecks(
   cluster: Description,
   {
     needs,
@@ -63,7 +74,7 @@ export function sizeOutcome(
   },
   objectives: readonly ObjectiveJudgement[],
   losses: readonly Check[],
-): Unrendered<AnswerOutcome> {
+): Check[] {
   const guesses = guessesOf(cluster);
   const order = orderTrouble(needs, steps, guesses);
   const larger = needs.find((need) => need.larger !== null)?.larger;
@@ -73,7 +84,7 @@ export function sizeOutcome(
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
   // An order already names the limit, and the guess behind it.
   const isOrdered = order !== undefined;
-  const checks: Check[] = [
+  return [
     {
       what: 'nodes',
       trouble:
@@ -116,9 +127,6 @@ export function sizeOutcome(
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, speedMonths(needs, horizon)),
   ];
-  const months = monthsAhead(cluster, horizon);
-  const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
-  return verdictOf(checks, [enough]);
 }
 
 function assumptionBehind({ component, resource, missing }: Usage & Judgement): Assumption {

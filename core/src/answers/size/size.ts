@@ -40,7 +40,7 @@ import { measureNext } from './measure-next';
 import { needOf } from './needs';
 import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
-import { monthsAhead, sizeOutcome, speedMonths } from './outcome';
+import { monthsAhead, sizeChecks, sizeOutcome, speedMonths } from './outcome';
 import { smallFirstDiskNotes } from './small-first-disk';
 import { diskOrderMessages, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
@@ -164,11 +164,8 @@ export function judgeOrders(
     ({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'),
   );
   const losses = sizeLossChecks(described, horizon);
-  return {
-    outcome: sizeOutcome(described, { needs, uses, horizon, steps }, objectives, losses),
-    uses,
-    objectives,
-  };
+  const checks = sizeChecks(described, { needs, uses, horizon, steps }, objectives, losses);
+  return { outcome: sizeOutcome(described, checks, horizon), uses, objectives };
 }
 
 /** The figures of one profile; `suffix` is put behind their names. */

@@ -23,7 +23,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { repairsSurplusAsNow } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump, measuredOf } from '../sizing/measured';
-import { subjectOf } from '../sizing/subject';
+import { type Subject, subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
 import { applicationOf } from './application';
@@ -126,13 +126,23 @@ const made = new WeakMap<Cluster, { readonly plan: Plan | undefined; readonly de
 export function describeCluster(cluster: Cluster, plan?: Plan): Description {
   const known = made.get(cluster);
   if (known !== undefined && known.plan === plan) return known.description;
-  const standings = standingsOf(cluster);
-  const description = make(likelyCluster(withDumpedMembers(asRunning(cluster)), standings), plan, standings);
+  const description = describeAnew(cluster, plan);
   made.set(cluster, { plan, description });
   return description;
 }
 
-function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): Description {
+/** What was measured on an earlier state of a cluster. */
+export interface Earlier {
+  /** The nodes that the plan has observed, and the data on them. */
+  readonly subject: Subject;
+  /** What a dump has shown on each disk besides the store's data, by the id of the store. */
+  readonly otherBytes: ReadonlyMap<string, Neighbours>;
+}
+
+/** Returns a description that is not remembered. With `earlier`, the cluster carries the load and the data of that state. */
+export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?: Earlier): Description {
+  const standings = standingsOf(written);
+  const cluster = likelyCluster(withDumpedMembers(asRunning(written)), standings);
   const asked = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);
@@ -161,6 +171,7 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
       tiflashHeld: tiflashCopiesOf(classes, nodes.filter(({ role }) => role === 'tiflash').length),
     },
     applicationOf(plan, nodes, classes),
+    earlier?.subject,
   );
   const demand = demandOf(subject, plan?.profile?.value ?? 'physical');
   const data = dataOf(demand, splitBytes);
@@ -173,7 +184,10 @@ function make(cluster: Cluster, plan: Plan | undefined, standings: Standings): D
     schedulers: schedulers.running,
   });
   const dumps = dumpsOf(cluster);
-  const neighbours = neighboursOf({ stores: at.stores, demand });
+  const neighbours = new Map([
+    ...neighboursOf({ stores: at.stores, demand }),
+    ...(earlier?.otherBytes ?? []),
+  ]);
   // A measured fill includes the neighbours, and so does an assumed one.
   const stores =
     dumps.includes('store') || data.isAssumed ? at.stores : besideNeighbours(at.stores, neighbours);

@@ -76,7 +76,7 @@ export interface StepEffect {
   readonly bytesMoved: number;
   /** Of the fullest TiKV disk afterwards; null where the step moves nothing, or the amount of data is not known. */
   readonly fill: number | null;
-  /** PD or TiDB is gone for a while. */
+  /** PD, TiDB or the TiProxy that applications use is gone for a while. */
   readonly stopsService: boolean;
   readonly sentence: Words;
 }

@@ -20,6 +20,8 @@ export interface Trouble {
   readonly headlines: readonly Message[];
   /** Among troubles of one status, the heaviest makes the headline, and then the first. Default 0. */
   readonly weight?: number;
+  /** The share of a limit that is needed, where the trouble is about one. It tells two troubles of one status apart. */
+  readonly amount?: number;
 }
 
 /** A condition with all its wordings. It holds if it has no trouble. */

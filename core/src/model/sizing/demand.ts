@@ -191,7 +191,7 @@ function diskSpace({ sheet, growing }: Source, disk: string) {
 function cpuWorks(source: Source): Work[] {
   const {
     sheet,
-    subject: { plan, copies },
+    subject: { plan, copies, observedOn },
   } = source;
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
   // The physical formulas include the reserve. The textbook's queries of a server take all of it.
@@ -217,7 +217,7 @@ function cpuWorks(source: Source): Work[] {
     ...work(source, 'tikv', 'cpu', sheet.value('tikv_cores_needed'), {
       ...cpu('tikv', plan?.observed.tikvCpu),
       copied: writes / (writes + reads || 1),
-      copies,
+      copies: (plan?.observed.tikvCpu && observedOn?.copies) ?? copies,
     }),
     ...work(source, 'pd', 'cpu', sheet.value('pd_cores_needed'), { ...cpu('pd'), usual: undefined }),
     ...work(source, 'pd', 'timestamps', sheet.value('pd_tso_use'), { limit: 1, usual: 1 }),
@@ -296,10 +296,10 @@ function diskWork({ subject, sheet, whole }: Source, today: Work, formula: strin
 function tiflashWorks(source: Source): Work[] {
   const {
     sheet,
-    subject: { cluster, plan, tiflashCopies },
+    subject: { cluster, plan, tiflashCopies, observedOn },
   } = source;
   const component = isDisaggregated(cluster) ? 'tiflash-compute' : 'tiflash';
-  const nodes = instancesOf(cluster, component);
+  const nodes = instancesOf(observedOn?.cluster ?? cluster, component);
   const cores = sheet.value('tiflash_node_cores')?.mid ?? 1;
   const queries = tiflashMeasures.flatMap(([key, resource]) =>
     work(

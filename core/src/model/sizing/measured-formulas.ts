@@ -10,7 +10,7 @@ import type { Subject } from './subject';
 import { sourceOf } from './workload';
 
 /** Cores that the queries take, by the use of the CPUs under a load that was measured with it. */
-export function measuredCores({ plan, shapes }: Subject): Override[] {
+export function measuredCores({ plan, shapes, observedOn }: Subject): Override[] {
   const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
   const wanted = plan?.workload.qps;
   // Both loads are known, or the use is that of the planned load.
@@ -22,10 +22,11 @@ export function measuredCores({ plan, shapes }: Subject): Override[] {
   const scale = (role: string) => (isScaled ? ` * qps * 1 s / ${qps.value.mid} * ${role}_load_error` : '');
   const cores = (role: 'tidb' | 'tikv', use: typeof tidbCpu, counted: string): Override[] => {
     if (use === undefined) return [];
-    const { count, usualNodes } = shapes[role];
-    const nodes = count === usualNodes ? counted : usualNodes;
-    const at = (end: keyof Interval) =>
-      `${use.value[end]} * ${nodes} * ${role}_node_cores / cpu_limit${scale(role)}`;
+    const { count, usualNodes, cpuCores } = (observedOn?.shapes ?? shapes)[role];
+    const nodes = count === usualNodes && observedOn === undefined ? counted : usualNodes;
+    // Nodes count as equally large in both states unless the cores of both are known.
+    const each = (observedOn && shapes[role].cpuCores && cpuCores) ?? `${role}_node_cores`;
+    const at = (end: keyof Interval) => `${use.value[end]} * ${nodes} * ${each} / cpu_limit${scale(role)}`;
     return [
       {
         name: `${role}_cores_needed`,

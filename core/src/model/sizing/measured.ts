@@ -58,6 +58,18 @@ export function measuredTiflash({ instances, running }: Cluster): Measured {
   return tiflashBytes > 0 ? { tiflashBytes } : {};
 }
 
+/** Returns the measurements of the same data with `factor` times as many copies on TiKV, and `tiflashFactor` times as many on TiFlash. */
+export function withMoreCopies(measured: Measured, factor: number, tiflashFactor: number): Measured {
+  const { peers, usedBytes, tiflashBytes } = measured;
+  return {
+    ...measured,
+    ...(peers !== undefined && { peers: peers * factor }),
+    ...(tiflashBytes !== undefined &&
+      Number.isFinite(tiflashFactor) && { tiflashBytes: tiflashBytes * tiflashFactor }),
+    ...(usedBytes && { usedBytes: { ...usedBytes, value: observed(usedBytes.value, factor).value } }),
+  };
+}
+
 function observed({ low, mid, high }: Interval, times: number): Measurement {
   return { value: { low: low * times, mid: mid * times, high: high * times }, isCounted: false };
 }

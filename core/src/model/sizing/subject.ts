@@ -9,7 +9,7 @@ import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-si
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
-import { type Measured, measuredOf, measuredTiflash } from './measured';
+import { type Measured, measuredOf, measuredTiflash, withMoreCopies } from './measured';
 import { machineCaches } from './memory/block-cache';
 import { cacheBytes } from './memory/cache-bytes';
 import { usualStoreSettings } from './usual-settings';
@@ -31,6 +31,8 @@ export interface Subject {
   /** The copies of a Region that `tiflash_storage` covers, the mean. A measurement covers only those that exist. */
   readonly tiflashCopies: number;
   readonly measured: Measured;
+  /** The earlier state of the cluster whose nodes the plan has observed. Absent where it has observed these nodes. */
+  readonly observedOn?: Subject | undefined;
   readonly regionBytes: number;
   /** Of all TiKV together. */
   readonly blockCacheBytes: number;
@@ -65,6 +67,7 @@ export function subjectOf(
   plan: Plan | undefined,
   copies: Copies,
   application?: Application,
+  observedOn?: Subject,
 ): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);
@@ -73,10 +76,16 @@ export function subjectOf(
   const held = copies.held || replicas;
   // Without the number of TiFlash's replicas, its bytes do not tell what the loss of a node moves.
   const knowsReplicas = copies.tiflash > 0 || hasTiFlashTables(plan);
-  const measured = {
-    ...measuredOf(cluster, plan, stores, held),
-    ...(knowsReplicas && measuredTiflash(cluster)),
-  };
+  const measured = observedOn
+    ? withMoreCopies(
+        observedOn.measured,
+        held / observedOn.copies,
+        copies.tiflashHeld / observedOn.tiflashCopies,
+      )
+    : {
+        ...measuredOf(cluster, plan, stores, held),
+        ...(knowsReplicas && measuredTiflash(cluster)),
+      };
   const domains = domainsOf(cluster);
   return {
     cluster,
@@ -91,6 +100,7 @@ export function subjectOf(
     copies: held,
     tiflashCopies: measured.tiflashBytes === undefined ? copies.tiflash : copies.tiflashHeld,
     measured,
+    observedOn,
     regionBytes,
     blockCacheBytes: sum(
       machineCaches(cluster).flatMap(({ caches }) => caches.map((cache) => cacheBytes(cache) ?? 0)),

@@ -37,10 +37,11 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
     const shown = count > 1 ? [...own.slice(0, linesMost - 1), format(messages.more, { sign, count })] : own;
     return shown.map((text): Value => ({ text, status: statuses[sign] }));
   });
+  const isReversible = outcome.conditions.some(({ what, status }) => what === 'rollback' && status === 'ok');
   const rows = steps.map((step) => [
     `${step.n}. ${step.title}`,
     render(printDuration(step.minutes.mid * 60_000), language),
-    impactOf(step, language),
+    impactOf(step, isReversible, language),
   ]);
   const columns = [left(format(messages.step)), right(format(messages.time)), left(format(messages.impact))];
   const width = rows.some((row) => row[2] !== '') ? 3 : 2;
@@ -68,10 +69,11 @@ function lineText({ sign, subject, from, to }: DiffLine, language: Language): st
   return `${sign} ${subject}  ${from === undefined ? '' : `${value(from)} `}→ ${value(to)}`;
 }
 
-function impactOf(step: ChangeStep, language: Language): Value | '' {
+/** `isReversible`: the verdict misses no rollback, so a step without one only cleans up. */
+function impactOf(step: ChangeStep, isReversible: boolean, language: Language): Value | '' {
   const words = [
     ...(interrupts(step) ? [messages.downtime] : []),
-    ...(step.deletesData ? [messages.deletes] : step.isFinal ? [messages.final] : []),
+    ...(step.deletesData ? [messages.deletes] : step.isFinal && !isReversible ? [messages.final] : []),
   ].map((word) => translate(word, language));
   return words.length === 0 ? '' : marked('warning', words.join(punctuation(language).comma));
 }

@@ -7,10 +7,12 @@ import type { Description } from '../../../model/description/describe';
 import { withStores } from '../../../model/description/with-stores';
 import type { ClusterState } from '../../actions/action';
 import { survivalClasses } from '../../judge/data-classes';
+import { safetyQuestion } from '../../survive/question';
+import { answeringSafety } from '../../survive/survive';
+import { endOf } from '../end';
 import { followRules, isOfPolicy, partsOf, withParts } from '../parts';
 import type { Runbook } from '../runbook';
 import { sqlEntries } from '../state';
-import { afterChange, judgedLevels, safetyOf } from '../survival';
 import type { Flaw } from './flaw';
 
 const sentence = tr('{why}');
@@ -18,13 +20,20 @@ const sentence = tr('{why}');
 /** `ids`: the nodes that serve in the state. */
 export function survivalJudge(book: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
   const { sides } = book;
-  const ends = [sides.today.description, afterChange(sides)];
-  const endFacts = once(() => ends.map(factsOf));
-  const safety = (cluster: Description, level: string) => toEnd(safetyOf(cluster, level));
-  const levels = [...judgedLevels(sides)].map((level) => ({
-    level,
-    isKept: once(() => ends.every((end) => safety(end, level)?.answer === 'safe')),
-  }));
+  const ends = () => [sides.today.description, endOf(book)];
+  const endFacts = once(() => ends().map(factsOf));
+  const safety = (cluster: Description, level: string) => {
+    const asked = safetyQuestion(cluster, { require: level });
+    return asked.ok ? toEnd(answeringSafety(cluster, asked.result)) : undefined;
+  };
+  const { plan, description } = sides.wanted;
+  const names = new Set([plan?.objectives.survive?.value, description.levels[0], 'host']);
+  const levels = [...names]
+    .filter((level) => level !== undefined)
+    .map((level) => ({
+      level,
+      isKept: once(() => ends().every((end) => safety(end, level)?.answer === 'safe')),
+    }));
   const lostIn = (cluster: Description) =>
     levels.flatMap(({ level, isKept }): Flaw[] => {
       const found = safety(cluster, level);

@@ -61,7 +61,8 @@ const cleaning: StepKind = {
   waitFor: tr('They are no longer listed. Machines that run nothing else may be switched off.'),
   ifSkipped: tr('Their data stays on the disks, and their addresses cannot be used again.'),
   isFinal: true,
-  undo: tr('None: their data directories are deleted.'),
+  isCleanUp: true,
+  undo: tr('None: their directories are deleted. The cluster no longer uses anything in them.'),
   minutes: 2,
 };
 

@@ -102,5 +102,6 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
     total: printBytes(totalBytes ?? 0, family),
     size: printBytes(leastBytes, family),
   };
-  return trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
+  const found = trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
+  return { ...found, amount: leastBytes / (totalBytes || 1) };
 }

@@ -1,0 +1,89 @@
+/** The end of a change against today. Whatever gets worse is a refusal or a risk, and the rest blocks nothing. */
+
+import { remembered } from '../../base/collections/remembered';
+import { describeAfterChange } from '../../model/description/after-change';
+import type { Description } from '../../model/description/describe';
+import { changesPlacement } from './difference/placement';
+import { withDriftedNodes } from './running/drift';
+import { roleName } from '../../base/facts/roles';
+import { message, type Template, tr } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { type Fault, worsening } from '../size/worsened';
+import type { Runbook } from './runbook';
+
+const afterwards = tr('After the change: {why}');
+
+const missed = tr('The objective survive: {level} would not hold. {why}');
+
+const unknownCores = tr(
+  'The CPU use of {role} was measured on an unknown number of cores, so it is unknown whether {cores} cores are enough.',
+);
+
+export const moreSpace = tr('Keep more stores, add some, or grow the disks first.');
+
+const moreNodes = tr('Keep more nodes or cores, or add larger nodes first.');
+
+const otherObjective = tr('Leave this part of the change out, or change the objective.');
+
+/** What to do instead, by the resource that runs short or else by the condition. */
+const waysOut: Readonly<Record<string, Template>> = {
+  'disk-space': moreSpace,
+  connections: tr('Keep more TiDB servers, or allow each more connections.'),
+  memory: tr('Keep the caches smaller, or give the nodes more memory first.'),
+  quorums: tr('Keep or add stores, so that no {level} has half of the copies of a Region.'),
+  pd: tr('Keep or add PD members, so that no {level} has half of them.'),
+  tidb: tr('Keep or add a TiDB server in another {level}.'),
+  tiproxy: tr('Keep or add a TiProxy in another {level}.'),
+};
+
+/** Returns the new files with today's dumps and today's load. Whichever plan has observed something, it has done so on today's nodes. */
+export const endOf = remembered(({ sides: { today, wanted }, difference }: Runbook): Description => {
+  const { removed, redeployed, relabelled, settings, placement } = difference;
+  const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
+  const { observed = {}, workload } = today.plan ?? {};
+  const plan = wanted.plan && {
+    ...wanted.plan,
+    observed,
+    workload: { ...workload, ...wanted.plan.workload },
+  };
+  return describeAfterChange(today.description, withDriftedNodes(wanted.cluster, today.cluster), plan, {
+    replaced: new Set([...removed, ...redeployed.map(([old]) => old)].map(({ id }) => id)),
+    relabelled: new Set(relabelled.map(({ id }) => id)),
+    pdSettings,
+    rules: changesPlacement(placement) || pdSettings.some((key) => key.startsWith('replication.')),
+  });
+});
+
+/** Refuses a change that ends overloaded or without an objective of its plan. Names all else that gets worse as a risk. */
+export function* judgingEnd(book: Runbook): Steps<void> {
+  const { today, wanted } = book.sides;
+  const end = endOf(book);
+  const faults = yield* worsening(today.description, end);
+  const fatal = book.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
+  const objective = wanted.plan?.objectives.survive;
+  // One cause breaks many conditions. The most direct one is named.
+  const [own = [], ofLosses = []] = [true, false].map((isAllUp) =>
+    fatal.filter(({ what, level }) => !what.startsWith('objectives.') && (level === undefined) === isAllUp),
+  );
+  const named = [own, ofLosses, fatal].find((some) => some.length > 0) ?? [];
+  for (const { what, level, resource, why } of firstOfEach(named)) {
+    const instead = waysOut[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
+    if (level === undefined) book.refuse({ reason: afterwards, instead }, what, { why, level: 'machine' });
+    else book.refuse({ reason: missed, instead }, 'objectives.survive', { why, level }, objective?.at);
+  }
+  book.risks.push(...firstOfEach(faults).map(({ why }) => message(afterwards, { why })));
+  for (const role of ['tidb', 'tikv'] as const) {
+    const [was, is] = [today.description, end].map(({ demand }) => demand.subject.shapes[role].cpuCores);
+    const hasLimit = book.difference.kept.some(
+      (one) => one.role === role && one.resources.cpuCores?.origin === 'file',
+    );
+    if (was === undefined && is !== undefined && hasLimit && today.plan?.observed[`${role}Cpu`] !== undefined)
+      book.risks.push(message(unknownCores, { role: roleName(role), cores: is }));
+  }
+}
+
+/** Returns the worst fault of each condition. Each component has its own order. */
+function firstOfEach(faults: readonly Fault[]): Fault[] {
+  const keyOf = ({ what, part }: Fault) => (what === 'nodes' ? part : what);
+  return faults.filter((fault, at) => faults.findIndex((one) => keyOf(one) === keyOf(fault)) === at);
+}

@@ -1,0 +1,189 @@
+/** Compares two states of one cluster by the conditions of `size` for today's load, and by those of `survive`. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { usesOf } from '../../model/budgets/uses';
+import type { Description } from '../../model/description/describe';
+import type { FailureLevel } from '../../model/description/failures/levels';
+import { levelWord, partName } from '../../model/results/names';
+import type { Resource } from '../../model/results/resource';
+import { isWorse, type Trouble } from '../../model/results/verdict';
+import { type AfterLoss, breachesOf } from '../conditions/breaches';
+import { afterLoss } from '../judge/after-loss';
+import { judgingLosses, levelIndex, levelsFrom, modelsToJudge } from '../judge/losses';
+import { judgingObjectives } from '../objectives/objectives';
+import { memoryTroubles } from './memory-check';
+import { ordersOf } from './needs';
+import { needSentence } from './order';
+import { guessesOf, orderTrouble, sizeChecks } from './outcome';
+
+/** A condition that does not hold, for one part of the cluster. */
+export interface Fault {
+  /** The name of the condition in a verdict. */
+  readonly what: string;
+  /** The component or the resource. A fault of one part must not hide that of another. */
+  readonly part?: string;
+  /** The level of the loss that causes it. Undefined where nothing has to fail. */
+  readonly level?: string | undefined;
+  readonly status: Trouble['status'];
+  /** Orders the faults of one condition and status, the worst highest. */
+  readonly amount: number;
+  /** The cluster cannot carry its load with all nodes up, or it misses an objective of its plan. */
+  readonly isFatal: boolean;
+  readonly resource?: Resource | undefined;
+  /** Whole sentences. */
+  readonly why: Message;
+}
+
+const messages = {
+  sentence: tr('{order}.'),
+  allUp: tr('Even if nothing fails, {why}.'),
+  loss: tr('If {domain} fails, {why}.'),
+  open: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
+  noAnswer: tr('Cannot tell what it survives'),
+};
+
+/** Amounts that differ by less are equal. A dump and PD's balance differ by as much, and so do two samples of Regions. */
+const noise = { quorums: 0.05, others: 0.01 };
+
+/** Returns the faults that `later` has and `earlier` has not, or has less badly. The worst comes first. */
+export function* worsening(earlier: Description, later: Description): Steps<Fault[]> {
+  const worse: Fault[] = [];
+  // Most changes end without a fault. The earlier state is asked only where the later one has some.
+  function* comparing(faultsOf: (cluster: Description) => Steps<Fault[]>): Steps<void> {
+    const found = yield* faultsOf(later);
+    const known = found.length === 0 ? [] : yield* faultsOf(earlier);
+    for (const fault of found) {
+      const { what, part, status, amount } = fault;
+      const same = known.filter(
+        (one) => one.what === what && one.part === part && !isWorse(status, one.status),
+      );
+      const least = amount - (what === 'quorums' ? noise.quorums : noise.others);
+      if (same.some((one) => one.status !== status || one.amount >= least)) continue;
+      // New stores change the share of the Regions that a loss takes, also on the way to an objective.
+      worse.push(what === 'quorums' && same.length > 0 ? { ...fault, isFatal: false } : fault);
+    }
+  }
+  yield* comparing(allUpFaults);
+  const names = new Set([later, earlier].flatMap((cluster) => judgedLevels(cluster).map(nameOf)));
+  for (const level of [...names].reverse())
+    if (levelsOf(later).some((one) => nameOf(one) === level))
+      yield* comparing((cluster) => lossFaults(cluster, level));
+  yield* comparing(objectiveFaults);
+  yield* comparing((cluster) => sizeFaults(cluster));
+  const rank = (a: Fault, b: Fault) => Number(isWorse(a.status, b.status));
+  return worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || rank(b, a) - rank(a, b));
+}
+
+function levelsOf(cluster: Description): readonly FailureLevel[] {
+  return modelsToJudge(cluster, 'sample')?.[0].levels ?? [];
+}
+
+function requiredLevel(cluster: Description): FailureLevel | undefined {
+  const wanted = cluster.demand.subject.plan?.objectives.survive;
+  const levels = levelsOf(cluster);
+  return wanted && wanted.unit !== 'nothing' ? levels[levelIndex(levels, wanted)] : undefined;
+}
+
+/** Returns all levels, also those above the objective: a change must not give up a loss that is survived today. */
+function judgedLevels(cluster: Description): FailureLevel[] {
+  const required = requiredLevel(cluster);
+  return [...(required ? [required] : []), ...levelsFrom(levelsOf(cluster), undefined)];
+}
+
+/** A label may stand for the machines in one state, and not in the other. */
+function nameOf({ level, isMachine }: FailureLevel): string {
+  return isMachine ? 'machine' : levelWord(level).toLowerCase();
+}
+
+function* allUpFaults(cluster: Description): Steps<Fault[]> {
+  const models = modelsToJudge(cluster, 'sample');
+  yield;
+  if (models === undefined)
+    return [faultOf('level', { status: 'unknown', headlines: [message(messages.noAnswer)] })];
+  return breachFaults(cluster, afterLoss(models, [])).map((fault) => ({
+    ...fault,
+    isFatal: fault.status === 'failed',
+    why: message(messages.allUp, { why: fault.why }),
+  }));
+}
+
+/** A cluster without this level answers for all that it has. */
+function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
+  const models = modelsToJudge(cluster, 'sample');
+  if (models === undefined) return [];
+  const own = models[0].levels.filter((one) => nameOf(one) === name);
+  const faults: Fault[] = [];
+  for (const one of own.length > 0 ? own : judgedLevels(cluster)) {
+    const level = levelWord(one.level);
+    for (const { domains, after } of yield* judgingLosses(models, one.domains))
+      for (const { why, ...fault } of breachFaults(cluster, after)) {
+        const domain = partName(domains[0].path, { withLevel: true });
+        faults.push({
+          ...fault,
+          level,
+          isFatal: fault.status === 'failed' && one === requiredLevel(cluster),
+          why: message(fault.status === 'unknown' ? messages.open : messages.loss, { level, domain, why }),
+        });
+      }
+  }
+  return faults.sort((a, b) => b.amount - a.amount);
+}
+
+/** The judge names only the busiest resource, so it is also asked about each resource of each component alone. */
+function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFatal'>[] {
+  const { busy } = after.load;
+  const alone = busy
+    .filter(({ scope }) => cluster.nodes.some(({ role }) => role === scope))
+    .flatMap((one) =>
+      breachesOf(cluster, { ...after, load: { busy: [one], open: [] } })
+        .filter(({ cause }) => cause === 'busy' || cause === 'overload')
+        .map((breach) => ({ ...breach, part: `${one.scope} ${one.resource}`, resource: one.resource })),
+    );
+  const all = breachesOf(cluster, after).map((breach) =>
+    breach.what === 'load' ? { ...breach, resource: busy[0]?.resource } : breach,
+  );
+  return [...all, ...alone];
+}
+
+function* objectiveFaults(cluster: Description): Steps<Fault[]> {
+  const objectives = yield* judgingObjectives(cluster, 0, { depth: 'sample' });
+  return objectives.flatMap(({ objective, status, shortfall, message: why }) => {
+    if (status === 'met') return [];
+    const what = `objectives.${objective}`;
+    const fault = faultOf(what, { status: status === 'missed' ? 'failed' : 'unknown', headlines: [why] });
+    // The reserve for a failure is no reason to keep a change from running.
+    const isFatal = status === 'missed' && (objective !== 'headroom' || shortfall?.failure === undefined);
+    return { ...fault, isFatal, amount: shortfall?.use ?? 0, resource: shortfall?.resource };
+  });
+}
+
+function* sizeFaults(cluster: Description): Steps<Fault[]> {
+  const needs = ordersOf(cluster, 0);
+  yield;
+  const orders = needs.flatMap((need): Fault[] => {
+    const { component, count, present, short } = need;
+    const step = { component, month: 0, date: null, more: count.mid - present, count: count.mid };
+    const found = short && orderTrouble([need], [step], guessesOf(cluster));
+    const why = needSentence(need);
+    return found ? [{ ...faultOf('nodes', found), part: component, amount: step.more, why }] : [];
+  });
+  const memory = memoryTroubles(cluster).map(([part, found]) => ({
+    ...faultOf('memory', found),
+    part,
+    isFatal: found.status === 'failed',
+  }));
+  const others = sizeChecks(
+    cluster,
+    { needs, uses: usesOf(cluster, 0), horizon: 0 },
+    [],
+    [],
+  ).flatMap(({ what, trouble: found }) =>
+    found && what !== 'nodes' && what !== 'memory' ? faultOf(what, found) : [],
+  );
+  return [...orders, ...memory, ...others];
+}
+
+function faultOf(what: string, { status, amount = 0, headlines: [order] }: Trouble): Fault {
+  return { what, status, amount, isFatal: false, why: message(messages.sentence, { order: order ?? what }) };
+}
