@@ -1,15 +1,15 @@
 /** The end of a change against today. Whatever gets worse is a refusal or a risk, and the rest blocks nothing. */
 
 import { remembered } from '../../base/collections/remembered';
-import { describeAfterChange } from '../../model/description/after-change';
-import type { Description } from '../../model/description/describe';
-import { changesPlacement } from './difference/placement';
-import { withDriftedNodes } from './running/drift';
 import { roleName } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
+import { describeAfterChange } from '../../model/description/after-change';
+import type { Description } from '../../model/description/describe';
 import { type Fault, worsening } from '../size/worsened';
+import { changesPlacement } from './difference/placement';
 import type { Runbook } from './runbook';
+import { withDriftedNodes } from './running/drift';
 
 const afterwards = tr('After the change: {why}');
 

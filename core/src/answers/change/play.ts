@@ -42,12 +42,7 @@ export function judgePlay(book: Runbook, ending: Ending): void {
     book.steps.find((step) => step.operations?.some((one) => one === operations[at]?.operation));
   const refuse = (kind: RefusalKind, at: number, args: Message['args']) => {
     const step = stepOf(at);
-    book.refuse(
-      kind,
-      step === undefined ? 'TiKV' : message(step.kind.title, step.args),
-      args,
-      step?.at?.[0],
-    );
+    book.refuse(kind, step === undefined ? 'TiKV' : message(step.kind.title, step.args), args, step?.at?.[0]);
   };
   const blocked = (at: number, obstacle: Obstacle | undefined, why = obstacle?.sentence ?? '') =>
     refuse(obstacle?.reason === 'low-space' ? refusals.space : refusals.stuck, at, { why });

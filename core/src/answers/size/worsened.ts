@@ -173,13 +173,9 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     part,
     isFatal: found.status === 'failed',
   }));
-  const others = sizeChecks(
-    cluster,
-    { needs, uses: usesOf(cluster, 0), horizon: 0 },
-    [],
-    [],
-  ).flatMap(({ what, trouble: found }) =>
-    found && what !== 'nodes' && what !== 'memory' ? faultOf(what, found) : [],
+  const others = sizeChecks(cluster, { needs, uses: usesOf(cluster, 0), horizon: 0 }, [], []).flatMap(
+    ({ what, trouble: found }) =>
+      found && what !== 'nodes' && what !== 'memory' ? faultOf(what, found) : [],
   );
   return [...orders, ...memory, ...others];
 }
