@@ -6,6 +6,7 @@ import { message, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { describeAfterChange } from '../../model/description/after-change';
 import type { Description } from '../../model/description/describe';
+import { ordersOf } from '../size/needs';
 import { type Fault, worsening } from '../size/worsened';
 import { changesPlacement } from './difference/placement';
 import type { Runbook } from './runbook';
@@ -19,7 +20,9 @@ const unknownCores = tr(
   'The CPU use of {role} was measured on an unknown number of cores, so it is unknown whether {cores} cores are enough.',
 );
 
-export const moreSpace = tr('Keep more stores, add some, or grow the disks first.');
+export const moreSpace = tr(
+  'Keep more stores, add some, or grow the disks first. The data needs {stores} TiKV of this size.',
+);
 
 const moreNodes = tr('Keep more nodes or cores, or add larger nodes first.');
 
@@ -54,11 +57,17 @@ export const endOf = remembered(({ sides: { today, wanted }, difference }: Runbo
   });
 });
 
+/** Returns the count of `size` for the end of a change that leaves too few stores. */
+export function storesNeeded(book: Runbook): number {
+  const tikv = ordersOf(endOf(book), 0).find(({ component }) => component === 'tikv');
+  return tikv === undefined ? 0 : Math.max(tikv.present + 1, tikv.count.mid);
+}
+
 /** Refuses a change that ends overloaded or without an objective of its plan. Names all else that gets worse as a risk. */
 export function* judgingEnd(book: Runbook): Steps<void> {
   const { today, wanted } = book.sides;
   const end = endOf(book);
-  const faults = yield* worsening(today.description, end);
+  const { worse: faults, old } = yield* worsening(today.description, end);
   const fatal = book.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
   const objective = wanted.plan?.objectives.survive;
   // One cause breaks many conditions. The most direct one is named.
@@ -68,10 +77,22 @@ export function* judgingEnd(book: Runbook): Steps<void> {
   const named = [own, ofLosses, fatal].find((some) => some.length > 0) ?? [];
   for (const { what, level, resource, why } of firstOfEach(named)) {
     const instead = waysOut[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
-    if (level === undefined) book.refuse({ reason: afterwards, instead }, what, { why, level: 'machine' });
-    else book.refuse({ reason: missed, instead }, 'objectives.survive', { why, level }, objective?.at);
+    const args = { why, level: level ?? 'machine', stores: instead === moreSpace ? storesNeeded(book) : 0 };
+    if (level === undefined) book.refuse({ reason: afterwards, instead }, what, args);
+    else book.refuse({ reason: missed, instead }, 'objectives.survive', args, objective?.at);
   }
-  book.risks.push(...firstOfEach(faults).map(({ why }) => message(afterwards, { why })));
+  // Whoever adds or removes nodes may do so to meet an objective, and should learn that it is still missed.
+  const { added, removed } = book.difference;
+  const stillMissed = old.filter(
+    ({ what, isFatal }) => isFatal && what.startsWith('objectives.') && added.length + removed.length > 0,
+  );
+  book.risks.push(...firstOfEach([...faults, ...stillMissed]).map(({ why }) => message(afterwards, { why })));
+  nameUnknownCores(book, end);
+}
+
+/** Names a first CPU limit as a risk: a measured use cannot be converted to cores that no file gave. */
+function nameUnknownCores(book: Runbook, end: Description): void {
+  const { today } = book.sides;
   for (const role of ['tidb', 'tikv'] as const) {
     const [was, is] = [today.description, end].map(({ demand }) => demand.subject.shapes[role].cpuCores);
     const hasLimit = book.difference.kept.some(

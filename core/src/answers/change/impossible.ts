@@ -3,7 +3,7 @@
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import { domainOf } from '../../model/description/nodes';
+import { labelValueIn } from '../../engines/placement/store/label';
 import { outageWords } from '../judge/outage-first';
 import { outageNow } from '../judge/outage-now';
 import { byOperator } from './by-operator';
@@ -113,10 +113,13 @@ const counts: Phase = (book) => {
     [...removed, ...relabelled].some(({ role }) => role === 'tikv') ||
     settings.some(({ key }) => key.startsWith('replication.'));
   const { maxReplicas: replicas, locationLabels, isolationLevel } = book.cluster.view.config.replication;
-  const stores = book.sides.wanted.description.nodes.filter(({ role }) => role === 'tikv');
+  const stores = book.sides.wanted.description.stores.filter(({ node }) => node.role === 'tikv');
   if (!touches || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
-  const count = new Set(stores.map((node) => levels.map((level) => domainOf(node, level)).join('/'))).size;
+  // PD goes by the labels that the stores have in this state. A rollback passes through states with renamed ones.
+  const count = new Set(
+    stores.map(({ store }) => levels.map((level) => labelValueIn(store.labels, level)).join('/')),
+  ).size;
   if (stores.length < replicas)
     book.refuse(refusals.stores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
   else if (

@@ -25,7 +25,11 @@ import { needsForce } from './tiup';
 export function* writingSteps(book: Runbook, judge: StateJudge): Steps<void> {
   yield* writingInOrder(book, tasksOf(book), judge);
   if (book.refusals.length === 0) book.passing.push(...passingFlaws(book.states, judge));
-  recordPdSettings(book);
+  // A manifest has all of PD's settings in one value, so its old keys go with the others.
+  recordPdSettings(
+    book,
+    book.difference.settings.filter((one) => book.cluster.isKubernetes || !isOldKey(book, one)),
+  );
   revertedLabels(book);
 }
 
@@ -60,15 +64,31 @@ function tasksOf(book: Runbook): Task[] {
     sides.wanted.description.requests.drAutoSync === undefined
       ? [replicationMode, placement]
       : [placement, replicationMode];
+  const oldKeys = settings.filter((one) => isOldKey(book, one));
   const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(book, one));
   return [
     { name: 'remove dead pd', run: () => leave(book, deadPd) },
     { name: 'volumes', run: volumes },
     { name: 'shared fields', run: sharedFields },
     ...configuring('first'),
-    { name: 'upgrade', run: upgrade },
+    {
+      name: 'old keys of PD',
+      run: () => {
+        pdSettings(book, oldKeys);
+        if (!state.cluster.isKubernetes) recordPdSettings(book, oldKeys);
+      },
+    },
+    { name: 'upgrade', run: upgrade, follows: ['old keys of PD'] },
     ...configuring('upgraded'),
-    { name: 'PD settings', run: pdSettings, follows: hasNewPdKey ? ['upgrade'] : [] },
+    {
+      name: 'PD settings',
+      run: () =>
+        pdSettings(
+          book,
+          settings.filter((one) => !oldKeys.includes(one)),
+        ),
+      follows: hasNewPdKey ? ['upgrade'] : [],
+    },
     ...byRole(joining).map(
       ([role, own]): Task => ({
         name: `add ${role}`,
@@ -105,6 +125,12 @@ function isNewKey({ difference: { before, after } }: Runbook, change: SettingCha
     change.after !== undefined &&
     change.known?.presence(before.version.value) !== 'present'
   );
+}
+
+/** Returns whether the change drops a key that goes with the upgrade. */
+function isOldKey({ difference: { before, after } }: Runbook, change: SettingChange): boolean {
+  const [was, is] = [before, after].map(({ version }) => change.known?.presence(version.value));
+  return change.after === undefined && was === 'present' && is === 'removed';
 }
 
 /** Settings that switch over to other nodes go after those have joined, and new keys after the upgrade. */

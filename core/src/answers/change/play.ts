@@ -9,7 +9,7 @@ import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 import { duringOperations } from '../simulate/after-play';
 import type { Ending } from '../simulate/ending';
 import { operationResults } from '../simulate/operations';
-import { moreSpace } from './end';
+import { moreSpace, storesNeeded } from './end';
 import type { RefusalKind, Runbook } from './runbook';
 
 const stuck = tr('PD cannot finish this. {why}');
@@ -45,7 +45,9 @@ export function judgePlay(book: Runbook, ending: Ending): void {
     book.refuse(kind, step === undefined ? 'TiKV' : message(step.kind.title, step.args), args, step?.at?.[0]);
   };
   const blocked = (at: number, obstacle: Obstacle | undefined, why = obstacle?.sentence ?? '') =>
-    refuse(obstacle?.reason === 'low-space' ? refusals.space : refusals.stuck, at, { why });
+    obstacle?.reason === 'low-space'
+      ? refuse(refusals.space, at, { why, stores: storesNeeded(book) })
+      : refuse(refusals.stuck, at, { why });
   const open = operations.findIndex(({ endsMs }) => endsMs === undefined);
   const outage = stage.periods.find(({ noQuorum }) => noQuorum > (stage.periods[0]?.noQuorum ?? 0));
   const lastRules = operations.findLastIndex(({ operation }) => operation.what === 'apply');

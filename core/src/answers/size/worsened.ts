@@ -46,9 +46,18 @@ const messages = {
 /** Amounts that differ by less are equal. A dump and PD's balance differ by as much, and so do two samples of Regions. */
 const noise = { quorums: 0.05, others: 0.01 };
 
-/** Returns the faults that `later` has and `earlier` has not, or has less badly. The worst comes first. */
-export function* worsening(earlier: Description, later: Description): Steps<Fault[]> {
+/** The faults of the later state. */
+export interface Comparison {
+  /** The earlier state lacks these, or has them less badly. The worst comes first. */
+  readonly worse: readonly Fault[];
+  /** The earlier state has these at least as badly. */
+  readonly old: readonly Fault[];
+}
+
+/** Returns the faults of `later`, divided by whether `earlier` has them too. */
+export function* worsening(earlier: Description, later: Description): Steps<Comparison> {
   const worse: Fault[] = [];
+  const old: Fault[] = [];
   // Most changes end without a fault. The earlier state is asked only where the later one has some.
   function* comparing(faultsOf: (cluster: Description) => Steps<Fault[]>): Steps<void> {
     const found = yield* faultsOf(later);
@@ -59,9 +68,9 @@ export function* worsening(earlier: Description, later: Description): Steps<Faul
         (one) => one.what === what && one.part === part && !isWorse(status, one.status),
       );
       const least = amount - (what === 'quorums' ? noise.quorums : noise.others);
-      if (same.some((one) => one.status !== status || one.amount >= least)) continue;
+      if (same.some((one) => one.status !== status || one.amount >= least)) old.push(fault);
       // New stores change the share of the Regions that a loss takes, also on the way to an objective.
-      worse.push(what === 'quorums' && same.length > 0 ? { ...fault, isFatal: false } : fault);
+      else worse.push(what === 'quorums' && same.length > 0 ? { ...fault, isFatal: false } : fault);
     }
   }
   yield* comparing(allUpFaults);
@@ -72,7 +81,8 @@ export function* worsening(earlier: Description, later: Description): Steps<Faul
   yield* comparing(objectiveFaults);
   yield* comparing((cluster) => sizeFaults(cluster));
   const rank = (a: Fault, b: Fault) => Number(isWorse(a.status, b.status));
-  return worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || rank(b, a) - rank(a, b));
+  worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || rank(b, a) - rank(a, b));
+  return { worse, old };
 }
 
 function levelsOf(cluster: Description): readonly FailureLevel[] {

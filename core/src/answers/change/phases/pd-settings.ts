@@ -7,7 +7,7 @@ import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, notPlain, valueInForce } from '../difference/settings';
-import type { Phase, RefusalKind, Runbook, StepKind } from '../runbook';
+import type { RefusalKind, Runbook, StepKind } from '../runbook';
 
 export const pdSetting: StepKind = {
   title: tr('Set {keys} in PD'),
@@ -70,8 +70,9 @@ export function setInPd(
   });
 }
 
-export const pdSettings: Phase = (book) => {
-  const changes = book.difference.settings.filter(
+/** Sets those of `settings` that PD holds, and that move no copies. */
+export function pdSettings(book: Runbook, settings: readonly SettingChange[]): void {
+  const changes = settings.filter(
     (one) => isPersisted(one) && !placing.test(one.key) && !one.key.startsWith('replication-mode.'),
   );
   for (const { key, at } of changes) if (notPlain.test(key)) book.refuse(refused.notPlain, key, {}, at);
@@ -83,11 +84,12 @@ export const pdSettings: Phase = (book) => {
     pdSetting,
     changes.filter(({ key }) => !notPlain.test(key)).sort((a, b) => isRefused(a) - isRefused(b)),
   );
-};
+}
 
-export const recordPdSettings: Phase = (book) => {
+/** Writes those of `changes` that PD holds into the deployed files. */
+export function recordPdSettings(book: Runbook, changes: readonly SettingChange[]): void {
   const { difference, deployer, cluster } = book;
-  const ofPd = difference.settings.filter(({ role }) => role === 'pd');
+  const ofPd = changes.filter(({ role }) => role === 'pd');
   const settings = ofPd.filter(isPersisted);
   // A manifest has all of PD's settings in one value, which a step for the others has written already.
   if (settings.length === 0 || (cluster.isKubernetes && settings.length < ofPd.length)) return;
@@ -106,4 +108,4 @@ export const recordPdSettings: Phase = (book) => {
       operations: book.restart(restarted),
       at: settings.map(({ at }) => at),
     });
-};
+}
