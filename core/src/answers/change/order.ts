@@ -3,7 +3,9 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Steps } from '../../base/steps';
 import type { Instance, Role } from '../../input/cluster/cluster';
-import type { SettingChange } from './difference/settings';
+import type { Difference } from './difference/difference';
+import { isOldKey, onlyDropping } from './difference/old-keys';
+import { isPersisted, type SettingChange } from './difference/settings';
 import { passingFlaws } from './judge/passing';
 import { type Task, writingInOrder } from './judge/search';
 import type { StateJudge } from './judge/state';
@@ -25,11 +27,7 @@ import { needsForce } from './tiup';
 export function* writingSteps(book: Runbook, judge: StateJudge): Steps<void> {
   yield* writingInOrder(book, tasksOf(book), judge);
   if (book.refusals.length === 0) book.passing.push(...passingFlaws(book.states, judge));
-  // A manifest has all of PD's settings in one value, so its old keys go with the others.
-  recordPdSettings(
-    book,
-    book.difference.settings.filter((one) => book.cluster.isKubernetes || !isOldKey(book, one)),
-  );
+  recordPdSettings(book, withoutOldPdKeys(book));
   revertedLabels(book);
 }
 
@@ -64,29 +62,18 @@ function tasksOf(book: Runbook): Task[] {
     sides.wanted.description.requests.drAutoSync === undefined
       ? [replicationMode, placement]
       : [placement, replicationMode];
-  const oldKeys = settings.filter((one) => isOldKey(book, one));
   const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(book, one));
   return [
     { name: 'remove dead pd', run: () => leave(book, deadPd) },
     { name: 'volumes', run: volumes },
     { name: 'shared fields', run: sharedFields },
     ...configuring('first'),
-    {
-      name: 'old keys of PD',
-      run: () => {
-        pdSettings(book, oldKeys);
-        if (!state.cluster.isKubernetes) recordPdSettings(book, oldKeys);
-      },
-    },
+    { name: 'old keys of PD', run: dropOldPdKeys },
     { name: 'upgrade', run: upgrade, follows: ['old keys of PD'] },
     ...configuring('upgraded'),
     {
       name: 'PD settings',
-      run: () =>
-        pdSettings(
-          book,
-          settings.filter((one) => !oldKeys.includes(one)),
-        ),
+      run: () => pdSettings(book, withoutOldPdKeys(book).settings),
       follows: hasNewPdKey ? ['upgrade'] : [],
     },
     ...byRole(joining).map(
@@ -127,10 +114,20 @@ function isNewKey({ difference: { before, after } }: Runbook, change: SettingCha
   );
 }
 
-/** Returns whether the change drops a key that goes with the upgrade. */
-function isOldKey({ difference: { before, after } }: Runbook, change: SettingChange): boolean {
-  const [was, is] = [before, after].map(({ version }) => change.known?.presence(version.value));
-  return change.after === undefined && was === 'present' && is === 'removed';
+/** Returns the old keys that PD holds itself. The task of PD's other settings does not write them. */
+function oldPdKeys({ difference }: Runbook): SettingChange[] {
+  return difference.settings.filter((one) => isPersisted(one) && isOldKey(difference, one));
+}
+
+function withoutOldPdKeys(book: Runbook): Difference {
+  const old = oldPdKeys(book);
+  return { ...book.difference, settings: book.difference.settings.filter((one) => !old.includes(one)) };
+}
+
+function dropOldPdKeys(book: Runbook): void {
+  const old = oldPdKeys(book);
+  pdSettings(book, old);
+  recordPdSettings(book, onlyDropping(book.difference, old, book.state.objects));
 }
 
 /** Settings that switch over to other nodes go after those have joined, and new keys after the upgrade. */
@@ -140,22 +137,31 @@ function momentOf(book: Runbook, role: Role): 'first' | 'upgraded' | 'joined' {
   return own.some((one) => isNewKey(book, one)) ? 'upgraded' : 'first';
 }
 
-/** Old keys may have to go before an upgrade, and new ones after it. A manifest has all in one value. */
+/** Old keys may have to go before an upgrade, and new ones after it. */
 function configure(book: Runbook, role: Role): Task {
-  const own = book.difference.settings.filter((one) => one.role === role);
-  const newKeys = own.filter((one) => isNewKey(book, one));
-  const others = own.filter((one) => !newKeys.includes(one));
+  const { difference, cluster } = book;
+  const own = difference.settings.filter((one) => one.role === role);
+  // The second patch of a manifest writes the whole configuration, so the first only drops keys.
+  const early = own.filter((one) =>
+    cluster.isKubernetes ? isOldKey(difference, one) : !isNewKey(book, one),
+  );
+  const late = own.filter((one) => !early.includes(one));
   const name = `configure ${role}`;
   const whole = { name, run: () => serverSettings(book, role) };
-  if (book.cluster.isKubernetes || newKeys.length === 0 || others.length === 0) return whole;
+  if (early.length === 0 || !late.some((one) => isNewKey(book, one))) return whole;
+  const first = () =>
+    cluster.isKubernetes
+      ? onlyDropping(difference, early, book.state.objects)
+      : { ...difference, settings: early };
+  if (cluster.isKubernetes && first().manifests.length === 0) return whole;
   return {
     ...whole,
     parts: [
-      { name, run: () => serverSettings(book, role, { ...book.difference, settings: others }) },
+      { name, run: () => serverSettings(book, role, first()) },
       {
         name: `new keys of ${role}`,
-        follows: ['upgrade'],
-        run: () => serverSettings(book, role, { ...book.difference, settings: newKeys, fields: [] }),
+        follows: ['upgrade', name],
+        run: () => serverSettings(book, role, { ...difference, settings: late, fields: [] }),
       },
     ],
   };

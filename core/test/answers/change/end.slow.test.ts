@@ -157,6 +157,20 @@ const onBoth: readonly Row[] = [
     'warning',
     /restarts in step 1, TiDB needs 90 %/,
   ],
+  [
+    'an upgrade drops a key of PD and adds one',
+    { edit: all(atV81, set('pd', 'pd-server', 'trace-region-flow', true)) },
+    { edit: unedited, setting: 'patrol-region-worker-count: 2' },
+    'warning',
+    /Set pd-server.trace-region-flow.*Upgrade from.*Set schedule.patrol/,
+  ],
+  [
+    'an upgrade drops a key of TiDB and adds one',
+    { edit: all(atV81, set('tidb', 'binlog', 'ignore-error', true)) },
+    { edit: set('tidb', 'tikv-client', 'batch-policy', 'basic') },
+    'warning',
+    /Change binlog.ignore-error,.*Upgrade from.*Change tikv-client.batch-policy/,
+  ],
 ];
 
 const onTiup: readonly Row[] = [
@@ -202,20 +216,6 @@ const onTiup: readonly Row[] = [
     { edit: replace(/(?<=\[|\{ |level: )zone/g, 'az') },
     'ok',
     /6 steps.*no downtime/,
-  ],
-  [
-    'an upgrade drops a key of PD and adds one',
-    { edit: all(atV81, set('pd', 'pd-server', 'trace-region-flow', true)) },
-    { edit: set('pd', 'schedule', 'patrol-region-worker-count', 2) },
-    'warning',
-    /Set pd-server.trace-region-flow.*Upgrade from.*Set schedule.patrol/,
-  ],
-  [
-    'an upgrade drops a key of TiDB and adds one',
-    { edit: all(atV81, set('tidb', 'binlog', 'ignore-error', true)) },
-    { edit: set('tidb', 'tikv-client', 'batch-policy', 'basic') },
-    'warning',
-    /Change binlog.ignore-error,.*Upgrade from.*Change tikv-client.batch-policy/,
   ],
 ];
 

@@ -81,11 +81,10 @@ const rows: readonly (readonly [name: string, Files, Files, steps: string[], fla
     ['Upgrade', 'Change server.grpc-concurrency'],
   ],
   [
-    'a manifest has one configuration, so the old key is ignored for a while',
+    'the configuration of a manifest is patched twice for a renamed key',
     pods('v7.5.1', `${oldKey} = '5s'`),
     pods('v8.5.1', `${newKey} = '5s'`),
-    ['Upgrade', 'Change'],
-    [`1-2 config/removed ${oldKey}`],
+    [`Change ${oldKey}`, 'Upgrade', `Change ${newKey}`],
   ],
   [
     'a dead member leaves first, and a healthy one after the new ones have joined',

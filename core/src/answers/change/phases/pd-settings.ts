@@ -5,6 +5,7 @@ import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/with-setting';
 import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
+import type { Difference } from '../difference/difference';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, notPlain, valueInForce } from '../difference/settings';
 import type { RefusalKind, Runbook, StepKind } from '../runbook';
@@ -86,10 +87,10 @@ export function pdSettings(book: Runbook, settings: readonly SettingChange[]): v
   );
 }
 
-/** Writes those of `changes` that PD holds into the deployed files. */
-export function recordPdSettings(book: Runbook, changes: readonly SettingChange[]): void {
-  const { difference, deployer, cluster } = book;
-  const ofPd = changes.filter(({ role }) => role === 'pd');
+/** Writes the settings of `difference` that PD holds into the deployed files. */
+export function recordPdSettings(book: Runbook, difference: Difference): void {
+  const { deployer, cluster } = book;
+  const ofPd = difference.settings.filter(({ role }) => role === 'pd');
   const settings = ofPd.filter(isPersisted);
   // A manifest has all of PD's settings in one value, which a step for the others has written already.
   if (settings.length === 0 || (cluster.isKubernetes && settings.length < ofPd.length)) return;

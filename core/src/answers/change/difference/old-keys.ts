@@ -1,0 +1,42 @@
+/** The part of a change that drops the settings which the new version lacks. It comes before the upgrade. */
+
+import { applyEdits, removePair } from '../../../base/text/edit/edit';
+import { parseTomlText } from '../../../base/text/toml/toml';
+import { configEntries } from '../../../input/config/walk';
+import { type Objects, objectKey, valueAt } from '../../actions/kubectl-objects';
+import type { Difference } from './difference';
+import { fullPath, type ManifestChange } from './manifests';
+import type { SettingChange } from './settings';
+
+/** Returns whether the change drops a key that goes with the upgrade. */
+export function isOldKey({ before, after }: Difference, change: SettingChange): boolean {
+  const [was, is] = [before, after].map(({ version }) => change.known?.presence(version.value));
+  return change.after === undefined && was === 'present' && is === 'removed';
+}
+
+/** Returns the difference that only drops `settings`, which are of one role. `objects` are the manifests as deployed at that step. */
+export function onlyDropping(
+  difference: Difference,
+  settings: SettingChange[],
+  objects: Objects,
+): Difference {
+  const role = settings[0]?.role;
+  const own = difference.manifests.filter(({ what, sets }) => what === 'config' && sets[0]?.role === role);
+  const isAll = difference.settings.every((one) => one.role !== role || settings.includes(one));
+  const keys = settings.map(({ key }) => key);
+  const manifests = isAll ? own : own.flatMap((change) => dropping(change, keys, objects));
+  return { ...difference, settings, fields: [], manifests };
+}
+
+/** Edits only a text of TOML. Of a map TiDB Operator keeps a fixed list of fields, which has no new keys to wait for. */
+function dropping(change: ManifestChange, keys: readonly string[], objects: Objects): ManifestChange[] {
+  const text = valueAt(objects.get(objectKey(change.manifest)), fullPath(change));
+  if (typeof text !== 'string') return [];
+  const value = keys.reduce(withoutKey, text);
+  return value === text ? [] : [{ ...change, value }];
+}
+
+function withoutKey(toml: string, dropped: string): string {
+  const entry = configEntries(parseTomlText(toml).root).find(({ key }) => key === dropped);
+  return entry === undefined ? toml : applyEdits(toml, removePair(entry.map, entry.pair));
+}
