@@ -103,8 +103,15 @@ function nameUnknownCores(book: Runbook, end: Description): void {
   }
 }
 
-/** Returns the worst fault of each condition. Each component has its own order. */
-function firstOfEach(faults: readonly Fault[]): Fault[] {
+/** Returns the worst fault of each condition. Each component has its own order, and the objective `survive` repeats a loss. */
+function firstOfEach(all: readonly Fault[]): Fault[] {
+  const isSurvive = ({ what }: Fault) => what === 'objectives.survive';
+  // Of an unknown loss, the objective's sentence says more: it names what to add to the plan.
+  const isRepeated = (fault: Fault) =>
+    fault.status === 'unknown'
+      ? fault.level !== undefined && all.some((one) => isSurvive(one) && one.status === 'unknown')
+      : isSurvive(fault) && all.some(({ level, status }) => level !== undefined && status === 'failed');
+  const faults = all.filter((fault) => !isRepeated(fault));
   const keyOf = ({ what, part }: Fault) => (what === 'nodes' ? part : what);
   return faults.filter((fault, at) => faults.findIndex((one) => keyOf(one) === keyOf(fault)) === at);
 }
