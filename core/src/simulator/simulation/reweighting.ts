@@ -65,9 +65,10 @@ export class Reweighting {
     );
     this.hasMoved ||= storeIndexes.some(isRemoved);
     if (storeIndexes.length === 0) return;
-    const strata = this.strata(isGone);
     const isHarmless = storeIndexes.length === 1 && fewestVoters(this.pd.cluster) > 2;
-    if (isHarmless && strata.served.length === world.regions.length) return;
+    const isUp = (storeId: number) => world.isUp(storeId);
+    if (isHarmless && world.regions.every((region) => hasMajority(region, isUp))) return;
+    const strata = this.strata(isGone);
     const { unavailable, lost } = this.hasMoved
       ? this.estimated(strata, before, gone)
       : {
