@@ -42,7 +42,7 @@ describe('the plan of a change of settings', () => {
   const text = sample('changes/today');
   for (const [setting, expected] of [
     ['tidb: { mem-quota-query: 1000000 }', /^plan: .*tidb_mem_quota_query/],
-    ['tikv: { raftstore.capacity: 10GB }', /^refused: A TiKV disk would be/],
+    ['tikv: { raftstore.capacity: 10GB }', /^refused: After the change: .* of its disk space/],
     ['tikv: { raftstore.capacity: 900GB }', /^plan: .*reload/],
     ['tikv: { storage.engine: partitioned-raft-kv }', /^refused: .*how data is stored/],
     ['  replication.enable-placement-rules: false', /^refused: .*TiFlash/],
