@@ -78,7 +78,7 @@ export class TopologyStatus implements Disposable {
       this.verdict = undefined;
       return;
     }
-    this.verdict ??= newItem('regionwise.answer', l10n.t('What the cluster survives'));
+    this.verdict ??= newItem('regionwise.answer', l10n.t('The verdict on the cluster'));
     this.verdict.text = status.headline;
   }
 

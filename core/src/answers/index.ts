@@ -3,8 +3,7 @@
 export { shellWord } from './actions/shell';
 export { differenceOf } from './change/difference/difference';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
-export { type Judgement, judgedOutcome } from './objectives/judgement';
-export { judgingObjectives } from './objectives/objectives';
+export { judgingObjectives, type ObjectiveJudgement } from './objectives/objectives';
 export { simulatingScript } from './simulate/simulate';
 export { monthName } from './size/dates';
-export { surviving } from './survive/survive';
+export { survivalOutcome, surviving } from './survive/survive';

@@ -5,6 +5,7 @@ export { collect } from './collect';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { maxHorizonMonths } from './library/validate';
 export { orderFix } from './order-fix';
+export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type VerdictParts } from './overall';
 export { report, reporting } from './report';
 export { simulatingOn, withObjectives } from './simulate';
 export { sizeDescribed } from './size';

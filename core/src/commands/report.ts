@@ -1,7 +1,6 @@
-import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { surviving } from '../answers/survive/survive';
-import { message, render, tr } from '../base/messages/message';
+import { render } from '../base/messages/message';
 import { toEnd } from '../base/steps';
 import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
@@ -16,16 +15,13 @@ import { seenNodes } from '../model/description/seen-nodes';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { CheckedFile, Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
-import { followsVerdict, missedBesides } from '../rules/plan/judged';
 import { filesAbout } from '../workspace/files-about';
 import { withJoining, withoutLaterStates } from '../workspace/joining';
 import { unanswerable } from '../workspace/unanswerable';
 import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
+import { capacityVerdict, objectiveVerdict, overallVerdict } from './overall';
 import { sizeDescribed } from './size';
-
-/** Says why an objective has a warning below a verdict that has a tick. */
-const runsShort = tr('Holds today, but capacity runs short. {why}');
 
 export interface ReportOptions {
   readonly title: string;
@@ -98,20 +94,17 @@ function* clusterReport(
   const described = isUnknown ? undefined : describeCluster(cluster, plans.get(cluster));
   const checked = <Result extends Warned>(result: Result) => withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
-  const survive = described && checked(yield* surviving(described, asked));
+  const survival = described && (yield* surviving(described, asked));
+  const survive = survival && checked(survival);
   const hasWholeFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
   const judged = described && hasWholeFiles ? yield* judgingObjectives(described, 0) : [];
-  const objectives = judged.map((one) => {
-    const key = one.objective;
-    const missed = missedBesides(cluster, plans.get(cluster), one);
-    if (missed !== undefined) {
-      const why = missed.cause === 'capacity' ? message(runsShort, { why: missed.message }) : missed.message;
-      return { key, status: 'warning' as const, headline: render(why, language) };
-    }
-    if (survive && survive.outcome.status !== 'ok' && followsVerdict(plans.get(cluster), one))
-      return { key, status: survive.outcome.status, headline: survive.outcome.headline };
-    return { key, status: judgedOutcome(one, key).status, headline: render(one.message, language) };
-  });
+  const parts = described &&
+    survival &&
+    size && {
+      survival: survival.outcome,
+      capacity: capacityVerdict(described, size, language),
+      objectives: judged.map((one) => objectiveVerdict(described, one, survival.outcome, language)),
+    };
   // Errors that stop a deployment take the order out of the headline.
   const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
   const order = isOrdered ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
@@ -130,7 +123,8 @@ function* clusterReport(
     ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),
     ...(order && { order }),
     survive,
-    ...(objectives.length > 0 && { objectives }),
+    ...(parts && { overall: overallVerdict(parts, cluster, analysis, language) }),
+    ...(parts && judged.length > 0 && { objectives: parts.objectives }),
     file,
   };
 }

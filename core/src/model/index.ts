@@ -30,7 +30,14 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
-export type { Chip, ClusterReport, ReportData, SeenNode } from './results/report';
+export type {
+  Chip,
+  ClusterReport,
+  ObjectiveVerdict,
+  OverallVerdict,
+  ReportData,
+  SeenNode,
+} from './results/report';
 export { resourceNames } from './results/resource';
 export type {
   CheckedFile,

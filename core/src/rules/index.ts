@@ -2,4 +2,3 @@
 
 export { catalogue } from './catalogue';
 export { describedBy, documented } from './documented';
-export { followsVerdict, missedBesides } from './plan/judged';

@@ -7,7 +7,7 @@ import type { AnswerOf, AskedOf } from './work/works';
 const pauseMs = 150;
 
 /** What editors ask for by themselves. */
-type Unasked = 'survival' | 'plan' | 'costs';
+type Unasked = 'verdict' | 'survival' | 'plan' | 'costs';
 
 /** A request without its path and language. */
 type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;

@@ -27,7 +27,6 @@ export const messages = {
   ),
   lineElsewhere: tr('line {line} of {file}'),
   notFilledIn: tr('? Template is not filled in'),
-  runsShort: tr('▲ Holds today, but capacity runs short'),
   tooLarge: tr('? Too large to judge'),
   sizeCluster: tr('Size this cluster…'),
   size: tr('Size…'),
@@ -85,6 +84,7 @@ export const progressTexts = {
 export const workTexts = {
   whatIf: tr('the what-if'),
   tree: tr('the cluster view'),
+  verdict: tr('the verdict'),
   survival: tr('what the cluster survives'),
   failure: tr('the simulation'),
   report: tr('the report'),

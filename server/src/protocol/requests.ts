@@ -49,7 +49,7 @@ export interface StatusParams {
   readonly errors: number;
   readonly warnings: number;
   readonly sentence: string;
-  /** What the first cluster survives, with its mark; absent until that is known. */
+  /** The overall verdict on the first cluster, with its mark; absent until that is known. */
   readonly headline?: string;
   /** Clusters that the file describes, alone or with others, and their TiKV stores. */
   readonly clusters?: number;

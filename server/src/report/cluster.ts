@@ -104,7 +104,7 @@ export function clusterSection(
 ${bodies}</section>`;
 }
 
-/** What it survives, its errors, a card that leads to each other answer, its objectives, and the drawing. */
+/** The overall verdict, the errors, a card that leads to each other answer, the objectives, and the drawing. */
 function overview(cluster: ClusterReport, view: View): Markup {
   const { id, language } = view;
   const { path, topology, survive, input } = cluster;
@@ -113,9 +113,10 @@ function overview(cluster: ClusterReport, view: View): Markup {
   const errors = Math.min(errorsMost, countBySeverity(files).errors);
   const card = (tab: keyof typeof outcomes) =>
     html`<a href="#${id}-${tab}"><small>${translate(tabNames[tab], language)}</small>${statusSign(outcomes[tab].status)}<span>${prose(outcomes[tab].headline)}</span></a>`;
+  const outcome = cluster.overall ?? outcomes.failures;
   // Errors in the files give all answers the same headline.
-  const others = (['capacity', 'findings'] as const).filter(
-    (tab) => outcomes[tab].headline !== outcomes.failures.headline,
+  const others = (['failures', 'capacity', 'findings'] as const).filter(
+    (tab) => outcomes[tab].headline !== outcome.headline,
   );
   const rows = instanceRows(topology, view);
   const heads = [messages.instance, messages.role, messages.location].map(
@@ -125,9 +126,10 @@ function overview(cluster: ClusterReport, view: View): Markup {
 <div class="answers">${others.map(card)}</div>${objectiveList(cluster, language)}${clusterDrawing(cluster, view)}`;
   const { subject = [], notes = [], next = [] } = survive ? surviveSummary(survive, { language, input }) : {};
   // The next step matters more than the drawing's hint to click only in an outage, or where the answer is open.
-  const showsNext = survive?.now !== undefined || outcomes.failures.status === 'unknown';
+  const showsNext =
+    survive?.now !== undefined || (outcome.status === 'unknown' && !others.includes('failures'));
   const summary = {
-    outcome: outcomes.failures,
+    outcome,
     subject,
     notes,
     next: showsNext ? next : [],
@@ -140,8 +142,8 @@ function overview(cluster: ClusterReport, view: View): Markup {
 
 function objectiveList({ objectives }: ClusterReport, language: Language): Markup | undefined {
   const items = objectives?.map(
-    ({ key, status, headline }) =>
-      html`<li>${statusSign(status)}<code>${key}</code><span>${prose(headline)}</span></li>`,
+    ({ key, status, sentence }) =>
+      html`<li>${statusSign(status)}<code>${key}</code><span>${prose(sentence)}</span></li>`,
   );
   return (
     items && html`<h4>${translate(messages.objectives, language)}</h4><ul class="objectives">${items}</ul>`

@@ -1,8 +1,9 @@
 /** All that a report says, as plain data: whoever shows it needs no engine. */
 
 import type { Language } from '../../base/messages/message';
+import type { Words } from '../../base/messages/rendered';
 import type { DocumentKind } from '../../input/cluster/cluster';
-import type { Headline } from './outcome';
+import type { AnswerOutcome, Headline } from './outcome';
 import type { CheckedFile, FixResult, SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
@@ -34,6 +35,19 @@ export interface SeenNode {
   readonly isLowOnSpace?: true;
 }
 
+/** The worst news about a cluster. */
+export interface OverallVerdict extends Headline {
+  /** The answer that has the details. */
+  readonly topic: 'failures' | 'capacity' | 'findings';
+}
+
+/** The verdict on one objective of the plan, under today's load. */
+export interface ObjectiveVerdict extends OverallVerdict, AnswerOutcome {
+  readonly key: string;
+  /** What the headline says, however long. */
+  readonly sentence: Words;
+}
+
 export interface ClusterReport {
   /** Unique among the clusters of a file. */
   readonly id: string;
@@ -53,8 +67,10 @@ export interface ClusterReport {
   readonly survive: SurviveResult | undefined;
   /** What it holds and needs; absent for the same. */
   readonly size?: SizeResult;
-  /** The objectives of its plan under today's load, by their keys. Absent where the files have errors. */
-  readonly objectives?: readonly (Headline & { readonly key: string })[];
+  /** Absent for the same. */
+  readonly overall?: OverallVerdict;
+  /** Absent where the files have errors. */
+  readonly objectives?: readonly ObjectiveVerdict[];
   /** What the plan could settle. Absent for a template and for a fragment. */
   readonly chips?: readonly Chip[];
   /** Adds the nodes that `size` orders. */

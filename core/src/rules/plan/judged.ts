@@ -57,16 +57,10 @@ export function openObjectives(cluster: Cluster, plan: Plan | undefined): Placed
 
 /** An objective that holds today can have a finding on its line all the same, about the reserve or about growth. */
 export function missedBesides(
-  cluster: Cluster,
-  plan: Plan | undefined,
+  cluster: Description,
   { objective, status }: ObjectiveJudgement,
 ): PlacedJudgement | undefined {
-  const line = plan?.objectives[objective]?.at;
+  const line = cluster.demand.subject.plan?.objectives[objective]?.at;
   if (status !== 'met') return undefined;
-  return openObjectives(cluster, plan).find((open) => open.status === 'missed' && open.at === line);
-}
-
-/** A met `objectives.survive` has no tick that the verdict of `survive` lacks, as where TiFlash may fail. */
-export function followsVerdict(plan: Plan | undefined, { objective, status }: ObjectiveJudgement): boolean {
-  return objective === 'survive' && status === 'met' && plan?.objectives.survive?.unit !== 'nothing';
+  return judged(cluster).find((open) => open.status === 'missed' && open.at === line);
 }

@@ -13,9 +13,9 @@ import { unanswerable } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
+import { answerAtRest } from '../idle-answer';
 import { verdictLines } from '../lenses/cluster-row';
 import { sizedIn, sizeRows } from '../lenses/sizing';
-import { survivalOf } from '../lenses/survival';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { findingHover } from './finding';
@@ -91,7 +91,7 @@ async function survivalHover(
   const isOnLine = ({ key }: Section) =>
     isIn(key, document.path) && toRange(key, reading.lines).start.line === line;
   if (here === undefined || here.cluster.sections.some(isOnLine)) return [];
-  const survival = await survivalOf(session, document, here.index, token);
+  const survival = await answerAtRest(session, document, 'survival', { cluster: here.index }, token);
   return survival === undefined
     ? []
     : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];

@@ -3,7 +3,6 @@ import { translate } from '#core/base';
 import { holdsNothing, invitesTopology } from '#core/editor';
 import { isScenarioName } from '#core/workspace';
 import { commands } from '../../protocol/requests';
-import { sendStatus } from '../diagnostics/status';
 import { carry } from '../documents/carry';
 import type { LastGood, OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
@@ -17,7 +16,7 @@ import { fitLenses, fitTitle, type LensDraft } from './lens-line';
 import { placeRows } from './lens-rows';
 import { planLenses, resolvePlanLens } from './plan-lens';
 import { sizingRows } from './sizing';
-import { survivalOf } from './survival';
+import { lensVerdict } from './verdict-lens';
 
 /** What a lens carries until its text is asked for. */
 interface LensData {
@@ -62,11 +61,10 @@ export async function resolveCodeLens(
   if (document === undefined || data === undefined) return lens;
   if (data.plan !== undefined)
     return resolvePlanLens(session, document, lens, { question: data.plan, room: data.room }, token);
-  const survival = await survivalOf(session, document, data.cluster, token);
-  if (survival === undefined) return lens;
-  sendStatus(session, document);
-  const title = fitTitle(survival.titles, data.room);
-  return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, survival.tab] } };
+  const verdict = await lensVerdict(session, document, data.cluster, token);
+  if (verdict === undefined) return lens;
+  const title = fitTitle(verdict.titles, data.room);
+  return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, verdict.tab] } };
 }
 
 /** Above the first line: of a scenario, or of a file that holds nothing yet. */

@@ -1,7 +1,7 @@
-import { type Judgement, judgedOutcome, judgingObjectives } from '#core/answers';
-import { render, rendered, translate, type Unrendered } from '#core/base';
+import { judgingObjectives, type ObjectiveJudgement, survivalOutcome } from '#core/answers';
+import { render } from '#core/base';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
-import { sizeDescribed } from '#core/commands';
+import { objectiveVerdict, sizeDescribed, sizeVerdict } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
 import {
   type AnswerOutcome,
@@ -9,18 +9,14 @@ import {
   formatOutcome,
   formatShortOutcome,
   statusMarks,
-  trouble,
-  verdictOf,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
-import { followsVerdict, missedBesides } from '#core/rules';
-import { messages } from '../messages';
+import type { ReportTab } from '../../protocol/requests';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
-import { survival } from './survival';
 
 /** What a lens of a plan answers: what the workload needs, or whether an objective is met. */
 export type PlanQuestion = 'needs' | JudgedObjective;
@@ -36,7 +32,7 @@ export interface ObjectiveAnswer extends LensAnswer {
   readonly fail?: string;
 }
 
-const judgements = new Lately<readonly Judgement[]>(8);
+const judgements = new Lately<readonly ObjectiveJudgement[]>(8);
 
 /** What a lens of a plan says; nothing where that is not known. */
 export function* plan(
@@ -49,11 +45,9 @@ export function* plan(
   const refusal = refusalOf(cluster, analysis, language);
   if (refusal !== undefined) return refusal;
   /** `sentence`: what the headline says, however long. */
-  const answerOf = (verdict: Unrendered<AnswerOutcome>, sentence: string): LensAnswer => {
-    const found = rendered<AnswerOutcome>(verdict, language);
+  const answerOf = (found: AnswerOutcome, sentence: string, tab: ReportTab): LensAnswer => {
     const outcome = errorsFirst(found, cluster, analysis, language);
     const mark = statusMarks[outcome.status];
-    const isCapacity = ['needs', 'headroom', 'p99', 'restore'].includes(question);
     return {
       titles: [
         formatOutcome(outcome),
@@ -63,51 +57,27 @@ export function* plan(
       markdown: inlineMarkdown(
         outcome.headline === found.headline ? `${mark} ${sentence}` : formatOutcome(outcome),
       ),
-      tab: outcome.headline !== found.headline ? 'findings' : isCapacity ? 'capacity' : 'failures',
+      tab: outcome.headline === found.headline ? tab : 'findings',
     };
   };
   if (question === 'needs') {
     const answer = sizeDescribed(cluster, own, language);
-    if (!answer.ok)
-      return answerOf(
-        verdictOf([{ what: 'nodes', trouble: trouble('failed', answer.problem) }], []),
-        render(answer.problem, language),
-      );
+    const outcome = sizeVerdict(answer, language);
+    if (!answer.ok) return answerOf(outcome, render(answer.problem, language), 'capacity');
     const summary = sizeSummary(withErrors(answer.result, cluster, analysis, language), { language });
-    return { ...answerOf(answer.result.outcome, ''), markdown: summaryMarkdown(summary, { language }) };
+    return { ...answerOf(outcome, '', 'capacity'), markdown: summaryMarkdown(summary, { language }) };
   }
+  const described = describeCluster(cluster, own);
   const [judgement] = yield* judgements.answer(basisOf(cluster, own, { question }), () =>
-    judgingObjectives(describeCluster(cluster, own), 0, { only: [question] }),
+    judgingObjectives(described, 0, { only: [question] }),
   );
   if (judgement === undefined) return undefined;
-  const judged = { ...judgement, objective: question };
-  const missed = missedBesides(cluster, own, judged);
-  if (missed !== undefined) {
-    const what = `objectives.${missed.objective}`;
-    const outcome = verdictOf([{ what, trouble: trouble('warning', missed.message) }], []);
-    const answer = answerOf(outcome, render(missed.message, language));
-    if (answer.tab === 'findings') return answer;
-    const titles = [
-      ...answer.titles.slice(0, -1),
-      translate(messages.runsShort, language),
-      ...answer.titles.slice(-1),
-    ];
-    return { ...answer, titles, tab: 'capacity' };
-  }
-  const verdict = followsVerdict(own, judged)
-    ? yield* survival(analysis, { path, language, cluster: index })
-    : undefined;
-  if (verdict !== undefined && verdict.status !== 'ok') {
-    const { status, headline, titles, tab } = verdict;
-    return {
-      titles: [headline, ...titles.slice(0, 1), `${statusMarks[status]} ${question}`],
-      markdown: inlineMarkdown(headline),
-      tab,
-    };
-  }
-  const fail = question === 'rto' ? judgement.failure : undefined;
-  return {
-    ...answerOf(judgedOutcome(judgement, question), render(judgement.message, language)),
-    ...(fail ? { fail } : {}),
-  };
+  const verdict = objectiveVerdict(
+    described,
+    judgement,
+    yield* survivalOutcome(described, language),
+    language,
+  );
+  const fail = question === 'rto' && verdict.topic === 'failures' ? judgement.failure : undefined;
+  return { ...answerOf(verdict, verdict.sentence, verdict.topic), ...(fail ? { fail } : {}) };
 }

@@ -1,49 +1,32 @@
 import { surviving } from '#core/answers';
-import { formatIn, type Language, translate } from '#core/base';
+import { formatIn, type Language } from '#core/base';
 import { type Analysis, withErrors } from '#core/check';
 import { type Derivation, derivationOf } from '#core/editor';
-import {
-  describeCluster,
-  formatOutcome,
-  formatShortOutcome,
-  type OutcomeStatus,
-  partName,
-  type SurviveResult,
-  statusMarks,
-} from '#core/model';
+import { describeCluster, formatOutcome, partName, type SurviveResult } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
 import { messages } from '../messages';
-import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
+import { type Verdict, type VerdictAsked, verdict } from './verdict';
 
-export interface SurvivalAsked extends Asked {
-  /** Of the clusters that the document is about, from 0. */
-  readonly cluster: number;
-}
-
-/** What is said of a cluster's survival. */
-export interface Survival extends LensAnswer {
-  readonly status: OutcomeStatus;
-  /** With its mark. */
-  readonly headline: string;
-  /** The verdict in full. */
+/** The final verdict on a cluster, with the details of what it survives. */
+export interface Survival extends Verdict, LensAnswer {
+  /** The answer of `survive` in full. */
   readonly sentence: string;
 }
 
 const survivals = new Lately<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
 
-/** What the lens above the stores says, and the hover on it. */
-export function* survival(
-  analysis: Analysis,
-  { path, language, cluster: index }: SurvivalAsked,
-): Generator<unknown, Survival | undefined> {
-  const cluster = subjectsOf(analysis, path)[index];
-  if (cluster === undefined) return undefined;
+/** Returns the verdict with the hover on its lens. It takes longer than the lens may wait. */
+export function* survival(analysis: Analysis, asked: VerdictAsked): Generator<unknown, Survival | undefined> {
+  const { path, language } = asked;
+  const cluster = subjectsOf(analysis, path)[asked.cluster];
+  const overall = yield* verdict(analysis, asked, 'simulation');
+  if (cluster === undefined || overall === undefined) return undefined;
   const refusal = refusalOf(cluster, analysis, language);
-  if (refusal !== undefined) return { ...refusal, status: 'unknown', headline: refusal.titles[0] ?? '' };
+  if (refusal !== undefined) return { ...overall, ...refusal };
   const plan = analysis.plans.get(cluster);
   const found = yield* survivals.answer(basisOf(cluster, plan, { language }), function* () {
     const described = describeCluster(cluster, plan);
@@ -51,22 +34,17 @@ export function* survival(
     return { result, derivation: derivationOf(described, result, language) };
   });
   const result = withErrors({ ...found.result, path: cluster.path }, cluster, analysis, language);
-  const { outcome } = result;
   const whole = surviveSummary(result, { language });
   // A hover links to the report, and advises no shell command.
   const next = whole.next.filter(({ commands }) => commands.length === 0);
-  const summary = summaryMarkdown({ ...whole, next }, { language });
-  return {
-    titles: [
-      formatShortOutcome(outcome),
-      `${statusMarks[outcome.status]} ${translate(messages.seeReport, language)}`,
-    ],
-    tab: outcome.headline === found.result.outcome.headline ? 'failures' : 'findings',
-    status: outcome.status,
-    headline: formatOutcome(outcome),
-    sentence: result.verdict,
-    markdown: [summary, ...exampleMarkdown(found.derivation, language)].join('\n\n'),
-  };
+  const paragraphs = [
+    ...(overall.headline === formatOutcome(result.outcome)
+      ? []
+      : [`**${inlineMarkdown(overall.headline)}**`]),
+    summaryMarkdown({ ...whole, next }, { language }),
+    ...exampleMarkdown(found.derivation, language),
+  ];
+  return { ...overall, sentence: result.verdict, markdown: paragraphs.join('\n\n') };
 }
 
 /** One failure, worked out step by step. */

@@ -7,9 +7,9 @@ import { unanswerable } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import { toRange } from '../convert';
 import { subjectsOf } from './subjects';
-import { type SurvivalAsked, survival } from './survival';
+import { type VerdictAsked, verdict } from './verdict';
 
-export interface TreeAsked extends SurvivalAsked, Pick<TreeOptions, 'down' | 'scenarios'> {}
+export interface TreeAsked extends VerdictAsked, Pick<TreeOptions, 'down' | 'scenarios'> {}
 
 /** A cluster with the verdict of its first lens, and its parts. */
 export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, TreeRow | undefined> {
@@ -23,9 +23,9 @@ export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, 
   const children = unanswerable(cluster, analysis)
     ? []
     : clusterTree(cluster, plans.get(cluster), { ...asked, lines });
-  const verdict = yield* survival(analysis, asked);
-  if (verdict === undefined) return undefined;
-  const { status, titles, headline } = verdict;
+  const overall = yield* verdict(analysis, asked, 'simulation');
+  if (overall === undefined) return undefined;
+  const { status, titles, headline } = overall;
   return {
     kind: 'cluster',
     label: sanitizeLine(cluster.name),

@@ -5,6 +5,7 @@ import { plan } from './plan';
 import { report } from './report';
 import { survival } from './survival';
 import { tree } from './tree';
+import { verdict } from './verdict';
 import { whatIf } from './what-if';
 
 /**
@@ -12,7 +13,19 @@ import { whatIf } from './what-if';
  * there is one. Each is a generator, so that it can be given up between two steps; a number that it yields is the share
  * that is done, and a promise is waited for. What it is asked and what it answers is plain data: paths, names, texts.
  */
-export const works = { survival, failure, report, plan, change, difference, design, costs, tree, whatIf };
+export const works = {
+  verdict,
+  survival,
+  failure,
+  report,
+  plan,
+  change,
+  difference,
+  design,
+  costs,
+  tree,
+  whatIf,
+};
 
 export type Work = keyof typeof works;
 export type AskedOf<W extends Work> = Parameters<(typeof works)[W]>[1];

@@ -8,7 +8,7 @@ import { editsDigest } from './fix-digest';
 
 const addNodes = tr('Add to topology');
 
-/** The overview shows the verdict of `survive`, and that of `size` in a card. */
+/** The overview has the chips that the verdicts of `survive` and `size` rest on. */
 export function overviewView({ chips = [], survive, size }: ClusterReport, view: View): View {
   const own = rankChips(chips, survive?.outcome.conditions ?? [], []);
   const { needed } = rankChips(chips, size?.outcome.conditions ?? [], []);

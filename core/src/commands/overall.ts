@@ -1,0 +1,128 @@
+/** The one verdict on a cluster. The first lens, the side bar and the report's overview show it. */
+
+import { judgedOutcome } from '../answers/objectives/judgement';
+import { judgingObjectives, type ObjectiveJudgement } from '../answers/objectives/objectives';
+import { glanceAtSize } from '../answers/size/glance';
+import { survivalOutcome } from '../answers/survive/survive';
+import { type Language, message, tr } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
+import type { Result } from '../base/result';
+import { clusterErrors } from '../check/analyse';
+import { errorsFirst } from '../check/errors-first';
+import type { Cluster } from '../input/cluster/cluster';
+import type { Description } from '../model/description/describe';
+import { type AnswerOutcome, type Headline, headlineOf } from '../model/results/outcome';
+import type { ObjectiveVerdict, OverallVerdict } from '../model/results/report';
+import { isWorse, trouble, verdictOf } from '../model/results/verdict';
+import { missedBesides } from '../rules/plan/judged';
+import type { Workspace } from '../workspace/workspace';
+
+const messages = {
+  error: { ...tr('The files have 1 error'), short: tr('1 error to fix first') },
+  errors: { ...tr('The files have {count} errors'), short: tr('{count} errors to fix first') },
+  runsShort: {
+    ...tr('Holds today, but capacity runs short. {why}'),
+    short: tr('Holds today, but capacity runs short'),
+  },
+};
+
+/** The verdicts that the overall one is made of. None of them considers the errors in the files. */
+export interface VerdictParts {
+  readonly survival: AnswerOutcome;
+  /** Undefined where there is nothing to say of it. */
+  readonly capacity: Headline | undefined;
+  readonly objectives: readonly ObjectiveVerdict[];
+}
+
+/** Returns the worst of survival, capacity, the objectives and the errors of `check`. Of equally bad ones, the first counts. */
+export function overallVerdict(
+  parts: VerdictParts,
+  cluster: Cluster,
+  workspace: Workspace,
+  language: Language,
+): OverallVerdict {
+  const survival = errorsFirst(parts.survival, cluster, workspace, language);
+  const files = survival.conditions.find(({ what }) => what === 'files');
+  const count = clusterErrors(cluster, workspace).length;
+  const errors = rendered<Headline>(
+    headlineOf('failed', message(count === 1 ? messages.error : messages.errors, { count })),
+    language,
+  );
+  // An objective that is judged on faulty files says nothing.
+  const others: OverallVerdict[] = [
+    ...(parts.capacity ? [{ ...parts.capacity, topic: 'capacity' as const }] : []),
+    ...(files === undefined ? parts.objectives : []),
+    ...(files?.status === 'warning' ? [{ ...errors, topic: 'findings' as const }] : []),
+  ];
+  const { status, headline, short, topic } = others.reduce(
+    (worst, one) => (isWorse(one.status, worst.status) ? one : worst),
+    { ...survival, topic: survival.headline === parts.survival.headline ? 'failures' : 'findings' },
+  );
+  return { status, headline, ...(short !== undefined && { short }), topic };
+}
+
+/** Returns the parts without the details of `survive` and `size`. With `sample`, no failure is simulated for `objectives.rto`. */
+export function* judgingParts(
+  cluster: Description,
+  depth: 'sample' | 'simulation',
+  options: { readonly language: Language; readonly today?: string | undefined },
+): Generator<unknown, VerdictParts> {
+  const { language } = options;
+  const survival = yield* survivalOutcome(cluster, language);
+  const capacity = capacityVerdict(cluster, glanceAtSize(cluster, options), language);
+  const judged = yield* judgingObjectives(cluster, 0, { depth });
+  return {
+    survival,
+    capacity,
+    objectives: judged.map((one) => objectiveVerdict(cluster, one, survival, language)),
+  };
+}
+
+/** Returns the verdict of `size`, which fails where no count of nodes is enough. */
+export function sizeVerdict(size: Result<{ outcome: AnswerOutcome }>, language: Language): AnswerOutcome {
+  if (size.ok) return size.result.outcome;
+  const outcome = verdictOf([{ what: 'nodes', trouble: trouble('failed', size.problem) }], []);
+  return rendered<AnswerOutcome>(outcome, language);
+}
+
+/** Returns what `size` adds to the overall verdict. Without a workload nobody has asked whether the nodes are enough. */
+export function capacityVerdict(
+  { demand }: Description,
+  size: Result<{ outcome: AnswerOutcome }>,
+  language: Language,
+): Headline | undefined {
+  const outcome = sizeVerdict(size, language);
+  const { knowsData, knowsQueries } = demand.subject.workload;
+  if (knowsData || knowsQueries || outcome.status !== 'unknown') return outcome;
+  const headline = outcome.conditions.find(({ status }) => status === 'warning')?.reason;
+  return headline === undefined ? undefined : { status: 'warning', headline };
+}
+
+/** Returns the verdict on one objective. It has no tick where its line has a finding, or where `survive` has none. */
+export function objectiveVerdict(
+  cluster: Description,
+  judgement: ObjectiveJudgement,
+  survival: AnswerOutcome,
+  language: Language,
+): ObjectiveVerdict {
+  const { plan } = cluster.demand.subject;
+  const { objective: key, status, message: said } = judgement;
+  const missed = missedBesides(cluster, judgement);
+  if (missed !== undefined) {
+    const why = missed.message;
+    const general = missed.cause === 'capacity' ? [message(messages.runsShort, { why })] : [];
+    const outcome = verdictOf(
+      [{ what: `objectives.${key}`, trouble: trouble('warning', why, ...general) }],
+      [],
+    );
+    const sentence = general[0] ?? why;
+    return rendered<ObjectiveVerdict>({ ...outcome, key, topic: 'capacity', sentence }, language);
+  }
+  if (key === 'survive' && status === 'met' && plan?.objectives.survive?.unit !== 'nothing')
+    return { ...survival, key, topic: 'failures', sentence: survival.headline };
+  const topic = ['survive', 'rpo', 'rto'].includes(key) ? 'failures' : 'capacity';
+  return rendered<ObjectiveVerdict>(
+    { ...judgedOutcome(judgement, key), key, topic, sentence: said },
+    language,
+  );
+}
