@@ -132,16 +132,11 @@ function damage({ failures }: LevelResult, domains: number, copies = Number.POSI
 
 /** A fix may bring more replicas into force. A repair that stops at the `copies` that there were before is as good as before. */
 function degreeOf(failure: FailureResult, copies: number): number {
-  switch (failureState(failure)) {
-    case 'serves':
-      return 0;
-    case 'thin':
-      return recoveryOf(failure) === 'together' ? 1 : failure.healing.copies >= copies ? 0 : 2;
-    case 'unknown':
-      return 3;
-    default:
-      return 4;
-  }
+  const state = failureState(failure);
+  if (state !== 'ok' && state !== 'warning') return state === 'unknown' ? 3 : 4;
+  if (failure.healing.outcome === 'unknown') return 3;
+  if (failure.heals) return 0;
+  return recoveryOf(failure) === 'together' ? 1 : failure.healing.copies >= copies ? 0 : 2;
 }
 
 /** In steps of a twentieth, below one: shares are partly counted over a sample. */

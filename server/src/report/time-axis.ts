@@ -19,7 +19,7 @@ const messages = {
   back: tr('service is back'),
   repairs: tr('repair starts'),
   repaired: tr('repair is done'),
-  blocked: tr('repair is blocked'),
+  blocked: tr('repair stops'),
   low: tr('low on space'),
   full: tr('full'),
   starts: tr('{operation} starts'),

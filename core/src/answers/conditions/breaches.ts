@@ -9,6 +9,7 @@ import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { busyShare, overloadMessage } from '../../model/results/overload';
 import type { Service } from '../../model/results/service';
+import type { Cause } from '../../model/results/state';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
 
@@ -49,19 +50,6 @@ export interface RepairObstacle {
   /** The setting that turns the repair off. */
   readonly setting?: string;
 }
-
-export type Cause =
-  | 'data-lost'
-  | 'offline'
-  | 'unwritable'
-  | 'no-majority'
-  | 'no-tidb'
-  | 'no-tiproxy'
-  | 'no-tiflash'
-  | 'overload'
-  | 'busy'
-  | 'unknown-cores'
-  | RepairObstacle['cause'];
 
 /** One condition that does not simply hold. With the status `unknown`, the cause is what may happen. */
 export interface Breach {

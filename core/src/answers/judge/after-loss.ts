@@ -17,7 +17,7 @@ import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditio
 import { tiflashAfter } from '../conditions/tiflash';
 import { boundsOf } from './copies/rule-parts';
 import { breaking } from './copies/shares';
-import { lossOf, nodesLost } from './damage';
+import { loadWithout, lossOf, nodesLost } from './damage';
 import { lacksRoom, repairStop } from './held-up';
 import type { SurvivalModel } from './model';
 
@@ -43,7 +43,7 @@ export function afterLoss(models: Models, failed: Failed, alike: readonly Failed
         b.unwritable - a.unwritable ||
         b.mostOffline - a.mostOffline,
     );
-  const load = loadAfter(cluster, lost, perhaps);
+  const load = loadWithout(main, failed);
   return {
     quorums: quorums ?? allServed,
     service: serviceAfter(cluster, [...failed, gone], true),

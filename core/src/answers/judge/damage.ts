@@ -1,5 +1,6 @@
 /** What one failure does to the Regions, the service and the load: the figures of the table of `survive`. */
 
+import { rememberedPair } from '../../base/collections/remembered';
 import type { Unrendered } from '../../base/messages/rendered';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, overfullDisks } from '../../model/capacity/serving-load';
@@ -29,9 +30,6 @@ import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
 import { tiflashHealingOf } from './tiflash-healing';
 
-/** One failure judged: everything but its name and how many others are like it. */
-export type Judgement = Omit<Unrendered<FailureResult>, 'count' | 'domains'>;
-
 /** What a failure does to the Regions and to the service, healing left aside. */
 export interface Damage extends RegionDamage, Pick<FailureResult, 'overloaded'> {}
 
@@ -57,11 +55,16 @@ type Failed = readonly FailureDomain[];
  */
 export function damageOf(model: SurvivalModel, failed: Failed, alike: readonly Failed[] = [failed]): Damage {
   const loss = lossOf(model, [...failed, model.gone], alike);
-  const { lost, perhaps } = nodesLost(model, failed);
-  const { busy, open } = loadAfter(model.cluster, lost, perhaps);
+  const { busy, open } = loadWithout(model, failed);
   const ok = loss.service.ok && open.length === 0 && busy.every(({ at }) => at <= 1);
   return { ...loss, service: { ...loss.service, ok }, overloaded: busy };
 }
+
+/** Returns the load after the failure. Its figures and its marks both ask for it. */
+export const loadWithout = rememberedPair((model: SurvivalModel, failed: Failed) => {
+  const { lost, perhaps } = nodesLost(model, failed);
+  return loadAfter(model.cluster, lost, perhaps);
+});
 
 /** What one failure does to the Regions. */
 export function sharesWithout(model: SurvivalModel, failed: FailureDomain): Shares {
@@ -241,7 +244,11 @@ export function failureKeyOf(model: SurvivalModel): ((failed: Failed) => string)
   };
 }
 
-export function judge(model: SurvivalModel, failed: Failed, alike?: readonly Failed[]): Judgement {
+export function judge(
+  model: SurvivalModel,
+  failed: Failed,
+  alike?: readonly Failed[],
+): Omit<Unrendered<FailureResult>, 'count' | 'domains' | 'breaches'> {
   const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
   const healing = healingOf(model, { hit, shares, most, pd: service.pd });
   const tiflash = tiflashHealingOf(model, failed, service.pd);

@@ -49,7 +49,7 @@ const messages = {
   back: tr('The stores are back after {time}. PD has not marked them Down, so it moves no data.'),
   backLater: tr('The stores are back after {time}, with the copies that PD has not rebuilt by then.'),
   rebuilt: tr('The repair starts after {start}, copies {bytes} and is done after {end}.'),
-  rebuiltInPart: tr('The repair starts after {start}, copies {bytes} and is blocked after {end}.'),
+  rebuiltInPart: tr('The repair starts after {start}, copies {bytes} and stops after {end}.'),
   rebuilding: tr(
     'The repair starts after {start} and copies {bytes}. It is not done within the simulated time.',
   ),

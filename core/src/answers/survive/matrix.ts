@@ -3,7 +3,6 @@ import type { FailureDomain, FailureLevel } from '../../model/description/failur
 import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, LevelResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
-import type { Judgement } from '../judge/damage';
 import type { Equivalence } from '../judge/equivalence';
 import { Classes, countPairs, everyPair, type FailureClass } from './classes';
 
@@ -13,6 +12,9 @@ export interface MatrixOptions {
   /** Keeps the worst so many of each level. */
   readonly top?: number;
 }
+
+/** One failure judged: everything but its name and how many others are like it. */
+export type Judgement = Omit<Unrendered<FailureResult>, 'count' | 'domains'>;
 
 /** Equivalent failures, judged together. */
 export interface JudgedClass extends FailureClass {

@@ -8,6 +8,8 @@ import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
+import { breachesOf, worstBreachFirst } from '../conditions/breaches';
+import { afterLoss, type Models } from '../judge/after-loss';
 import { failureKeyOf, judge } from '../judge/damage';
 import { survivalClasses } from '../judge/data-classes';
 import { acceptedModels, type Depth, modelsToJudge } from '../judge/losses';
@@ -104,10 +106,10 @@ function* judgingFailures(
     };
   }
   const models = survivalModels(cluster, question?.down);
-  const main = yield* answering(models.main, options);
+  const toJudge = acceptedModels(models)?.sample;
+  const main = yield* answering(models.main, options, toJudge);
   const others: Unrendered<DataClassResult>[] = [];
   for (const model of models.others) others.push(yield* classResult(model, options));
-  const toJudge = acceptedModels(models)?.sample;
   const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question);
   return {
     schema,
@@ -159,7 +161,12 @@ const [settledShare, judgedShare] = [0.4, 0.9];
 
 type Answer = Pick<Unrendered<SurviveResult>, 'verdict' | 'levels' | 'cuts' | 'alone'>;
 
-function* answering(model: SurvivalModel, options: SurviveOptions): Generator<unknown, Answer> {
+/** `whole`: the models of all data, which decide the marks of a drawing. */
+function* answering(
+  model: SurvivalModel,
+  options: SurviveOptions,
+  whole: Models = [model],
+): Generator<unknown, Answer> {
   const { all, top } = options;
   const refused = refusedPart(model);
   if (refused !== undefined) {
@@ -172,12 +179,12 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   const keyOf = failureKeyOf(model);
   const judged: JudgedLevel[] = [];
   for (const level of model.levels) {
-    const answer = judgeOf(model);
+    const answer = judgeOf([model]);
     judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
     yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
   }
   const levels = judged.map(({ level, classes }) => levelResult(level, classes, options));
-  const alone = options.alone === true ? yield* judgingAlone(model, judgeOf(model), keyOf) : undefined;
+  const alone = options.alone === true ? yield* judgingAlone(model, judgeOf(whole), keyOf) : undefined;
   const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
   const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
   const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
@@ -189,8 +196,15 @@ function* answering(model: SurvivalModel, options: SurviveOptions): Generator<un
   };
 }
 
-function judgeOf(model: SurvivalModel): Judge {
-  return (failed, alike) => judge(model, failed, alike);
+/** The figures are those of the first model's data, and the marks cover all `models`. */
+export function judgeOf(models: Models): Judge {
+  const [model] = models;
+  return (failed, alike) => ({
+    breaches: breachesOf(model.cluster, afterLoss(models, failed, alike))
+      .sort(worstBreachFirst)
+      .map(({ what, status, cause, why }) => ({ what, status, cause, reason: why })),
+    ...judge(model, failed, alike),
+  });
 }
 
 function* classResult(

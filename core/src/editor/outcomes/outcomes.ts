@@ -4,6 +4,7 @@ import { printBytes, printDuration, printNumber, printShare } from '../../base/u
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
+import { markOf } from '../../model/results/outcome';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { tiflashNodes } from '../../present/summaries/simulate/tiflash';
 import { absenceOutcome } from './absence-outcome';
@@ -40,12 +41,12 @@ const messages = {
   noLeaders: tr('↓ no leaders'),
   downOf: tr('✕ down · {left} of {count} {role} left'),
   perhaps: tr('? may be down too · location unknown'),
-  noMajority: tr('▲ PD has no majority · {left} of {count} left'),
+  noMajority: tr('✕ PD has no majority · {left} of {count} left'),
   connections: tr('↑ connections {before} → {after}'),
   serves: tr('keeps serving'),
 };
 
-/** A store that ends within this of the low-space line is drawn as filling. */
+/** Where the verdict warns of the repair, a store that ends above this share has the warning on its line. */
 const nearlyFull = 0.75;
 
 /** A store that keeps more of its peers than this is as it was. */
@@ -94,7 +95,7 @@ export function outcomesOf(
     if (store === undefined)
       return past === undefined ? serverOutcome(instance) : { id, ...past, detail: past.text };
     const isKnown = result.lowSpaceRatio !== undefined && !isInS3(store);
-    const state = isKnown ? stateOf(store) : stateWithoutDisks(store);
+    const state = isKnown ? stateOf(store, markOf(result, 'repair') !== undefined) : stateWithoutDisks(store);
     const args = { ...argumentsOf(store), mark: state === 'filling' ? '▲' : '↑' };
     const detail = isKnown ? format(messages.store, args) : '';
     if (past !== undefined && (past.state === 'failed' || state === 'failed')) {
@@ -168,12 +169,12 @@ function serverOutcomes(
   };
 }
 
-function stateOf(store: SimulatedStore): OutcomeState {
+function stateOf(store: SimulatedStore, lacksRoom: boolean): OutcomeState {
   const { before, after, fullAtMs } = store;
   if (after.state !== 'Up') return 'failed';
   if (fullAtMs !== null) return 'full';
   if (after.peers <= before.peers) return 'same';
-  return diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
+  return lacksRoom && diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
 }
 
 /** Where the amount of data is assumed, figures would pretend to know it: only what grows how much is told. */

@@ -4,14 +4,11 @@ import { type FailureState, failureState, failureStates } from './state';
 /** The worst of several failures. */
 export interface WorstFailure {
   readonly state: FailureState;
-  readonly unavailable: number;
   /** A failure that is as bad as that. */
   readonly example: FailureResult;
   /** How many failures there are, and how many of them do not just serve on. */
   readonly count: number;
   readonly bad: number;
-  /** Those of the bad ones that only overload the rest. */
-  readonly overloads: number;
 }
 
 export interface LevelSummary extends Pick<LevelResult, 'level' | 'ofPods'> {
@@ -34,22 +31,12 @@ function worst(failures: readonly FailureResult[]): WorstFailure | undefined {
   let found: FailureResult | undefined;
   let count = 0;
   let bad = 0;
-  let overloads = 0;
   for (const failure of failures) {
     count += failure.count;
     if (rank(failure) > rankOf('unknown')) bad += failure.count;
-    if (failureState(failure) === 'overload') overloads += failure.count;
     if (found === undefined || compare(failure, found) > 0) found = failure;
   }
-  if (found === undefined) return undefined;
-  return {
-    state: failureState(found),
-    unavailable: found.unavailable,
-    example: found,
-    count,
-    bad,
-    overloads,
-  };
+  return found && { state: failureState(found), example: found, count, bad };
 }
 
 function compare(a: FailureResult, b: FailureResult): number {

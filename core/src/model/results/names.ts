@@ -34,6 +34,11 @@ export function partName(path: string, { withLevel = false, among }: Naming = {}
   return around.length === 0 ? name : `${name} (${around.map((step) => stepName(step, false)).join(', ')})`;
 }
 
+/** Returns the finest level of a failure domain: `host` for `zone=z1/host=h1`. */
+export function partLevel(path: string): string | undefined {
+  return stepsOf(path).at(-1)?.level;
+}
+
 /** The names of the parts that `--fail` lists with commas, each once. */
 export function partNames(selector: string, naming?: Naming): string[] {
   const paths = selector.split(',').map((path) => path.trim());

@@ -57,6 +57,14 @@ export interface OutageNowResult {
   readonly next: readonly NextStep[];
 }
 
+/** Returns the mark of one condition of an answer. Undefined where it holds, or is not among them. */
+export function markOf(
+  { outcome }: { readonly outcome: AnswerOutcome },
+  what: string,
+): OutcomeStatus | undefined {
+  return outcome.conditions.find((one) => one.what === what && one.status !== 'ok')?.status;
+}
+
 const headlineMost = 80;
 
 /** A Chinese character takes two of a terminal's 100 columns, and the mark before the headline takes two. */

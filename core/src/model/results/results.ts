@@ -16,6 +16,7 @@ import type { Service } from './service';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
+import type { BreachResult } from './state';
 import type { CatchUp, WrittenResult } from './writes-result';
 
 export interface CheckResult {
@@ -120,6 +121,8 @@ export interface FailureResult {
   readonly healing: Healing;
   /** Resources at 80 % or more, the busiest first. */
   readonly overloaded: readonly Overload[];
+  /** The conditions that do not hold after this failure, the worst first. */
+  readonly breaches: readonly BreachResult[];
 }
 
 export interface Healing {

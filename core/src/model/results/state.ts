@@ -1,25 +1,56 @@
-import type { Unrendered } from '../../base/messages/rendered';
-import { overloadOf } from './overload';
+import type { Unrendered, Words } from '../../base/messages/rendered';
+import type { OutcomeStatus } from './outcome';
 import type { FailureResult } from './results';
 import { stopsService } from './service';
 
+/** What a loss does that keeps a condition from holding. */
+export type Cause =
+  | 'data-lost'
+  | 'offline'
+  | 'unwritable'
+  | 'no-majority'
+  | 'no-tidb'
+  | 'no-tiproxy'
+  | 'no-tiflash'
+  | 'overload'
+  | 'busy'
+  | 'unknown-cores'
+  | 'repair-off'
+  | 'no-room'
+  | 'fills-disk';
+
+/** A condition that does not hold after one failure, with the mark that every command gives it. */
+export interface BreachResult {
+  readonly what: string;
+  readonly status: Exclude<OutcomeStatus, 'ok'>;
+  readonly cause: Cause;
+  /** A clause without a full stop. */
+  readonly reason: Words;
+}
+
+/** Returns the worst breach of the service. The repair has a mark of its own. */
+export function serviceBreach<One extends Unrendered<BreachResult>>({
+  breaches,
+}: {
+  readonly breaches: readonly One[];
+}): One | undefined {
+  return breaches.find(({ what }) => what !== 'repair');
+}
+
 /**
- * What a failure means for who uses the cluster, from best to worst. `thin`: keeps serving, but is less safe
- * afterwards; `partial`: some Regions are unavailable; `outage`: all are, or PD or TiDB is gone; `loss`: Regions
- * without any copy; `unknown`: it depends on what the files do not say; `overload`: the rest cannot carry the load.
+ * The mark of the service after a failure, from best to worst, with `failed` divided by its harm. `overload`: the rest
+ * cannot carry the load; `partial`: some requests fail; `outage`: all do; `loss`: some Regions have no copy left.
  */
-export const failureStates = ['serves', 'thin', 'unknown', 'overload', 'partial', 'outage', 'loss'] as const;
+export const failureStates = ['ok', 'warning', 'unknown', 'overload', 'partial', 'outage', 'loss'] as const;
 
 export type FailureState = (typeof failureStates)[number];
 
 export function failureState(failure: Unrendered<FailureResult>): FailureState {
-  if (failure.lost > 0) return 'loss';
-  if (failure.unavailable >= 1 || stopsService(failure.service)) return 'outage';
-  if (failure.unavailable > 0) return 'partial';
-  if (overloadOf(failure) !== undefined) return 'overload';
-  if (!failure.service.ok || failure.service.pd === 'unknown' || failure.range.high > 0) return 'unknown';
-  if (failure.healing.outcome === 'unknown') return 'unknown';
-  return failure.heals ? 'serves' : 'thin';
+  const { status = 'ok', cause } = serviceBreach(failure) ?? {};
+  if (status !== 'failed') return status;
+  if (cause === 'data-lost') return 'loss';
+  if (cause === 'overload') return cause;
+  return failure.unavailable >= 1 || stopsService(failure.service) ? 'outage' : 'partial';
 }
 
 /**

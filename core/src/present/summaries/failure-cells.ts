@@ -1,4 +1,4 @@
-/** What a failure does to the service, and what becomes of the missing copies, in a few words each. */
+/** What a failure does to the service and to the missing copies, in a few words each. The marks are those of its breaches. */
 
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -7,10 +7,10 @@ import { overloadOf } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { FailureResult } from '../../model/results/results';
 import { stoppedPart } from '../../model/results/service';
-import { recoveryOf } from '../../model/results/state';
+import { recoveryOf, serviceBreach } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
-import { blockedRepair } from './blocked-repair';
+import { type Block, blockedRepair } from './blocked-repair';
 import { marked } from './parts';
 
 const messages = {
@@ -24,14 +24,21 @@ const messages = {
   lost: tr('{share} of data lost'),
   downUnder: tr('{share} of data under {names} down'),
   lostUnder: tr('{share} of data under {names} lost'),
-  noPd: tr('outage: PD loses its majority'),
-  noTiproxy: tr('outage: no TiProxy is left'),
-  noTidb: tr('outage: no TiDB is left'),
+  unwritable: tr('writes fail: a disk is full'),
   notNeeded: tr('not needed'),
   automatic: tr('automatic'),
+  fills: tr('fills a disk'),
   together: tr('copies may share a machine'),
   tiflashUnknown: tr('unknown for TiFlash'),
 };
+
+const outages = {
+  pd: tr('outage: PD loses its majority'),
+  tidb: tr('outage: no TiDB is left'),
+  tiproxy: tr('outage: no TiProxy is left'),
+};
+
+const roles: Readonly<Record<string, string>> = { pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
 
 /** `✓ stays up`, `✕ 11 % of data down`. `under`: the policies or rules of the data, where it is not the cluster's own. */
 export function serviceCell(
@@ -41,23 +48,30 @@ export function serviceCell(
 ): Value {
   const format = formatIn(language);
   const { lost, unavailable, range, service } = failure;
+  const breach = serviceBreach(failure);
+  if (breach === undefined) return marked('ok', format(messages.up));
+  const { what, status, cause, reason } = breach;
   const share = (value: number) => ({ share: printShare(value), names: under.join(', ') });
+  if (status === 'warning') return marked(status, reason);
+  if (status === 'unknown') {
+    const role = roles[what];
+    if (role !== undefined) return marked(status, format(messages.dependsOn, { role }));
+    return marked(status, range.high > 0 ? format(messages.perhapsDown, share(range.high)) : reason);
+  }
   const [gone, down] =
     under.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
-  if (lost > 0) return marked('failed', format(gone, share(lost)));
-  const stopped = stoppedPart(service);
-  if (stopped !== undefined) return marked('failed', format(stoppedMessages[stopped]));
-  if (unavailable > 0) return marked('failed', format(down, share(unavailable)));
-  const overload = overloadOf(failure);
-  if (overload !== undefined) {
-    const load = { ...share(overload.at), resource: message(resourceNames[overload.resource]) };
-    const text = format(messages.overloaded, { scope: scopeName(overload.scope) });
-    return marked('failed', text, format(messages.load, load));
-  }
-  if (range.high > 0) return marked('unknown', format(messages.perhapsDown, share(range.high)));
-  if (service.pd === 'unknown' || service.tidb === 0)
-    return marked('unknown', format(messages.dependsOn, { role: service.pd === 'unknown' ? 'PD' : 'TiDB' }));
-  return service.ok ? marked('ok', format(messages.up)) : marked('unknown', format(messages.unknown));
+  const [stopped, overload] = [stoppedPart(service), overloadOf(failure)];
+  if (cause === 'data-lost' && lost > 0) return marked(status, format(gone, share(lost)));
+  if (stopped !== undefined) return marked(status, format(outages[stopped]));
+  if (cause === 'offline' && unavailable > 0) return marked(status, format(down, share(unavailable)));
+  if (cause === 'unwritable') return marked(status, format(messages.unwritable));
+  if (cause !== 'overload' || overload === undefined) return marked(status, reason);
+  const load = { ...share(overload.at), resource: message(resourceNames[overload.resource]) };
+  return marked(
+    status,
+    format(messages.overloaded, { scope: scopeName(overload.scope) }),
+    format(messages.load, load),
+  );
 }
 
 /** Why copies stay missing, or may: of TiKV unless `isPlain`, and of TiFlash. */
@@ -74,35 +88,29 @@ export function repairNote(
   return [...reasons].filter((text) => text !== '').join(punctuation(language).sentence) || undefined;
 }
 
-/** `✓ automatic`, `▲ blocked`. It names TiFlash where only its replicas stay missing. */
+/** `✓ automatic`, `▲ no room`, `– waits for the zone`. It names TiFlash where only its replicas stay missing. */
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
-  const blocked = (isOfTiflash?: boolean) => {
-    const { status, text } = blockedRepair(language, isOfTiflash);
-    return marked(status, text);
-  };
-  if (failure.service.pd === 'lost') return blocked();
+  const { domains, service, healing, heals, breaches } = failure;
+  const blocked = (block: Block, isOfTiflash?: boolean) =>
+    blockedRepair(block, domains, language, isOfTiflash);
+  const plain = (text: string) => ({ text: `– ${text}` });
+  if (service.pd === 'lost' || healing.outcome === 'no-quorum') {
+    const status = serviceBreach(failure)?.status;
+    return status === 'failed' ? marked(status, blocked('impossible')) : plain(format(messages.unknown));
+  }
+  const { status, cause } = breaches.find(({ what }) => what === 'repair') ?? {};
+  if (status !== undefined)
+    return marked(
+      status,
+      cause === 'no-room' || cause === 'repair-off' ? blocked(cause) : format(messages.fills),
+    );
   const recovery = recoveryOf(failure);
-  const tiflash = failure.healing.tiflash?.outcome;
-  if (tiflash !== undefined && (recovery === 'not-needed' || recovery === 'back')) {
-    if (tiflash === 'blocked') return blocked(true);
-    if (tiflash === 'unknown') return marked('unknown', format(messages.tiflashUnknown));
-    return failure.heals
-      ? marked('ok', format(messages.automatic))
-      : marked('unknown', format(messages.unknown));
-  }
-  switch (recovery) {
-    case 'not-needed':
-      return { text: `– ${format(messages.notNeeded)}` };
-    case 'back':
-      return marked('ok', format(messages.automatic));
-    case 'together':
-      return marked('warning', format(messages.together));
-    case 'unknown':
-      return marked('unknown', format(messages.unknown));
-    case 'missing':
-      return blocked();
-  }
+  const tiflash = healing.tiflash?.outcome;
+  if (recovery === 'missing') return plain(blocked(healing.lacking === undefined ? 'waits' : 'no-room'));
+  if (recovery === 'together' || recovery === 'unknown') return plain(format(messages[recovery]));
+  if (tiflash === 'blocked') return plain(blocked('waits', true));
+  if (!heals) return plain(format(tiflash === 'unknown' ? messages.tiflashUnknown : messages.unknown));
+  const isNeeded = recovery === 'back' || tiflash !== undefined;
+  return isNeeded ? marked('ok', format(messages.automatic)) : plain(format(messages.notNeeded));
 }
-
-const stoppedMessages = { pd: messages.noPd, tidb: messages.noTidb, tiproxy: messages.noTiproxy };

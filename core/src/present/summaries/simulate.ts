@@ -3,6 +3,7 @@
 import { formatIn, type Language, render, type Template, tr, translate } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
+import { markOf } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../model/results/results';
@@ -60,7 +61,7 @@ const messages = {
   loadOf: tr('{scope}, was {share}'),
   tiflash: tr('TiFlash'),
   fullest: tr('The fullest disk is that of {address}, at {share}.'),
-  noLoad: tr('the plan has no workload'),
+  noLoad: tr('the plan lacks the QPS or the cores'),
   assumedData: tr(
     'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
   ),
@@ -71,6 +72,9 @@ const messages = {
 /** Expectations that stay in view. */
 const expectationsMost = 4;
 const figuresMost = 4;
+
+/** A disk that fills by less than this share is as it was. */
+const leastGrowth = 0.005;
 
 /** The figures of the writes tell what became of these. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
@@ -253,12 +257,21 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;
   const time = (ms: number) => ({ time: printDuration(ms) });
-  const block = repairBlock(result);
-  if (block !== undefined) return { ...blockedRepair(language, block.isOfTiflash), note: format(block.why) };
+  const status = markOf(result, 'repair');
+  const found = repairBlock(result);
+  if (found !== undefined) {
+    const { block, why, isOfTiflash } = found;
+    const text = blockedRepair(block, result.failure.split(','), language, isOfTiflash);
+    return {
+      text,
+      status: block === 'impossible' && result.outcome.status === 'failed' ? 'failed' : status,
+      note: format(why),
+    };
+  }
   if (repair === null) return undefined;
   const open = (text: Template): Value => ({
     text: format(text),
-    status: 'warning',
+    status,
     note: format(messages.within, time(horizonMs)),
   });
   if (repair.startsMs === null)
@@ -268,6 +281,7 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   if (repair.endsMs === null) return open(messages.running);
   return {
     text: format(messages.doneAfter, time(repair.endsMs)),
+    status,
     note: format(messages.copied, { bytes: printBytes(repair.bytes), ...time(repair.startsMs) }),
   };
 }
@@ -289,28 +303,43 @@ function busiestOf(load: readonly LoadResult[]): LoadResult | undefined {
   return load.reduce((most, one) => (most && most.peak >= one.peak ? most : one), load[0]);
 }
 
+/** Returns the busiest resource. A disk counts only if it is nearly full or gets fuller. */
+function peakLoad({ load }: SimulateResult): LoadResult | undefined {
+  return busiestOf(
+    load.filter(
+      ({ resource, before, peak }) =>
+        resource !== 'disk-space' || peak > Math.min(busyShare, before + leastGrowth),
+    ),
+  );
+}
+
 /** The fullest disk, where it is nearly full or operations moved data, and another resource has the figure. */
-function fullestDiskNote({ load, stores, operations, writes }: SimulateResult, language: Language): Value[] {
+function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
+  const { load, stores, operations, writes } = result;
   const addresses = new Set(stores.map(({ address }) => address));
   const disk = busiestOf(
     load.filter(({ scope, resource }) => resource === 'disk-space' && addresses.has(scope)),
   );
-  if (disk === undefined || disk === busiestOf(load) || writes !== undefined) return [];
+  if (disk === undefined || disk === peakLoad(result) || writes !== undefined) return [];
   const text = formatIn(language)(messages.fullest, { address: disk.scope, share: printShare(disk.peak) });
   if (disk.peak > busyShare) return [{ text, status: 'warning' }];
   return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
 }
 
-function loadValue({ load }: SimulateResult, language: Language): Value {
+function loadValue(result: SimulateResult, language: Language): Value {
   const format = formatIn(language);
-  const busiest = busiestOf(load);
+  const share = (value: number) => render(printShare(value), language);
+  const busiest = peakLoad(result);
   if (busiest === undefined) return { text: format(messages.unknown), note: format(messages.noLoad) };
   const { scope, resource, before, peak } = busiest;
   const name = format(resourceNames[resource]).trim();
   return {
-    text: format(messages.used, { resource: name, share: printShare(peak) }),
-    status: peak > 1 ? 'failed' : peak > busyShare ? 'warning' : undefined,
-    note: format(messages.loadOf, { scope: scopeName(scope), share: printShare(before) }),
+    text: format(messages.used, { resource: name, share: share(peak) }),
+    status: peak > busyShare ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined,
+    note:
+      share(before) === share(peak)
+        ? scopeName(scope)
+        : format(messages.loadOf, { scope: scopeName(scope), share: share(before) }),
   };
 }
 

@@ -84,8 +84,10 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
   const { domains, count, unavailable, degraded, range, overloaded, healing } = failure;
   const share = printShare(unavailable);
   const bounds = shareRange(range.low, range.high);
-  const load = overloaded.map((one) => render(overloadMessage(one), language));
   const service = serviceCell(failure, language);
+  const load = overloaded
+    .map((one) => render(overloadMessage(one), language))
+    .filter((text) => !service.text.endsWith(text));
   // Where Regions or servers are gone, the load is not what matters.
   const showsLoad = load.length > 0 && (service.status !== 'failed' || service.note !== undefined);
   const isPlain =

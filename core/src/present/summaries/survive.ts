@@ -7,7 +7,6 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
 import { levelName, partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
-import { overloadOf } from '../../model/results/overload';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import type { Cell, Summary, Value } from '../summary';
@@ -112,8 +111,7 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
     const data = classes.find((one) => one.levels.some((level) => level.failures.includes(example)));
     const service = serviceCell(example, language, data?.names);
     const alike = failures.filter(({ domains }) => domains.length === example.domains.length);
-    const repair =
-      service.status === 'failed' && overloadOf(example) === undefined ? example : worstRepair(alike);
+    const repair = example.unavailable > 0 || stopsService(example.service) ? example : worstRepair(alike);
     const isNamed = service.status === 'failed' && (worst.bad < worst.count || example.count < worst.count);
     const names = isNamed ? example.domains.map((path) => partName(path)).join(' + ') : '';
     return [[format(template, { level: name }), service, repairCell(repair ?? example, language), names]];
@@ -141,10 +139,12 @@ function worstOfStores({ name, failures, two }: Level): WorstFailure | undefined
   return levelSummary({ level: name, count: 0, failures: ofData }).two;
 }
 
-const repairRanks = [undefined, 'ok', 'unknown', 'warning', 'failed'];
-
+/** A repair that waits has no mark, and still says more than one that ends. */
 function worstRepair(failures: readonly FailureResult[]): FailureResult | undefined {
-  const rank = (failure: FailureResult) => repairRanks.indexOf(repairCell(failure, 'en').status);
+  const rank = (failure: FailureResult) => {
+    const { status = failure.heals ? 'not-needed' : 'waits' } = repairCell(failure, 'en');
+    return ['not-needed', 'ok', 'waits', 'warning', 'failed'].indexOf(status);
+  };
   return failures.reduce((worst, one) => (worst && rank(worst) >= rank(one) ? worst : one), failures[0]);
 }
 
@@ -174,7 +174,8 @@ function nextSteps(
       : step(messages.simulate, 'simulate', domain);
   }
   const blocked = levels[0]?.failures.find(
-    ({ domains, healing }) => domains.length === 1 && healing.outcome === 'blocked',
+    ({ domains, healing, breaches }) =>
+      domains.length === 1 && healing.outcome === 'blocked' && breaches.some(({ what }) => what === 'repair'),
   );
   if (blocked !== undefined) return step(messages.why, 'why', blocked.domains[0]);
   const largest = levels.at(-1)?.one?.example.domains[0];

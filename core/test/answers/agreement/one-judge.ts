@@ -57,6 +57,9 @@ export function contradictions(drawn: Realistic): string[] {
     );
     assert.ok(ofSurvive && ofSize && ofSimulate && ofWhy);
     const said = `${what}: survive ${ofSurvive}, size ${ofSize}; for ${fail} simulate ${ofSimulate}, why ${ofWhy}`;
+    const ofTable = failure.breaches.find((breach) => breach.what === what)?.status ?? 'ok';
+    if (ofTable !== ofSimulate)
+      return [`${what}: for ${fail} the table has ${ofTable}, simulate ${ofSimulate}`];
     const agree =
       (drawn.objective === undefined ? !isWorse(ofSize, ofSurvive) : ofSize === ofSurvive) &&
       ofSimulate === ofWhy &&

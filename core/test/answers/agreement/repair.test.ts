@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
 import { simulate, size, survive } from '#core/index';
+import { statusMarks } from '#core/model/results/outcome';
 import { repairCell } from '#core/present/summaries/failure-cells';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { byZone, exampleTopology, grid, twoPerMachine, withLabels } from '../../examples/topology';
@@ -28,8 +29,9 @@ function repairsOf(files: Files, fail: string): string[] {
     ({ label }) => label === 'Repair',
   );
   assert.ok(entry && tile);
-  const mark = tile.status === 'warning' ? '▲' : (tile.status ?? '✓');
-  return [repairCell(entry, language).text, `${mark} ${tile.text.replace(/done after.*/, 'automatic')}`];
+  const text = tile.text.replace(/done after.*/, 'automatic');
+  const mark = tile.status ? statusMarks[tile.status] : text === 'automatic' ? '✓' : '–';
+  return [repairCell(entry, language).text, `${mark} ${text}`];
 }
 
 /** Whether `size` orders stores, and the severity of `no-room-after-loss`. */
@@ -47,9 +49,9 @@ describe('survive and simulate have one word for a repair', () => {
   const tikv = grid(byZone, 3, 2);
   const rows = [
     ['a spare store', { levels: 'zone', tikv, ...apart }, 'machine=10.0.1.1', '✓ automatic'],
-    ['no spare store', apart, 'machine=10.0.1.1', '▲ blocked'],
-    ['no quorum', { levels: 'zone', tikv: grid(byZone, 2, 2), ...apart }, 'zone=z1', '▲ blocked'],
-    ['no PD', { levels: 'zone', tikv, pd: ['10.0.1.1'] }, 'zone=z1', '▲ blocked'],
+    ['no spare store', apart, 'machine=10.0.1.1', '– waits for the machine'],
+    ['no quorum', { levels: 'zone', tikv: grid(byZone, 2, 2), ...apart }, 'zone=z1', '✕ impossible'],
+    ['no PD', { levels: 'zone', tikv, pd: ['10.0.1.1'] }, 'zone=z1', '✕ impossible'],
   ] as const;
   for (const [name, parts, fail, word] of rows)
     it(`${name}: ${word}`, () => {
@@ -64,7 +66,7 @@ describe('the room for a repair', () => {
   // Two stores in each zone. After a loss one holds all 700 GB, and a TiDB takes 130 GB of the usable 800.
   const neighbours = [
     ['TiDB on machines of its own', apart.tidb, '✓ automatic', 'enough, no finding'],
-    ['TiDB beside the other store of the zone', ['10.0.1.2', '10.0.8.1'], '▲ blocked', 'short, warning'],
+    ['TiDB beside the other store of the zone', ['10.0.1.2', '10.0.8.1'], '▲ no room', 'short, warning'],
   ] as const;
   for (const [name, tidb, word, room] of neighbours)
     it(`${name}: ${word}`, () => {

@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { failureKeyOf, type Judgement, judge } from '#core/answers/judge/damage';
+import { failureKeyOf } from '#core/answers/judge/damage';
 import { type SurvivalModel, survivalModel } from '#core/answers/judge/model';
 import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
-import { judgingLevel } from '#core/answers/survive/matrix';
+import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
+import { judgeOf } from '#core/answers/survive/survive';
 import { toEnd } from '#core/base/steps';
 import type { FailureDomain } from '#core/model/description/failures/levels';
 import { runs } from '../../../../tools/mocha/runs';
@@ -76,7 +77,7 @@ describe('equivalent failures', () => {
     fc.assert(
       fc.property(drawn, (cluster) => {
         const model = survivalModel(describedBy(topology(cluster)));
-        const judgeOne = (failed: readonly FailureDomain[]) => judge(model, failed);
+        const judgeOne = (failed: readonly FailureDomain[]) => judgeOf([model])(failed, [failed]);
         for (const level of model.levels) {
           const expected: FailureDomain[][] = [];
           level.domains.forEach((one, index) => {
@@ -142,7 +143,7 @@ describe('equivalent failures', () => {
     ].join('\n');
     const model = survivalModel(describedBy(text));
     const counts = model.levels.map((level) =>
-      toEnd(judgingLevel(level, model.equivalence, (failed) => judge(model, failed), {})).map(
+      toEnd(judgingLevel(level, model.equivalence, (failed) => judgeOf([model])(failed, [failed]), {})).map(
         ({ example, count }) => `${example.length} × ${count}`,
       ),
     );

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { levelSummary } from '#core/model/results/level-summary';
 import type { FailureResult } from '#core/model/results/results';
-import { type FailureState, failureState } from '#core/model/results/state';
+import { type BreachResult, type FailureState, failureState } from '#core/model/results/state';
 
 /** A failure through which the cluster serves and heals, changed where the case says so. */
 function failure(change: Partial<FailureResult>): FailureResult {
@@ -16,37 +16,38 @@ function failure(change: Partial<FailureResult>): FailureResult {
     heals: true,
     healing: { outcome: 'full', copies: 3, reason: '' },
     overloaded: [],
+    breaches: [],
     ...change,
   };
 }
 
 const down = { pd: 'quorum', tidb: 1, ok: false } as const;
 
+function breach(what: string, status: BreachResult['status'], cause: BreachResult['cause']) {
+  return { breaches: [{ what, status, cause, reason: '' }] };
+}
+
+const offline = breach('quorums', 'failed', 'offline');
+const busy = breach('load', 'warning', 'busy');
+
 describe('the state of a failure', () => {
   const cases: readonly (readonly [FailureState, string, Partial<FailureResult>])[] = [
-    ['serves', 'all is there', {}],
-    ['thin', 'copies do not come back', { heals: false }],
-    ['unknown', 'nobody knows where PD stands', { service: { pd: 'unknown', tidb: 1, ok: false } }],
-    ['unknown', 'some placements lose a quorum', { range: { low: 0, high: 0.2 } }],
+    ['ok', 'all is there', {}],
+    ['ok', 'copies wait for their zone', { heals: false }],
+    ['ok', 'only the repair lacks room', breach('repair', 'warning', 'no-room')],
+    ['warning', 'the rest is busy', busy],
+    ['unknown', 'nobody knows where PD stands', breach('pd', 'unknown', 'no-majority')],
+    ['overload', 'the rest cannot carry the load', breach('load', 'failed', 'overload')],
+    ['partial', 'some Regions are unavailable', { unavailable: 0.2, ...offline }],
+    ['partial', 'some Regions refuse writes', breach('quorums', 'failed', 'unwritable')],
+    ['outage', 'all Regions are unavailable', { unavailable: 1, ...offline }],
     [
-      'partial',
-      'some Regions are unavailable',
-      { unavailable: 0.2, range: { low: 0, high: 0.5 }, service: down },
+      'outage',
+      'PD has no quorum',
+      { service: { ...down, pd: 'lost' }, ...breach('pd', 'failed', 'no-majority') },
     ],
-    ['outage', 'all Regions are unavailable', { unavailable: 1, service: down }],
-    ['outage', 'PD has no quorum', { service: { pd: 'lost', tidb: 1, ok: false } }],
-    [
-      'unknown',
-      'nobody knows whether a TiDB is left',
-      { service: { pd: 'quorum', tidb: 0, tidbUnknown: 1, ok: false } },
-    ],
-    [
-      'unknown',
-      'nobody knows whether the copies come back',
-      { heals: false, healing: { outcome: 'unknown', copies: 2, reason: '' } },
-    ],
-    ['outage', 'no TiDB is left', { service: { pd: 'quorum', tidb: 0, ok: false } }],
-    ['loss', 'some Regions have no copy', { unavailable: 0.5, lost: 0.1, service: down }],
+    ['outage', 'no TiDB is left', { service: { ...down, tidb: 0 }, ...breach('tidb', 'failed', 'no-tidb') }],
+    ['loss', 'some Regions have no copy', { lost: 0.1, ...breach('quorums', 'failed', 'data-lost') }],
   ];
   for (const [state, why, change] of cases) {
     it(`${state}: ${why}`, () => assert.equal(failureState(failure(change)), state));
@@ -61,14 +62,14 @@ describe('the summary of a level', () => {
       count: 4,
       failures: [
         failure({ count: 3 }),
-        failure({ heals: false }),
-        failure({ ...pair, count: 4, unavailable: 0.2, service: down }),
-        failure({ ...pair, unavailable: 0.4, service: down }),
+        failure(busy),
+        failure({ ...pair, count: 4, unavailable: 0.2, ...offline }),
+        failure({ ...pair, unavailable: 0.4, ...offline }),
         failure({ ...pair }),
       ],
     });
-    assert.deepEqual([one?.state, one?.count, one?.bad], ['thin', 4, 0]);
-    assert.deepEqual([two?.state, two?.unavailable, two?.count, two?.bad], ['partial', 0.4, 6, 5]);
+    assert.deepEqual([one?.state, one?.count, one?.bad], ['warning', 4, 0]);
+    assert.deepEqual([two?.state, two?.example.unavailable, two?.count, two?.bad], ['partial', 0.4, 6, 5]);
   });
 
   it('says nothing of what cannot happen', () => {

@@ -2,31 +2,30 @@
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { SimulateResult } from '../../../model/results/results';
+import type { Block } from '../blocked-repair';
 
-const noStore = tr('no store is left for the missing copies');
-const noMatch = tr('no other store matches the placement rules');
-const noPd = tr('PD has no majority');
-const noQuorum = tr('PD cannot repair a Region without a quorum');
+interface Reason {
+  readonly block: Block;
+  readonly why: Template;
+}
+
+const noMatch: Reason = { block: 'waits', why: tr('no other store matches the placement rules') };
+const noPd: Reason = { block: 'impossible', why: tr('PD has no majority') };
+const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum') };
+const other: Reason = { block: 'waits', why: tr('PD finds no store for the copies') };
 
 /** By `repair.blockedBy[].reason`. */
-const reasons: Readonly<Record<string, Template>> = {
-  'isolation-level': tr('isolation-level allows no other place for the copies'),
-  'too-few-stores': noStore,
-  'low-space': tr('the disks that are left are too full'),
+const reasons: Readonly<Record<string, Reason>> = {
+  'isolation-level': { block: 'waits', why: tr('isolation-level allows no other place for the copies') },
+  'too-few-stores': { block: 'waits', why: tr('no store is left for the missing copies') },
+  'low-space': { block: 'no-room', why: tr('the disks that are left are too full') },
   'label-constraint': noMatch,
   'rule-fit': noMatch,
-  halted: tr('scheduling is halted'),
-  'replica-limit-zero': tr('replica-schedule-limit is 0'),
-  'add-limit': tr('the store limit allows no new peer'),
+  halted: { block: 'repair-off', why: tr('scheduling is halted') },
+  'replica-limit-zero': { block: 'repair-off', why: tr('replica-schedule-limit is 0') },
+  'add-limit': { block: 'repair-off', why: tr('the store limit allows no new peer') },
   'no-pd': noPd,
 };
-
-const other = tr('PD finds no store for the copies');
-
-/** Why PD cannot make a missing copy, in a few words. */
-function blockReason(reason: string): Template {
-  return reasons[reason] ?? other;
-}
 
 /** The share of the Regions that are unavailable at the end. */
 export function withoutQuorum({ unavailable }: SimulateResult): number {
@@ -34,10 +33,10 @@ export function withoutQuorum({ unavailable }: SimulateResult): number {
 }
 
 /** Why some copies stay missing. Undefined where PD makes all of them, or may still do so. */
-export function repairBlock(result: SimulateResult): { why: Template; isOfTiflash?: boolean } | undefined {
+export function repairBlock(result: SimulateResult): (Reason & { isOfTiflash?: boolean }) | undefined {
   const { repair, healsMs } = result;
-  if (repair === null) return healsMs === undefined ? { why: noPd } : undefined;
-  if (withoutQuorum(result) > 0) return { why: noQuorum };
+  if (repair === null) return healsMs === undefined ? noPd : undefined;
+  if (withoutQuorum(result) > 0) return noQuorum;
   const [first] = repair.blockedBy;
-  return first && { why: blockReason(first.reason), isOfTiflash: first.tiflash === true };
+  return first && { ...(reasons[first.reason] ?? other), isOfTiflash: first.tiflash === true };
 }

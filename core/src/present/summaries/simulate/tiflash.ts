@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { idsIn } from '../../../model/results/absences';
+import { markOf } from '../../../model/results/outcome';
 import type { SimulatedStore, SimulateResult } from '../../../model/results/results';
 import type { Value } from '../../summary';
 
@@ -12,7 +13,6 @@ const messages = {
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
   whole: tr('not affected'),
-  half: tr('half left'),
   some: tr('{left} of {count} left'),
   ofKind: tr('{left} of {count} {nodes} left'),
 };
@@ -25,11 +25,9 @@ export const tiflashNodes: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv
 };
 
 /** At the time when most of its nodes are down. Nothing for a cluster without TiFlash. */
-export function tiflashValue(
-  { stores, absences, perhapsFailed, outcome }: SimulateResult,
-  language: Language,
-): Value | undefined {
+export function tiflashValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
+  const { stores, absences } = result;
   const nodes = stores.flatMap(({ role, address, before }) =>
     role === 'tikv' ? [] : { role, address, before },
   );
@@ -48,14 +46,13 @@ export function tiflashValue(
     count: all.length,
   }));
   const note = kinds.map((kind) => format(messages.ofKind, kind)).join(punctuation(language).semicolon);
-  if (outcome.conditions.some(({ what, status }) => what === 'tiflash' && status === 'warning'))
-    return { text: format(messages.fails), status: 'failed', note };
-  if (nodes.some(({ address }) => perhapsFailed.includes(address)))
-    return { text: format(messages.unknown), status: 'unknown', note: format(messages.unplaced) };
+  const status = markOf(result, 'tiflash');
+  if (status === 'warning') return { text: format(messages.fails), status, note };
+  if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
+    return { text: format(messages.unknown), status, note: format(messages.unplaced) };
   if (left.length === nodes.length) return { text: format(messages.whole) };
-  const isHalf = kinds.every((kind) => kind.left * 2 === kind.count);
-  const text = format(isHalf ? messages.half : messages.some, { left: left.length, count: nodes.length });
-  return { text, status: 'warning', note: isHalf || kinds.length > 1 ? note : undefined };
+  const text = format(messages.some, { left: left.length, count: nodes.length });
+  return { text, note: kinds.length > 1 ? note : undefined };
 }
 
 function isRunning(state: SimulatedStore['before']['state']): boolean {
