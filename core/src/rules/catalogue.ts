@@ -82,14 +82,7 @@ import { rulesSwitchedOff } from './placement-rules/switched-off';
 import { ruleTooFewStores } from './placement-rules/too-few-stores';
 import { ruleTwoPlaces } from './placement-rules/two-places';
 import { ruleUnknownLabel } from './placement-rules/unknown-label';
-import { hotDataTooLarge } from './plan/hot-data-too-large';
-import { idleKey } from './plan/idle-key';
-import { labelConflict } from './plan/label-conflict';
-import { objectiveMissed } from './plan/objective-missed';
-import { objectiveUnknown } from './plan/objective-unknown';
-import { p99TooLow } from './plan/p99-too-low';
-import { rpoNotKept } from './plan/rpo-not-kept';
-import { tooFewNodes } from './plan/too-few-nodes';
+import { planRules } from './plan/rules';
 import { policyIsolationLost } from './policies/isolation-lost';
 import { preferencesNotYet } from './policies/preferences-not-yet';
 import { policyRulesOff } from './policies/rules-off';
@@ -390,12 +383,5 @@ export const catalogue: readonly Rule[] = [
   monitorLogDoubled,
   cacheBeyondDisk,
   smallDisk,
-  idleKey,
-  p99TooLow,
-  hotDataTooLarge,
-  objectiveMissed,
-  tooFewNodes,
-  labelConflict,
-  objectiveUnknown,
-  rpoNotKept,
+  ...planRules,
 ];

@@ -5,7 +5,7 @@ import { isCompanion } from '../../base/facts/hardware';
 import { filled, message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { dataDirOf } from '../../input/cluster/data-dir';
+import { likelyMounts } from '../../input/cluster/data-dir';
 import { quantityText } from '../../input/formats/plan/edit';
 import { choice } from '../new/question';
 import { orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
@@ -84,7 +84,7 @@ function machineOf({ host, id }: Instance): string {
 
 function diskQuestion({ role, name }: Component, stores: readonly Instance[]): PlanQuestion {
   const crowded = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
-  const paths = [...new Set(crowded.flatMap(mountsOf))];
+  const paths = [...new Set(crowded.flatMap(likelyMounts))];
   const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = crowded.length === 0 ? messages.disk : messages.sharedDisk;
   return {
@@ -107,14 +107,6 @@ function diskQuestion({ role, name }: Component, stores: readonly Instance[]): P
       return writes({ path: ['hardware', role, 'disks'], yaml: `[${disks.join(', ')}]` });
     },
   };
-}
-
-/** The folders above the data of a machine's stores. None if it is the same for all: they share a disk. */
-function mountsOf(stores: readonly Instance[]): string[] {
-  const directories = stores.map((store) => dataDirOf(store) ?? '');
-  if (!directories.every((directory) => /^\/[^,]+$/.test(directory))) return [];
-  const mounts = new Set(directories.map((directory) => directory.replace(/(?<=.)\/[^/]+\/?$/, '')));
-  return mounts.size > 1 ? [...mounts] : [];
 }
 
 /** `machines` has the processes of each. */

@@ -5,3 +5,11 @@ import type { Instance } from './cluster';
 export function dataDirOf({ node }: Pick<Instance, 'node'>): string | undefined {
   return asScalar(find(asMap(node), 'data_dir')?.value)?.text;
 }
+
+/** Returns the folders above the data of a machine's stores. None if it is the same for all: they share a disk. */
+export function likelyMounts(stores: readonly Instance[]): string[] {
+  const directories = stores.map((store) => dataDirOf(store) ?? '');
+  if (!directories.every((directory) => /^\/[^,]+$/.test(directory))) return [];
+  const mounts = new Set(directories.map((directory) => directory.replace(/(?<=.)\/[^/]+\/?$/, '')));
+  return mounts.size > 1 ? [...mounts] : [];
+}
