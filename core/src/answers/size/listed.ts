@@ -1,6 +1,7 @@
 /** The nodes that the files list: their counts and their cost today. `size` prices those that are needed at its horizon instead. */
 
 import { remembered } from '../../base/collections/remembered';
+import { type Message, message, tr } from '../../base/messages/message';
 import { exactly } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
 import { usesOf } from '../../model/budgets/uses';
@@ -26,6 +27,14 @@ export const countsOf = remembered((described: Description) => {
     uses: usesOf(described, usualHorizon),
   };
 });
+
+/** Returns a sentence where every store has a copy of every Region, so that PD has nowhere to rebuild one. */
+export function noSpareStore({ demand: { subject } }: Description): Message | undefined {
+  const { stores: count, replicas } = subject;
+  return count > 1 && count <= replicas
+    ? message(tr('{count} TiKV cannot rebuild a lost store'), { count })
+    : undefined;
+}
 
 /** USD a month for machines, S3 and traffic. Undefined where a machine has no price. */
 export function listedCost(described: Description): number | undefined {

@@ -1,7 +1,7 @@
 /** What a cluster survives, how long it is enough and what it costs, as `survive`, `size` and the lens say it. */
 
 import { glanceAtSize } from '../../answers/size/glance';
-import { listedCost } from '../../answers/size/listed';
+import { listedCost, noSpareStore } from '../../answers/size/listed';
 import { survivalOutcome } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -15,6 +15,8 @@ import type { Workspace } from '../../workspace/workspace';
 export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
+  /** Says that no store is spare for a repair. */
+  readonly noSpare?: string;
 }
 
 export interface Capacity {
@@ -44,8 +46,10 @@ export function* prospectsOf(
   const described = describeCluster(cluster, workspace.plans.get(cluster));
   const outcome = yield* survivalOutcome(described, language);
   const capacity = yield* capacityOf(described, options);
+  const noSpare = noSpareStore(described);
   return {
     ...capacity,
+    ...(noSpare && { noSpare: render(noSpare, language) }),
     survival: errorsFirst(outcome, cluster, workspace, language),
     size: capacity.size && withErrors(capacity.size, cluster, workspace, language),
   };

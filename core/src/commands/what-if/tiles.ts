@@ -14,6 +14,8 @@ const messages = {
   same: tr('as before'),
   was: tr('was {before}'),
   wasVerdict: tr('was: {before}'),
+  rebuilds: tr('can now rebuild a lost store'),
+  spare: tr('as before: the added disk space is kept for a repair'),
   unknown: tr('unknown'),
   noPrices: tr('The plan lacks some prices.'),
   oldPrice: tr('at the price of the old hardware'),
@@ -29,6 +31,8 @@ export interface WhatIfTile {
   readonly status?: OutcomeStatus;
   /** `as before`, `was Aug 2027`, `+2,400`. */
   readonly change: string;
+  /** Is shown in place of `change`, also while nothing is changed. */
+  readonly note?: string;
   /** `other` where the two differ and cannot be ranked. */
   readonly trend: 'same' | 'better' | 'worse' | 'other';
   /** The whole sentence behind the value, or why it is unknown. */
@@ -55,20 +59,27 @@ export function tilesOf(
   ];
 }
 
-function survivalTile({ survival: was }: Prospects, { survival }: Prospects, language: Language): WhatIfTile {
+function survivalTile(before: Prospects, { survival, noSpare }: Prospects, language: Language): WhatIfTile {
   const format = formatIn(language);
-  const isSame = was.status === survival.status && was.headline === survival.headline;
-  const isRanked = was.status !== survival.status && ![was.status, survival.status].includes('unknown');
-  const trend = isWorse(survival.status, was.status) ? 'worse' : 'better';
-  return {
+  const { survival: was } = before;
+  const { status, headline, short = headline } = survival;
+  const tile = {
     key: 'survival',
     label: format(messages.survival),
-    value: survival.short ?? survival.headline,
-    status: survival.status,
-    change: isSame ? format(messages.same) : format(messages.wasVerdict, { before: formatShortOutcome(was) }),
-    trend: isSame ? 'same' : isRanked ? trend : 'other',
-    detail: survival.headline,
-  };
+    value: short,
+    status,
+    detail: headline,
+  } as const;
+  if (was.status !== status || was.headline !== headline) {
+    const isRanked = was.status !== status && ![was.status, status].includes('unknown');
+    const trend = isWorse(status, was.status) ? 'worse' : 'better';
+    const change = format(messages.wasVerdict, { before: formatShortOutcome(was) });
+    return { ...tile, change, trend: isRanked ? trend : 'other' };
+  }
+  const same = { ...tile, change: format(messages.same), trend: 'same' } as const;
+  if (status === 'failed') return same;
+  if (noSpare !== undefined) return { ...same, note: noSpare, trend: before.noSpare ? 'same' : 'worse' };
+  return before.noSpare ? { ...tile, change: format(messages.rebuilds), trend: 'better' } : same;
 }
 
 function limitTile(before: Prospects, after: Prospects, language: Language): WhatIfTile {
@@ -76,13 +87,14 @@ function limitTile(before: Prospects, after: Prospects, language: Language): Wha
   const was = lastingOf(before, language);
   const now = lastingOf(after, language);
   const { text, status, detail } = now;
+  const same = before.noSpare && !after.noSpare && now.month ? messages.spare : messages.same;
   return {
     key: 'limit',
     label: format(messages.limit),
     value: text,
     ...(status && { status }),
     detail,
-    change: text === was.text ? format(messages.same) : format(messages.was, { before: was.text }),
+    change: text === was.text ? format(same) : format(messages.was, { before: was.text }),
     trend: text === was.text ? 'same' : trendOf(leastMonths(was, now), leastMonths(now, was)),
   };
 }
@@ -103,6 +115,7 @@ function costTile({ costUsd: was }: Prospects, { costUsd }: Prospects, language:
     label: format(messages.cost),
     value: print(costUsd),
     ...(costUsd === null && { status: 'unknown', detail: format(messages.noPrices) }),
+    ...(costUsd === null && isSame && { note: format(messages.noPrices) }),
     change: isSame ? format(messages.same) : change,
     trend: isSame ? 'same' : trendOf(more, 0),
   };

@@ -81,7 +81,7 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   const { totalBytes, scope } = today;
   const family = totalBytes === null ? 'decimal' : roundFamily(totalBytes);
   if (today.leastBytes === 0) return totalBytes === null ? [] : [emptyDisk(context, nodes, totalBytes)];
-  const bytes = printBytes(roundedUp(later.leastBytes));
+  const bytes = printBytes(roundedUp(later.leastBytes), family);
   const explain = () => [
     format(sentences.parts, { scope, parts: partsText(context, today, family) }),
     format(sentences.least, { months: usualHorizon, bytes }),

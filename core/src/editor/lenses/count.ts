@@ -1,7 +1,7 @@
 /** The first lens of a section: how many nodes it needs, and how many it has. */
 
 import { dateAfter, monthName } from '../../answers/size/dates';
-import { countsOf } from '../../answers/size/listed';
+import { countsOf, noSpareStore } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';
@@ -18,6 +18,8 @@ const messages = {
   noLoad: tr('Has {present}, load unknown'),
   noDisks: tr('Has {present}, disks unknown'),
   needs: tr('Needs {count}, has {present}'),
+  noSpare: tr('{needs}: cannot rebuild a store'),
+  waits: tr('{sentence}. Its Regions stay one copy short until it is back.'),
   guessed: tr('May need {count}, has {present}'),
   later: tr('Needs {count} by {when}, has {present}'),
   inAll: tr('{needs} in all'),
@@ -92,7 +94,12 @@ function orderFigure(context: LensContext, order: Order): LensFigure {
     ({ resource, month, ...use }) =>
       use.component === component && month !== null && resource !== 'memory' && resource !== 'disk-space',
   );
-  if (limit === undefined) return { status: 'ok', titles: [plain] };
+  if (limit === undefined) {
+    const sentence = component === 'tikv' ? noSpareStore(described) : undefined;
+    if (sentence === undefined) return { status: 'ok', titles: [plain] };
+    const titles = [format(messages.noSpare, { needs: plain }), plain];
+    return { status: 'ok', titles, explain: () => [format(messages.waits, { sentence })] };
+  }
   const resource = message(resourceNames[limit.resource]);
   return {
     status: 'warning',

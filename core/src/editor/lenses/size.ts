@@ -4,6 +4,7 @@ import { countsOf } from '../../answers/size/listed';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
+import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -49,7 +50,12 @@ export function nodesIn({ instances, sections }: Cluster, section: Section): Ins
   if (alike.length === 1) return ofRole;
   const isIn = (node: Instance, { name, key }: Section) =>
     node.section === name && node.place.block.path === key.block.path;
-  return ofRole.filter((node) => (alike.find((one) => isIn(node, one)) ?? alike[0]) === section);
+  // One file can hold several TidbClusters, whose sections have the same name.
+  const sectionOf = (node: Instance) => {
+    const named = alike.filter((one) => isIn(node, one));
+    return named.findLast(({ key }) => absolute(key).from <= absolute(node.place).to) ?? named[0] ?? alike[0];
+  };
+  return ofRole.filter((node) => sectionOf(node) === section);
 }
 
 function rowsOf(context: LensContext, section: Section, nodes: readonly Instance[]): SizeRow[] {

@@ -29,7 +29,8 @@ export function equalBudgets<One extends OwnBudget>(budgets: readonly One[]): [O
 /** The budgets as `size` gives them: equal ones are one, and all figures are whole bytes. */
 export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
   return equalBudgets(budgets).map((equal) => {
-    const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, status, parts }] = equal;
+    const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
+      equal;
     const whole = parts.map(({ name, of, bytes }) => ({ name, ...(of && { of }), bytes: rounded(bytes) }));
     const mid = sum(whole.map(({ bytes }) => bytes.mid));
     return {
@@ -40,6 +41,7 @@ export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
       totalBytes: totalBytes && Math.round(totalBytes),
       limitBytes: limitBytes && Math.round(limitBytes),
       neededBytes: lazily((end) => (end === 'mid' ? mid : Math.round(neededBytes[end]))),
+      ...(resource === 'disk' && { leastBytes: leastBytes ?? 0 }),
       status,
       parts: whole,
     };

@@ -46,6 +46,8 @@ export interface Budget {
   readonly limitBytes: number | null;
   /** `mid` is the sum of the parts' `mid`. */
   readonly neededBytes: Interval;
+  /** Of a disk: the smallest one that would do, with its own reserve. 0 where the need is not known. */
+  readonly leastBytes?: number;
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
 }

@@ -70,7 +70,9 @@ function compare(input: FixtureInput): string {
   if (!made.ok) return `refused: ${render(made.problem, language)}`;
   const { tiles, findings, notes } = made.result;
   return [
-    ...tiles.map(({ label, value, change, trend }) => `${label}: ${value} | ${change} | ${trend}`),
+    ...tiles.map(
+      ({ label, value, change, note, trend }) => `${label}: ${value} | ${note ?? change} | ${trend}`,
+    ),
     ...findings.map(({ severity, code }) => `${severity} ${code}`),
     ...notes,
   ].join('\n');

@@ -82,7 +82,7 @@ export function budgetBar(
   const sign = (one: Budget) => (one.status === 'ok' ? undefined : html`${statusSign(budgetMark(one))} `);
   const laterKey =
     later &&
-    html`<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: bytesOf(later, later.neededBytes.mid), month: horizonOf(size) }))}</p>`;
+    html`<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: leastOf(later, later.leastBytes || later.neededBytes.mid), month: horizonOf(size) }))}</p>`;
   return html`<div class="budget"><h4>${sign(budget)}${budgetTitle(budget, language)} <small>· ${prose(about.join(' · '))}</small>${tag}</h4>${laterKey}
 ${gauge(budget, scale, language)}${later && gauge(later, scale, language, 'thin')}<ul class="legend">${key}${free > 0 ? html`<li><i></i>${format(messages.free)} ${prose(bytesOf(budget, free))}</li>` : undefined}</ul>
 ${sentences.length === 0 ? undefined : html`<p class="note">${prose(sentences.join(punctuation(language).sentence))}</p>`}</div>`;

@@ -80,13 +80,14 @@ function parts({ bars, controls, tiles, status, below, isRefused }: Contents, { 
 ${result('outlook', tiles)}<div id="${id}-status" role="status" data-part="status">${status}</div>${result('below', below)}`;
 }
 
-function tile({ key, label, value, status, change, trend, detail }: WhatIfTile, isChanged: boolean): Markup {
+function tile(
+  { key, label, value, status, change, note, trend, detail }: WhatIfTile,
+  isChanged: boolean,
+): Markup {
   const mark =
     status === undefined ? undefined : html`<span class="value ${status}">${statusMarks[status]}</span> `;
   const title = detail && html` title="${detail}"`;
-  const lacksPrices = key === 'cost' && status === 'unknown' && trend === 'same';
-  const note = lacksPrices ? detail : isChanged ? change : undefined;
-  return html`<div class="${key} ${trend}"${title}><dt>${label}</dt><dd class="after">${mark}<span>${value}</span></dd><dd>${note}</dd></div>`;
+  return html`<div class="${key} ${trend}"${title}><dt>${label}</dt><dd class="after">${mark}<span>${value}</span></dd><dd>${note ?? (isChanged ? change : undefined)}</dd></div>`;
 }
 
 /** What the change would break, and what else it would write. */
