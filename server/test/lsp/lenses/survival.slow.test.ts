@@ -35,7 +35,9 @@ describe('language server: survival', () => {
     assert.equal(command?.command, 'regionwise.showReport');
     assert.deepEqual(command?.arguments, [uri, 'failures']);
     assert.match(
-      client.status.findLast((status) => status.uri === uri)?.sentence ?? '',
+      await client.until(
+        () => client.status.find((status) => status.uri === uri && status.sentence)?.sentence,
+      ),
       /^Survives the loss of any one host/,
     );
   });

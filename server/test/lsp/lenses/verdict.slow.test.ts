@@ -1,0 +1,63 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import type { CodeLens } from 'vscode-languageserver';
+import type { ClustersAnswer } from '../../../src/protocol/clusters';
+import type { ReportAnswer } from '../../../src/protocol/requests';
+import { LanguageClient } from '../language-client';
+
+const uri = 'file:///orders/topology.yaml';
+const sample = (name: string) => readFileSync(`samples/three-zones/${name}`, 'utf8');
+
+/** Opens the sample with this objective. With `refreshSupport`, the server can tell the client to ask for lenses again. */
+async function opened(rto: string, refreshSupport: boolean) {
+  const plan = sample('topology.plan.yaml').replace(/rto: [^,}\n]*/, `rto: ${rto}`);
+  const client = await LanguageClient.ready({
+    files: new Map([[uri.replace('.yaml', '.plan.yaml'), plan]]),
+    capabilities: { workspace: { codeLens: { refreshSupport } } },
+  });
+  const textDocument = { uri, languageId: 'yaml', version: 1, text: sample('topology.yaml') };
+  await client.connection.sendNotification('textDocument/didOpen', { textDocument });
+  const title = async () => {
+    const lenses = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
+    const lens = lenses.find(({ command }) => command === undefined) ?? {};
+    return (await client.request<CodeLens>('codeLens/resolve', lens)).command?.title ?? '';
+  };
+  return { client, title };
+}
+
+describe('language server: the overall verdict', () => {
+  const rows = [
+    ['2 min', /^✓ Survives any one zone$/],
+    // This is more than an election and its retries take, so only a simulation shows that it is missed.
+    ['33 s', /^✕ Recovery takes up to \d+ s$/],
+  ] as const;
+  for (const [rto, wanted] of rows) {
+    it(`rto ${rto}: the lens, the side bar and the overview agree`, async () => {
+      const { client, title } = await opened(rto, false);
+      const lens = await title();
+      assert.match(lens, wanted);
+      const { clusters } = await client.request<ClustersAnswer>('regionwise/clusters', {
+        uri,
+        withTrees: true,
+      });
+      const { detail, verdict = '' } = clusters[0]?.tree ?? {};
+      assert.equal(detail, lens.slice(2));
+      const { html } = await client.request<ReportAnswer>('regionwise/report', { uri });
+      const headline = /<h3 class="verdict">(.*?)<\/h3>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '');
+      assert.equal(headline?.replace(/\s/g, ' '), verdict);
+      assert.equal(await client.stop(), 0);
+    });
+
+    it(`rto ${rto}: the lens has no tick before the simulation has ended`, async () => {
+      const { client, title } = await opened(rto, true);
+      const refreshed = new Promise<void>((resolve) =>
+        client.connection.onRequest('workspace/codeLens/refresh', () => resolve()),
+      );
+      assert.equal(await title(), '… Survives any one zone');
+      await refreshed;
+      await client.until(() => client.status.find(({ headline }) => headline));
+      assert.match(await title(), wanted);
+      assert.equal(await client.stop(), 0);
+    });
+  }
+});
