@@ -55,7 +55,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await verdict(page, /Survives the loss of any one zone 9 stores/);
     await report(page).getByRole('tab', { name: 'Failures' }).click();
     await report(page).locator('summary:visible', { hasText: 'Terms' }).click();
-    await verdict(page, /one zone ✓ stays up ▲ blocked/i);
+    await verdict(page, /one zone ✓ stays up – waits for the zone/i);
     await page.locator('.editor:visible').getByText('replication.isolation-level').click();
     await page.keyboard.press('Home');
     await page.keyboard.press('Shift+End');

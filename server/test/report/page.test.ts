@@ -83,7 +83,15 @@ describe('the report page', () => {
   });
 
   for (const [tab, texts] of [
-    ['overview', ['✓ Survives the loss of any one zone', 'Findings ✓1 note', 'Instances (15)']],
+    [
+      'overview',
+      [
+        'Overview ▲ Memory is overcommitted',
+        'Failures ✓Survives the loss of any one zone',
+        'Findings ✓1 note',
+        'Instances (15)',
+      ],
+    ],
     [
       'failures',
       [

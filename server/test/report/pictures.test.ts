@@ -65,13 +65,13 @@ describe('the timeline', () => {
 
   for (const [fail, mark] of [
     ['host=h3-2', 'repair is done'],
-    ['host=h3-2,host=h1-2', 'repair is blocked'],
+    ['host=h3-2,host=h1-2', 'repair stops'],
   ])
     it(`marks the end of the repair as the figure does, without ${fail}: ${mark}`, () => {
       const { result } = run(`workload: { data: 20 GB }\n${hardware}`, fail);
       const names = eventTicks(result, stopsOf([result]), 'en').map(({ event }) => event ?? '');
       assert.deepEqual(
-        names.filter((name) => name.startsWith('repair is')),
+        names.filter((name) => /^repair (?:is done|stops)/.test(name)),
         [mark],
       );
     });

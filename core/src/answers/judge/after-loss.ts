@@ -10,6 +10,7 @@ import { type FailureDomain, membersAmong } from '../../model/description/failur
 import { serviceAfter } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
 import { fullestMeasured, fullStores } from '../../model/description/store-disks';
+import { holdsRegions } from '../../model/description/stores';
 import { busiestFirst, type Overload } from '../../model/results/overload';
 import type { Outlook } from '../../model/sizing/demand';
 import type { AfterLoss, Quorums, RepairObstacle } from '../conditions/breaches';
@@ -124,7 +125,7 @@ export function repairAfter(
     gone.some(({ role }) => role === component),
   );
   const setting = repairStop(cluster)?.setting;
-  if (setting !== undefined && hit.includes('tikv'))
+  if (setting !== undefined && gone.some(holdsRegions))
     return { cause: 'repair-off', component: 'tikv', setting };
   const obstacles = hit.flatMap((component): RepairObstacle[] => {
     const { state, hasDataOfToday } = roomAfter(cluster, lost, component, outlook) ?? {};

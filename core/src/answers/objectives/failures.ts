@@ -19,15 +19,19 @@ const messages = {
     short: tr('Cannot tell what the loss of a {level} does'),
   },
   bound: {
-    ...tr('Elections and retries can take more than {time}. `regionwise simulate` gives the recovery time'),
+    ...tr(
+      'Recovery can take more than {time}, and the goal is {wanted}. An election starts after {election} (raftstore.raft-election-timeout-ticks), and then clients retry',
+    ),
     short: tr('Recovery can take more than {time}'),
   },
   keeps: tr('Loses no writes'),
   mayLose: tr('May lose the latest writes if a {level} fails'),
   recovers: tr('Recovers within {got}'),
-  late: tr('Recovery takes up to {got} (goal {wanted})'),
+  late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
   never: tr('Does not recover by itself'),
 };
+
+const duration = (ms: number) => unhashed(printDuration(ms));
 
 /** `objectives.survive` today, as `survive --require` answers it. */
 export function judgeSurvival({ answer, why, troubles: [worst] }: SafetyJudgement, level: string): Judgement {
@@ -81,7 +85,6 @@ export function* judgingRecovery(
     if (ms > worst.ms) worst = { ms, failure };
   }
   const { ms, failure } = worst;
-  const duration = (time: number) => unhashed(printDuration(time));
   const args = { got: duration(ms), wanted: duration(wantedMs) };
   if (ms > wantedMs) return { ...missed, failure, message: message(messages.late, args) };
   // Applications do not recover on time for certain where the rest is overloaded, or may be gone too.
@@ -91,9 +94,10 @@ export function* judgingRecovery(
 
 /** Misses `objectives.rto` without a simulation, where one election timeout and a client's retries take longer. */
 export function judgeRecoveryBound({ raftstore }: Description, wantedMs: number): Judgement | undefined {
-  const leastMs = raftstore.baseTickMs * raftstore.electionTicks + backOff.budgetMs;
-  const time = unhashed(printDuration(leastMs));
+  const electionMs = raftstore.baseTickMs * raftstore.electionTicks;
+  const leastMs = electionMs + backOff.budgetMs;
+  const args = { time: duration(leastMs), wanted: duration(wantedMs), election: duration(electionMs) };
   return wantedMs > leastMs
     ? undefined
-    : { status: 'missed', cause: 'time', message: message(messages.bound, { time }) };
+    : { status: 'missed', cause: 'time', message: message(messages.bound, args) };
 }

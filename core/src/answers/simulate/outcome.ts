@@ -10,6 +10,7 @@ import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
+import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { roomAssumptions } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
@@ -54,6 +55,10 @@ const messages = {
   },
   survives: tr('Survives the loss of {failure}'),
   recovers: { ...tr('Service returns by itself within {time}'), short: tr('Service returns within {time}') },
+  usually: {
+    ...tr('Service returns by itself after {usual}, at most {time}'),
+    short: tr('Downtime {usual}, at most {time}'),
+  },
 };
 
 const serviceConditions: readonly string[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
@@ -63,13 +68,11 @@ type Simulated = Omit<Unrendered<SimulateResult>, 'outcome'>;
 /** The verdict on a simulation. Of equally bad conditions, the first makes the headline. */
 export function simulateOutcome(ending: Ending, result: Simulated): Unrendered<AnswerOutcome> {
   const { script } = ending;
-  const { client, operations, expect, verdict } = result;
+  const { operations, expect, verdict } = result;
   const cluster = script.start;
   const good = [
     ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
-    client.recoveredMs?.high === 0
-      ? message(messages.unnoticed)
-      : message(messages.recovers, { time: printDuration(client.longestMs ?? 0) }),
+    returnHeadline(result),
   ];
   const after = afterPlay(ending, result);
   const losses = lossChecks(cluster, [
@@ -138,6 +141,15 @@ export function simulateOutcome(ending: Ending, result: Simulated): Unrendered<A
   ];
   const isAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
   return verdictOf(checks, isAboutWrites ? writes.headlines : good);
+}
+
+/** Returns how long applications wait, with the figures that the summary has as the downtime. */
+function returnHeadline(result: Simulated): Message {
+  const { recoveredMs, longestMs } = result.client;
+  if (recoveredMs?.high === 0) return message(messages.unnoticed);
+  const time = printDuration(longestMs ?? 0);
+  const usual = printDuration(usualDowntimeMs(result) ?? longestMs ?? 0);
+  return message(usual.text === time.text ? messages.recovers : messages.usually, { usual, time });
 }
 
 /** Returns the headlines of a breach that failed or is unknown. */

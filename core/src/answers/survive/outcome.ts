@@ -67,7 +67,7 @@ const messages = {
   fewPd: tr('PD is in none of the stores’ {level}s'),
   noPd: {
     ...tr('The stores survive the loss of a {level}; the files list no PD'),
-    short: tr('Stores survive a {level}'),
+    short: tr('{level} loss: stores survive'),
   },
   spread: tr('{role} is in 2 {level}s'),
 };

@@ -26,7 +26,7 @@ import { hasPrices, isForTests, levelOf, type Wish } from './wish';
 
 const messages = {
   level: tr(
-    '`design` lays out a new cluster that survives a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
+    '`design` lays out a new cluster that survives the loss of a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
   ),
   observed: tr(
     'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',

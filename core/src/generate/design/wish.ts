@@ -82,7 +82,7 @@ const messages = {
   topology: tr('{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}'),
   twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
   rto: tr(
-    'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or survive a host.',
+    'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or set objectives.survive to host.',
   ),
   budget: tr('A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.'),
 };

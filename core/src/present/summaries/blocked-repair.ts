@@ -13,6 +13,9 @@ const messages = {
   tiflash: tr('TiFlash {repair}'),
 };
 
+/** These selectors name a process, and no level of the cluster. */
+const ofProcess = /^(?:|pd|tidb|tiproxy|tiflash)$/;
+
 /** `impossible`: Regions or PD have no majority. `waits`: the rules allow no other store, until what failed is back. */
 export type Block = 'impossible' | 'no-room' | 'repair-off' | 'waits';
 
@@ -25,12 +28,9 @@ export function blockedRepair(
 ): string {
   const format = formatIn(language);
   if (block !== 'waits') return format(messages[block]);
-  const level = failed.length === 1 ? partLevel(failed[0] ?? '') : undefined;
-  const repair =
-    level === undefined
-      ? format(messages.nodes)
-      : format(messages.waits, {
-          level: isMachineLevel(level) ? 'machine' : levelName(level).replace(/^tiflash$/, 'store'),
-        });
+  const level = (failed.length === 1 && partLevel(failed[0] ?? '')) || '';
+  const repair = ofProcess.test(level)
+    ? format(messages.nodes)
+    : format(messages.waits, { level: isMachineLevel(level) ? 'machine' : levelName(level) });
   return isOfTiflash ? format(messages.tiflash, { repair }) : repair;
 }

@@ -7,6 +7,7 @@ import { markOf } from '../../model/results/outcome';
 import { busyShare } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { LoadResult, SimulateResult } from '../../model/results/results';
+import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/writes-result';
 import { scopeName } from '../../model/sizing/components';
@@ -177,10 +178,8 @@ function figuresWithWrites(
 }
 
 /** The application's view, which is the one that `objectives.rto` limits. */
-function downtimeValue(
-  { client, verdict, scenario, unplaced, outage }: SimulateResult,
-  language: Language,
-): Value {
+function downtimeValue(result: SimulateResult, language: Language): Value {
+  const { client, verdict, unplaced, outage } = result;
   const format = formatIn(language);
   const { recoveredMs, longestMs, errors } = client;
   const time = (ms: number) => ({ time: printDuration(ms) });
@@ -192,8 +191,7 @@ function downtimeValue(
       note: requests(messages.failing, errors.at(-1)?.share ?? 1),
     };
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
-  // In a scenario, the recovery counts from the first of several events. Only the longest interruption is a downtime.
-  const isOne = (scenario === undefined || recoveredMs.high === longestMs) && outage === undefined;
+  const isOne = usualDowntimeMs(result) !== undefined;
   const usual = printDuration(recoveredMs.mid);
   // The headline of a missed goal names the longest time, and the curve shows the usual one.
   const isUsual = isOne && goal?.ok !== false;

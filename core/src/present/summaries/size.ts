@@ -36,6 +36,7 @@ const messages = {
   cores: tr('{cores} cores'),
   redundancy: tr('redundancy'),
   unknown: tr('not sized'),
+  orMore: tr('Add {count} {name}, or {all} if those out of service do not return.'),
   add: tr('Add {count} {name}.'),
   addAt: tr('Add {count} {name}: {places}.'),
   inAll: tr('{name} in all'),
@@ -229,12 +230,14 @@ function nextSteps(
       const own = componentNames[need.component];
       const name = isStaged ? format(messages.inAll, { name: own }) : own;
       const args = { count: need.count.mid - need.present, name, places };
+      // The count takes the nodes that are out of service for present.
+      const out = need.outOfService?.count;
+      if (out !== undefined) return format(messages.orMore, { ...args, all: args.count + out });
       return format(places === '' ? messages.add : messages.addAt, args);
     });
   const lacksLoad =
     outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
-  // The counts take the nodes that are down for present.
-  const due = replacement(needs)?.sentence;
+  const due = replacement(needs.filter(({ short }) => short === null))?.sentence;
   const titles = [...orders, ...(due ? [format(messages.sentence, { due })] : [])];
   const memory = outcome.conditions.find(({ what }) => what === 'memory');
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))

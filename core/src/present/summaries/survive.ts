@@ -97,7 +97,9 @@ function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
     return { name, failures, ...levelSummary({ ...own, failures }) };
   });
   const [finest, ...others] = all;
-  const tellsMore = others.length === 0 || others[0]?.one?.state !== finest?.one?.state;
+  // The headline names the smallest harmful failure, so the table must have its figure.
+  const harmOf = (level?: Level) => `${level?.one?.state} ${level?.one?.example.unavailable.toFixed(3)}`;
+  const tellsMore = harmOf(others[0]) !== harmOf(finest);
   const isStore = finest?.name === 'store';
   const survivesMachine = others[0]?.one?.bad === 0;
   return stores === 0 ? [] : isStore && (!tellsMore || survivesMachine) ? others : all;

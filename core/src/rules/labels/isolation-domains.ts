@@ -39,7 +39,7 @@ export const isolationDomains: Rule = {
 
 const messages = {
   few: tr(
-    'isolation-level {level} allows one copy a {level}, and there are {count} for {replicas} replicas: {missing} of the copies of every Region will always be missing. Add places, or take a finer level.',
+    'isolation-level allows one copy in each {level}, and there are only {count} for {replicas} replicas. Every Region will always lack {missing} of its copies. Add {level}s, or choose a finer level.',
   ),
   replicas: tr('{replicas} replicas.'),
   domain: tr('{domain}'),

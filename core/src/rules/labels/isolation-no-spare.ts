@@ -15,7 +15,7 @@ export const isolationNoSpare: Rule = {
     yield {
       at: isolationLevel.at,
       template: tr(
-        '{replicas} replicas and {count} places by {level}: when one fails, Regions stay at {left} of {replicas} copies until it is back, because isolation-level allows no second copy in a {level}.',
+        'There are {count} {level}s for {replicas} replicas, and isolation-level allows one copy in each. If one fails, Regions keep {left} of {replicas} copies until it is back.',
       ),
       args: { count: replicas, level: isolationLevel.value, replicas, left: replicas - 1 },
     };

@@ -36,7 +36,9 @@ export const zoneUnknown: Rule = {
     if (first === undefined) return;
     yield {
       at: sectionKey(cluster, first.role),
-      template: messages.unknown,
+      template: unknown.every(({ role }) => role === first.role)
+        ? messages[first.role === 'pd' ? 'pd' : 'tidb']
+        : messages.both,
       args: {
         level: level.name,
         count: unknown.length,
@@ -58,8 +60,14 @@ const messages = {
     'The plan asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan.',
   ),
   listSites: tr('The Nodes are in three zones: list them in the plan'),
-  unknown: tr(
-    'The {level} of {count} PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+  pd: tr(
+    'The {level} of {count} PD is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+  ),
+  tidb: tr(
+    'The {level} of {count} TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+  ),
+  both: tr(
+    'The {level} of {count} nodes of PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
   ),
   instance: tr('{instance}'),
 };

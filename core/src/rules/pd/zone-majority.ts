@@ -24,7 +24,7 @@ export const zoneMajority: Rule = {
 
 const messages = {
   majority: tr(
-    '{count} of {members} PD members are in {domain}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops although every Region keeps its quorum. Spread them over three places.',
+    '{count} of {members} PD members are in {domain}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops although every Region keeps its quorum. Spread them so that no location holds a majority.',
   ),
   member: tr('{member} in {domain}, too.'),
   label: tr('A store on the same machine says where it is.'),

@@ -55,7 +55,7 @@ export const tooFewDomains: Rule = {
 
 const messages = {
   few: tr(
-    'By {level} the stores are in only {count} places ({domains}). One of them has {held} of the {replicas} copies of a Region, and if it fails, such Regions lose their quorum. Add another place.',
+    'The stores are in only {count} {level}s ({domains}). One of them has {held} of the {replicas} copies of a Region. If it fails, such Regions lose their quorum. Add another {level}.',
   ),
   lopsided: tr(
     'The {level} {largest} holds {held} of the {replicas} copies of a Region, because the others have too few stores. If it fails, such Regions lose their quorum. Add stores to the other {level}s.',

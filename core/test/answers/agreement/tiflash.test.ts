@@ -38,13 +38,13 @@ function repairsOf(files: ReturnType<typeof filesOf>, fail: string) {
 }
 
 describe('survive and simulate on the repair of TiFlash replicas', () => {
-  const blocked = /blocked for TiFlash/;
+  const blocked = /TiFlash waits for the (?:zone|machine)/;
   const rows = [
     ['the only node', [1], 1, '2 TB', 'zone=z1', blocked, blocked],
     ['a zone without TiFlash', [1], 1, '2 TB', 'zone=z2', /automatic/, /done after/],
     ['one of two nodes, two replicas', [1, 2], 2, '2 TB', 'machine=10.0.9.1', blocked, blocked],
     ['one of two nodes, one replica', [1, 2], 1, '2 TB', 'machine=10.0.9.1', /automatic/, /done after/],
-    ['the same with small disks', [1, 2], 1, '40 GB', 'machine=10.0.9.1', blocked, blocked],
+    ['the same with small disks', [1, 2], 1, '40 GB', 'machine=10.0.9.1', /▲ no room/, /no room/],
     ['nodes of unknown location', [0, 0], 2, '2 TB', 'zone=z1', /unknown for TiFlash/, /done after/],
     ['no table has replicas', [1], 0, '2 TB', 'zone=z1', /automatic/, /done after/],
   ] as const;
@@ -57,19 +57,18 @@ describe('survive and simulate on the repair of TiFlash replicas', () => {
     });
 });
 
-describe('survive and simulate on whose copies wait while PD repairs nothing', () => {
+describe('survive and simulate while PD repairs nothing', () => {
   const [halted, noLimit] = ['schedule.halt-scheduling: true', 'schedule.replica-schedule-limit: 0'];
   const rows = [
-    [halted, 3, 'machine=10.0.9.1', 'blocked for TiFlash'],
-    [halted, 7, 'machine=10.0.9.1', 'blocked for TiFlash'],
-    [halted, 3, 'zone=z1', 'blocked'],
-    [noLimit, 3, 'machine=10.0.9.1', 'blocked for TiFlash'],
-    [noLimit, 3, 'zone=z1', 'blocked'],
+    [halted, 3, 'machine=10.0.9.1'],
+    [halted, 7, 'machine=10.0.9.1'],
+    [halted, 3, 'zone=z1'],
+    [noLimit, 3, 'machine=10.0.9.1'],
+    [noLimit, 3, 'zone=z1'],
   ] as const;
-  for (const [setting, copies, fail, expected] of rows)
-    it(`${setting}, ${copies} replicas on 6 stores, ${fail} fails: ${expected}`, () => {
+  for (const [setting, copies, fail] of rows)
+    it(`${setting}, ${copies} replicas on 6 stores, ${fail} fails`, () => {
       const files = filesOf([1, 2, 3], 2, '2 TB', [setting, `replication.max-replicas: ${copies}`]);
-      for (const text of repairsOf(files, fail).texts)
-        assert.equal(/blocked( for TiFlash)?/.exec(text)?.[0], expected);
+      assert.deepEqual(repairsOf(files, fail).texts, ['▲ turned off', 'turned off']);
     });
 });

@@ -105,13 +105,13 @@ describe('the answer to a failure describes its worst lasting state', () => {
   it('has a figure for TiFlash where there is one', () => {
     const text = `${topology}tiflash_servers: [{ host: f1 }, { host: f2 }]\n`;
     const figure = (parts: string) => simulated(fail(parts), '', 'en', text).figures[3]?.text;
-    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['half left', 'queries fail']);
+    assert.deepEqual(['machine=f1', 'machine=f1,machine=f2'].map(figure), ['1 of 2 left', 'queries fail']);
   });
 });
 
 describe('the copies of a store that was down before', () => {
   const rows = [
-    [3, 'blocked'],
+    [3, 'waits for the machine'],
     [4, 'not started'],
   ] as const;
   for (const [count, repair] of rows)

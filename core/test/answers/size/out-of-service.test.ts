@@ -74,6 +74,6 @@ describe('size with nodes that are out of service', () => {
 
   it('names the store that is down in the next step, beside the order', () => {
     const [next] = sizeSummary(sized(store, 'data: 6 TB').result, { language: 'en' }).next;
-    assert.match(next?.title ?? '', /^Add \d+ TiKV.* Bring back or replace 1 TiKV now/);
+    assert.match(next?.title ?? '', /^Add 3 TiKV, or 4 if those out of service do not return\.$/);
   });
 });

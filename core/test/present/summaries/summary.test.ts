@@ -4,6 +4,7 @@ import { simulateSummary } from '#core/present/summaries/simulate';
 import { sizeSummary } from '#core/present/summaries/size';
 import { surviveSummary } from '#core/present/summaries/survive';
 import { type Summary, toValue } from '#core/present/summary';
+import { exampleTopology, twoPerMachine, withLabels } from '../../examples/topology';
 
 const language = 'en';
 
@@ -52,9 +53,9 @@ describe('the summary of survive', () => {
       { isolation: 'zone' },
       [
         'one host | ✓ stays up | ✓ automatic | ',
-        'one zone | ✓ stays up | ▲ blocked | ',
-        'two hosts | ✕ outage: PD loses its majority | ▲ blocked | h10 (z1) + h20 (z2)',
-        'two TiKV hosts | ✕ 25 % of data down | ▲ blocked | h10 (z1) + h21 (z2)',
+        'one zone | ✓ stays up | – waits for the zone | ',
+        'two hosts | ✕ outage: PD loses its majority | ✕ impossible | h10 (z1) + h20 (z2)',
+        'two TiKV hosts | ✕ 25 % of data down | ✕ impossible | h10 (z1) + h21 (z2)',
       ],
       'regionwise simulate shop.yaml --fail zone=z1',
     ],
@@ -63,9 +64,9 @@ describe('the summary of survive', () => {
       { isApart: true, isolation: 'zone' },
       [
         'one host | ✓ stays up | ✓ automatic | ',
-        'one zone | ? stays up if PD does | ▲ blocked | ',
-        'two hosts | ✕ outage: PD loses its majority | ▲ blocked | 10.0.1.99 + 10.0.2.99',
-        'two TiKV hosts | ✕ 25 % of data down | ▲ blocked | ',
+        'one zone | ? stays up if PD does | – waits for the zone | ',
+        'two hosts | ✕ outage: PD loses its majority | ✕ impossible | 10.0.1.99 + 10.0.2.99',
+        'two TiKV hosts | ✕ 25 % of data down | ✕ impossible | ',
       ],
       'Add the zone of 3 PD and 3 TiDB to the plan, as labels of their hosts.',
     ],
@@ -88,18 +89,32 @@ describe('the summary of survive', () => {
   });
 });
 
+describe('the headline of survive', () => {
+  it('has a share that the table has too, where a store is less than its machine', () => {
+    const tikv = twoPerMachine((machine, port) => [`data_dir: /d${port}`, withLabels(`host: h${machine}`)]);
+    const files = [{ path: 'shop.yaml', text: exampleTopology({ levels: 'host', tikv }) }];
+    const result = resultOf(survive(files, { down: ['store=10.0.1.1:20160'] }));
+    const rows = rowsOf(surviveSummary(result, { language: 'en' })) ?? [];
+    assert.match(result.outcome.headline, /store can take 25 % of the data offline/);
+    assert.match(
+      rows.join('\n'),
+      /^one store \| ✕ 25 % of data down.*\none (?:host|machine) \| ✕ 50 % of data down/,
+    );
+  });
+});
+
 describe('the summary of simulate', () => {
   const cases: readonly (readonly [Setup, fail: string, downtime: RegExp, lost: string, repair: RegExp])[] = [
     [{}, 'host=h11', /^\d+ s$/, 'none', /^done after/],
-    [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^blocked$/],
+    [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^waits for the zone$/],
     [{ isApart: true }, 'zone=z3', /^unknown$/, 'none', /^done after/],
-    [{}, 'host=h11,host=h21', /^until you act$/, 'none', /^blocked$/],
+    [{}, 'host=h11,host=h21', /^until you act$/, 'none', /^impossible$/],
     [
       { stores: 1, isApart: true },
       'host=h10,host=h20,host=h30',
       /^until you act$/,
       '100 % of the Regions',
-      /^blocked$/,
+      /^impossible$/,
     ],
   ];
   for (const [setup, fail, downtime, lost, repair] of cases) {

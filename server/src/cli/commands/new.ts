@@ -76,7 +76,7 @@ export const newCluster: Command = {
   examples: [
     {
       line: 'regionwise new --machines 9 --zones 3 --output topology.yaml',
-      about: tr('topology.yaml and topology.plan.yaml, for a cluster that survives a zone'),
+      about: tr('topology.yaml and topology.plan.yaml, for a cluster that survives the loss of a zone'),
     },
     {
       line: 'regionwise new --platform kubernetes',

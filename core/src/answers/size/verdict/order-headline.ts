@@ -3,7 +3,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr, withoutRepeats } from '../../../base/messages/message';
-import { joined } from '../../../base/messages/punctuation';
+import { listOf } from '../../../base/messages/punctuation';
 import { resourceNames } from '../../../model/results/resource';
 import type { Addition } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
@@ -13,8 +13,8 @@ import { lacksRepairRoom, lossOf, type Order } from '../order';
 const messages = {
   now: tr('Add {nodes} now'),
   later: tr('Add {nodes} by {when}'),
-  second: tr('{first}, {nodes} by {when}'),
-  several: tr('{first}, {nodes} from {when} on'),
+  second: tr('{first}, and {nodes} by {when}'),
+  several: tr('{first}, and more by {when}'),
   because: tr('{order}: {reason}'),
   bare: { ...tr('{order}'), short: tr('{start}') },
   limited: tr('limited by {reasons}'),
@@ -41,11 +41,10 @@ export function wholeSteps(orders: readonly Order[]): Step[] {
 /** The fullest wording first. `steps`: those of the orders in `short`, the earliest first. */
 export function orderHeadlines(short: readonly Order[], [first, ...others]: readonly Step[]): Message[] {
   if (first === undefined) return [];
-
   const soonest = [first, ...others.filter(({ month }) => month === first.month)];
   const rest = others.filter(({ month }) => month > first.month);
   const nodes = (steps: readonly Step[], each: Template) =>
-    joined(
+    listOf(
       [...groupBy(steps, ({ component }) => component)].map(([component, own]) => {
         const args = {
           name: componentNames[component],
@@ -54,7 +53,6 @@ export function orderHeadlines(short: readonly Order[], [first, ...others]: read
         };
         return message(each, args);
       }),
-      'comma',
     );
   const start = (each: Template) =>
     message(first.month === 0 ? messages.now : messages.later, {
@@ -66,13 +64,13 @@ export function orderHeadlines(short: readonly Order[], [first, ...others]: read
     next === undefined
       ? [start(messages.total), start(messages.named)]
       : [
-          message(rest.every(({ month }) => month === next.month) ? messages.second : messages.several, {
+          message(rest.length === 1 ? messages.second : messages.several, {
             first: start(messages.named),
             nodes: nodes(rest, short.length === 1 ? messages.more : messages.named),
             when: monthName(next),
           }),
         ];
-  const reasons = joined(withoutRepeats(short.map((order) => message(reasonOf(order)))), 'comma');
+  const reasons = listOf(withoutRepeats(short.map((order) => message(reasonOf(order)))));
   const limited = message(messages.limited, { reasons });
   const [lost, other] = new Set(short.map(lossOf));
   const isRepair = short.every(lacksRepairRoom) && lost !== undefined && other === undefined;

@@ -12,7 +12,8 @@ const messages = {
   replace: tr(
     'Only if {nodes} can never start again, list new machines in replacements.yaml and deploy them.',
   ),
-  takeOut: tr('Only if {nodes} can never start again, scale in once the new stores are up.'),
+  takeOut: tr('In that case, scale in {nodes} once the new stores are up.'),
+  takeOutIf: tr('Only if {nodes} can never start again, scale in once the new stores are up.'),
   forgotten: tr('Remove {nodes} from PD too. TiUP removed it by force, but PD still counts its copies.'),
   emptied: tr('Remove {nodes}. No copy is left there.'),
   orBack: tr('To keep using it, start it instead.'),
@@ -65,7 +66,7 @@ export const replacement: Case = ({ trouble, names }) => {
     ...removal(forgotten, messages.forgotten, messages.notInFile),
     ...removal(emptied, messages.emptied, messages.orBack),
     ...(needsNew ? [replace] : []),
-    ...removal(stores, messages.takeOut, messages.canReturn),
+    ...removal(stores, needsNew && !isAdded ? messages.takeOut : messages.takeOutIf, messages.canReturn),
     ...(pruned.length === 0
       ? []
       : [{ title: message(messages.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),

@@ -22,7 +22,9 @@ const rows: Readonly<Partial<Record<ObstacleReason, Row>>> = {
     unless: tr('Do not scale in a store before that.'),
   },
   'isolation-level': {
-    title: tr('Add a store in a {level} that has no copy of these Regions.'),
+    title: tr(
+      'Add a store in the {level} that lacks its copy, or in a new {level}. Each other one has a copy already.',
+    ),
     unless: tr('Do not turn off isolation-level, or one {level} can hold two copies.'),
   },
   'label-constraint': {
