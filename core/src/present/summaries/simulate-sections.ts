@@ -4,6 +4,7 @@ import { formatIn, type Language, render, tr, translate } from '../../base/messa
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
+import { markOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
@@ -134,7 +135,7 @@ export function simulateSections(result: SimulateResult, language: Language): Se
         rows: load.map(({ scope, resource, before, peak }) => [
           `${scopeName(scope)} ${translate(resourceNames[resource], language)}`,
           render(printShare(before), language),
-          { text: render(printShare(peak), language), status: peak > 1 ? 'failed' : undefined },
+          { text: render(printShare(peak), language), status: peak > 1 ? markOf(result, 'load') : undefined },
         ]),
       },
     },

@@ -320,7 +320,7 @@ function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
   );
   if (disk === undefined || disk === peakLoad(result) || writes !== undefined) return [];
   const text = formatIn(language)(messages.fullest, { address: disk.scope, share: printShare(disk.peak) });
-  if (disk.peak > busyShare) return [{ text, status: 'warning' }];
+  if (disk.peak > busyShare) return [{ text, status: markOf(result, 'repair') }];
   return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
 }
 
