@@ -45,7 +45,7 @@ function firstLimit(
   );
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
   const use = useOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
-  return toDecidingLimit(deciding, use);
+  return toDecidingLimit(deciding, use, demand);
 }
 
 /** Whether nodes are missing before the simulation ends. */

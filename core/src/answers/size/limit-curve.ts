@@ -74,7 +74,7 @@ export function limitCurve(
     : deciding;
   const curve = {
     orderMonth: order?.month ?? null,
-    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, when),
+    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, demand, when),
     points,
   };
   if (!withSequel) return curve;

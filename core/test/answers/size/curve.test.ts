@@ -44,6 +44,15 @@ describe('the curve of the limit that decides', () => {
     assert.match(`${outcome.headline} ${curve?.sentence}`, /by July 2027.+from March 2027\.$/);
   });
 
+  for (const [data, sentence] of [
+    ['1.3 TB', /: 7\d(\.\d)?\s%\stoday, with a limit/],
+    ['1.6 TB', /: the repair needs 8\d(\.\d)?\s%\stoday, but PD stops filling a disk at 80\s%/],
+    ['2 TB', /: the repair needs 1\d\d\s%\stoday, but PD stops filling a disk at 80\s%/],
+  ] as const)
+    it(`${data}: claims no fill that PD would not reach`, () => {
+      assert.match(sized(`data: ${data}`).curve?.sentence ?? '', sentence);
+    });
+
   it('has only today where nothing grows, and is absent for disks of an unknown size', () => {
     assert.equal(sized('data: 4 TB, growth: 30 %/year', { disk: '' }).curve, null);
     assert.equal(sized('data: 1 TB').curve?.points.length, 1);

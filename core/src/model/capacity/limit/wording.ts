@@ -6,6 +6,7 @@ import { printShare } from '../../../base/units/print';
 import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
 import { componentNames, scopeName } from '../../sizing/components';
+import type { Demand } from '../../sizing/demand';
 import type { Deciding } from './deciding';
 
 const titles = {
@@ -19,6 +20,7 @@ const titles = {
 
 const sentences = {
   now: tr('{title}: {use} today, over the limit of {limit}.'),
+  stopped: tr('{title}: the repair needs {use} today, but PD stops filling a disk at {full}.'),
   later: tr('{title}: {use} today, over {limit} from {month}.'),
   never: tr('{title}: {use} today, with a limit of {limit}.'),
 };
@@ -29,6 +31,7 @@ const counted = tr('month {month}');
 export function toDecidingLimit(
   { usage: { component, resource, failure, limit }, month }: Deciding,
   use: number,
+  { subject }: Demand,
   when?: { readonly date: string | null; readonly name: Message },
 ): Unrendered<DecidingLimit> {
   const what = message(
@@ -43,10 +46,15 @@ export function toDecidingLimit(
     level === undefined ? titles.afterFailure : level === 'machine' ? titles.afterMachine : titles.afterLoss;
   const title =
     failure === undefined ? what : message(after, { title: what, level: scopeName(levelName(level ?? '')) });
-  const sentence = message(month === null ? sentences.never : month === 0 ? sentences.now : sentences.later, {
+  // A simulation shows no repair beyond PD's low-space-ratio, so a higher share is only what the repair would need.
+  const full = subject.cluster.replication.lowSpaceRatio.value;
+  const isStopped = resource === 'disk-space' && failure !== undefined && use > full;
+  const now = isStopped ? sentences.stopped : sentences.now;
+  const sentence = message(month === null ? sentences.never : month === 0 ? now : sentences.later, {
     title,
     use: printShare(use),
     limit: printShare(limit),
+    full: printShare(full),
     month: when?.name ?? message(counted, { month: month ?? 0 }),
   });
   return {
