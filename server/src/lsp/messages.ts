@@ -27,6 +27,8 @@ export const messages = {
   ),
   lineElsewhere: tr('line {line} of {file}'),
   notFilledIn: tr('? Template is not filled in'),
+  capacityShort: tr('Capacity falls short'),
+  capacityUnknown: tr('Capacity is unknown'),
   tooLarge: tr('? Too large to judge'),
   sizeCluster: tr('Size this cluster…'),
   size: tr('Size…'),

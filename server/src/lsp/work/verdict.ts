@@ -46,8 +46,11 @@ export function* verdict(
   const { status, headline, short = headline, topic } = overall;
   const isPending = hasRto && depth === 'sample';
   const mark = isPending && status === 'ok' ? '…' : statusMarks[status];
+  const general =
+    topic === 'capacity' ? [status === 'unknown' ? messages.capacityUnknown : messages.capacityShort] : [];
+  const fallbacks = [...general, messages.seeReport].map((words) => translate(words, language));
   return {
-    titles: [`${mark} ${short}`, `${mark} ${translate(messages.seeReport, language)}`],
+    titles: [short, ...fallbacks].map((title) => `${mark} ${title}`),
     tab: topic,
     status,
     headline: formatOutcome(overall),

@@ -53,9 +53,9 @@ describe('language server: sizing', () => {
       'tidb_servers: ✓ Needs 3, has 3',
       'tidb_servers: CPU 44 %',
       'tidb_servers: Memory N of 32 GB',
-      'tikv_servers: ✓ Needs 3, has 3',
-      'tikv_servers: Disk 0.9 of 1.5 TB',
-      'tikv_servers: Memory N of 64 GB',
+      'tikv_servers: ✓ Needs 3, has 3: cannot rebuild a store',
+      'tikv_servers: Disk 60 %',
+      'tikv_servers: Memory N/64 GB',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
