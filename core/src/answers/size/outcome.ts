@@ -34,7 +34,10 @@ const messages = {
     short: tr('Misses objectives.{objective}'),
   },
   noLoad: tr('Cannot tell what it needs: the workload is unknown'),
-  hardware: tr('Cannot tell whether it is enough: disks or cores are unknown'),
+  hardware: {
+    ...tr('Cannot tell whether it is enough: disks or cores are unknown'),
+    short: tr('Disks or cores are unknown'),
+  },
   places: {
     ...tr('Cannot tell whether it is enough: the location of some nodes is unknown'),
     short: tr('Cannot tell: the location of some nodes is unknown'),

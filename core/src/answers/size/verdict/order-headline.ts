@@ -13,7 +13,7 @@ import { lacksRepairRoom, lossOf, type Order } from '../order';
 const messages = {
   now: tr('Add {nodes} now'),
   later: tr('Add {nodes} by {when}'),
-  second: tr('{first}, and {nodes} by {when}'),
+  second: tr('{first}, {nodes} by {when}'),
   several: tr('{first}, and more by {when}'),
   because: tr('{order}: {reason}'),
   bare: { ...tr('{order}'), short: tr('{start}') },
