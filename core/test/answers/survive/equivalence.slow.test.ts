@@ -5,6 +5,7 @@ import { type SurvivalModel, survivalModel } from '#core/answers/judge/model';
 import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
 import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
 import { judgeOf } from '#core/answers/survive/survive';
+import { rendered } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
 import type { FailureDomain } from '#core/model/description/failures/levels';
 import { runs } from '../../../../tools/mocha/runs';
@@ -62,7 +63,7 @@ function topology({ stores, crowd, pd, tidb, replicas, levels, isolation }: Draw
 /** Of a sample alike failures are counted together: each by itself is off by what chance makes of 8192 Regions. */
 function assertAlike(one: Judgement, all: Judgement, model: SurvivalModel): void {
   if (model.steady() === undefined) {
-    assert.deepEqual(one, all);
+    assert.deepEqual(rendered<unknown>(one, 'en'), rendered<unknown>(all, 'en'));
     return;
   }
   assert.ok(Math.abs(one.unavailable - all.unavailable) < 0.03, `${one.unavailable} of ${all.unavailable}`);

@@ -16,21 +16,21 @@ const filled = (used: string) =>
 
 describe('the load on the survivors', () => {
   const rows = [
-    ['below 80 %', 'observed: { tidbCpu: 50 % }', 'machine=10.0.1.2', '', 'serves'],
+    ['below 80 %', 'observed: { tidbCpu: 50 % }', 'machine=10.0.1.2', '', 'ok'],
     ['over 100 %', 'observed: { tidbCpu: 70 % }', 'machine=10.0.1.2', 'tidb cpu 1.05', 'overload'],
     [
       'exactly 100 %',
       'workload: { connections: 2000 }',
       'machine=10.0.1.2',
       'tidb connections 1.00',
-      'serves',
+      'warning',
     ],
-    ['8 of 32 cores lost', unequal, 'machine=10.0.1.2', 'tidb cpu 0.80', 'serves'],
+    ['8 of 32 cores lost', unequal, 'machine=10.0.1.2', 'tidb cpu 0.80', 'ok'],
     ['16 of 32 cores lost', unequal, 'machine=10.0.3.2', 'tidb cpu 1.20', 'overload'],
     ['TiDB of unknown place', 'observed: { tidbCpu: 70 % }', 'zone=z1', '', 'unknown'],
     ['TiKV, wherever TiDB is', 'observed: { tikvCpu: 70 % }', 'zone=z1', 'tikv cpu 1.05', 'overload'],
-    ['queries without cores', 'workload: { qps: 9000000 }', 'machine=10.0.1.2', '', 'serves'],
-    ['disks that the repair fills', filled('700 GB'), 'zone=z1', 'tikv disk-space 0.80', 'thin'],
+    ['queries without cores', 'workload: { qps: 9000000 }', 'machine=10.0.1.2', '', 'unknown'],
+    ['disks that the repair fills', filled('700 GB'), 'zone=z1', 'tikv disk-space 0.80', 'ok'],
   ] as const;
   for (const [name, plan, domain, load, state] of rows) {
     it(`${name}: ${state}`, () => {

@@ -78,7 +78,7 @@ describe('the outcome of a failure on the lines of a file', () => {
       topology,
       'pd=pd-10.0.0.2-2379,pd=pd-10.0.0.3-2379',
       [
-        '6 - host: 10.0.0.1 | full | ▲ PD has no majority · 1 of 3 left',
+        '6 - host: 10.0.0.1 | full | ✕ PD has no majority · 1 of 3 left',
         '7 - host: 10.0.0.2 | failed | ✕ down · 1 of 3 PD left',
         '8 - host: 10.0.0.3 | failed | ✕ down · 1 of 3 PD left',
       ],

@@ -114,7 +114,7 @@ describe('language server: its commands', () => {
     await run('playScenario', topology);
     assert.match(
       told.join('\n'),
-      /^\? .*, if enough PD and TiDB are elsewhere · .* · Repair: .*\n.* · Operations: done after/,
+      /^\? Cannot tell: the location of PD and TiDB is unknown · .* · Repair: .*\n.* · Operations: done after/,
     );
     assert.equal(shown.length, 2);
   });

@@ -15,7 +15,7 @@ const planText = `# ${chinese}
 workload:
   data: 1 TB
   qps: 1000
-hardware: { tikv: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 objectives: { survive: zone }
 hosts:
   10.1.1.1: { labels: { zone: z1 } }
