@@ -1,6 +1,7 @@
 /** Where nothing tells the amount of data, nobody can say that it does not fit: an answer says how full disks may be. */
+
 import type { Description } from '../../model/description/describe';
-import type { Moment } from './holdings';
+import type { Moment } from './moment';
 
 /** The same cluster, in which no disk is low on space if the amount of data is only assumed. */
 export function withAnyRoom(cluster: Description): Description {

@@ -49,10 +49,3 @@ export function hold(
     else held.bytes += bytes;
   }
 }
-
-/** A store at one moment, in figures of the whole cluster. */
-export interface Moment {
-  readonly leaders: number;
-  readonly peers: number;
-  readonly usedBytes: number;
-}

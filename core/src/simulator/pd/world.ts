@@ -13,9 +13,10 @@ import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/description/store-disks';
 import { heardStore } from './heard-store';
-import { type Held, hold, type Moment, nothingHeld, type Size, usualSize } from './holdings';
+import { type Held, hold, nothingHeld, type Size, usualSize } from './holdings';
 import { type Layout, regionMib } from './layout/regions';
 import { LimitRoom } from './limit-room';
+import { firstMoment, type Moment, momentAfter } from './moment';
 import type { Move, Timing } from './pace';
 
 /** Stores go by their index in the description. A sampled Region stands for several, and is as large as all of them. */
@@ -330,24 +331,11 @@ export class World {
   momentOf(storeIndex: number): Moment {
     const held = this.held[storeIndex];
     const before = this.atStart[storeIndex];
-    const store = this.cluster.stores[storeIndex]?.store;
-    if (!held || !before || !store) return { leaders: 0, peers: 0, usedBytes: 0 };
-    const { weight } = this;
-    const copyBytes = this.diskBytesAt(storeIndex);
-    const isCounted = this.cluster.dumps.includes('store');
-    const leaders = isCounted ? store.leaderCount : before.leaderRegions * weight;
-    const peers = isCounted ? store.regionCount : before.peerRegions * weight;
-    const isInS3 = this.cluster.stores[storeIndex]?.node.tiflashMode === 'write';
-    const planned = isInS3 ? this.cluster.data.writeNodeBytes : before.bytes * copyBytes;
-    const usedBytes = isCounted ? store.usedBytes : planned;
-    return {
-      leaders: Math.max(0, Math.round(leaders + (held.leaderRegions - before.leaderRegions) * weight)),
-      peers: Math.max(0, Math.round(peers + (held.peerRegions - before.peerRegions) * weight)),
-      usedBytes: Math.max(
-        0,
-        usedBytes + (held.bytes - before.bytes) * copyBytes + (this.extraBytes[storeIndex] ?? 0),
-      ),
-    };
+    const described = this.cluster.stores[storeIndex];
+    if (!held || !before || !described) return { leaders: 0, peers: 0, usedBytes: 0 };
+    const scale = { regions: this.weight, bytes: this.diskBytesAt(storeIndex) };
+    const start = firstMoment(this.cluster, described, before, scale);
+    return momentAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0);
   }
 
   /** Whether some store could take a copy now. */

@@ -10,8 +10,8 @@ import type { FailedDomain } from '../../model/description/failures/failure-doma
 import { serviceWithout } from '../../model/description/failures/service-without';
 import type { Node } from '../../model/description/nodes';
 import type { Service } from '../../model/results/service';
-import type { Moment } from '../pd/holdings';
 import type { Layout } from '../pd/layout/regions';
+import type { Moment } from '../pd/moment';
 import { elect, type Outage, outageOf } from '../pd/outage';
 import type { World } from '../pd/world';
 import { Writes } from '../writes/writes';

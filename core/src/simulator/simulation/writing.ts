@@ -3,7 +3,7 @@
 import type { Node } from '../../model/description/nodes';
 import { type Service, stopsService } from '../../model/results/service';
 import type { SeriesPoint } from '../../model/results/writes-result';
-import type { Moment } from '../pd/holdings';
+import type { Moment } from '../pd/moment';
 import type { World } from '../pd/world';
 import type { Refusal } from '../writes/spread';
 import type { Conditions, Writes } from '../writes/writes';
