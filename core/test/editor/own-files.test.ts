@@ -65,6 +65,7 @@ describe('completion', () => {
       'qps',
       'qpsGrowth',
       'connections',
+      'tableCount',
       'cdc',
       'reads',
       'statements',

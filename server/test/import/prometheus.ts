@@ -79,6 +79,8 @@ describe('import --prometheus', () => {
       'observed.qps': '12000',
       'observed.tidbCpu': '50 %',
       'observed.tikvCpu': '25 %',
+      'observed.tikvMemory': '38 GiB',
+      'observed.tidbMemory': '2 GiB',
       'hardware.tidb.cpu': '8',
       'hardware.tidb.memory': '32 GiB',
       'hardware.tikv.cpu': '16',
@@ -90,7 +92,7 @@ describe('import --prometheus', () => {
       nodes.filter(({ component }) => component === 'tidb').map(({ address }) => address),
       ['10.0.1.5:4000', '10.0.2.5:4000'],
     );
-    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 15);
+    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 17);
     const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
     const { summary } = JSON.parse(check.out);
     // Two TiDB servers at 50 % CPU have no reserve for the loss of one.

@@ -2,9 +2,11 @@
 
 import { fewest } from '../../base/collections/fewest';
 import { sum } from '../../base/collections/sum';
+import { roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
+import { observedMemory } from '../../model/budgets/memory/observed';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
@@ -19,6 +21,7 @@ const messages = {
   because: tr('{scope} needs {needed} of memory and has {total}: {cause}'),
   failed: { ...tr('{scope} needs {needed} of memory and has {total}'), short: tooLittle },
   killed: { ...tr('{scope} needs {needed} of memory, and its limit is {total}'), short: tooLittle },
+  above: tr('{name} uses more memory than expected'),
   later: tr('{scope} runs out of memory in month {month}'),
   overcommitted: tr('Memory is overcommitted: {scope} has {total}, and its limits allow {limit}'),
 };
@@ -34,23 +37,30 @@ const causes: Readonly<Record<string, Template>> = {
 
 /**
  * Fails where a machine or Pod has too little memory today. It warns where that comes within `horizon` months, or where
- * the processes allow themselves more than there is. A memory that no file gives is listed, and changes no verdict.
+ * the processes allow themselves more than there is, or where more was measured than expected. A memory that no file gives is listed, and changes no verdict.
  * A process that is killed today comes before an order, unless nodes are ordered for their memory (`isOrdered`).
  */
 export function memoryCheck(cluster: Description, horizon: number, isOrdered: boolean): Check {
   const unknown = memoryBudgetsOf(cluster, horizon).filter(({ status }) => status === 'unknown');
   const roles = unknown.flatMap(({ components }) => components.map(roleOf));
   const sources = [...new Set(roles)].map((role) => `hardware.${role}.memory`);
-  const found = troubleOf(cluster, horizon);
+  const found = troubleOf(cluster, horizon) ?? observedTrouble(cluster);
   const weight = found?.status === 'failed' && !isOrdered ? 1 : 0;
   return { what: 'memory', trouble: found && { ...found, weight }, rests: [{ sources }] };
+}
+
+function observedTrouble(cluster: Description, only?: Component): Trouble | undefined {
+  const above = observedMemory(cluster).find(
+    ({ isRisk, role }) => isRisk && (!only || roleOf(only) === role),
+  );
+  return above && trouble('warning', message(messages.above, { name: roleName(above.role) }));
 }
 
 /** Returns today's trouble of the machines or Pods on which each component runs. */
 export function memoryTroubles(cluster: Description): [component: Component, trouble: Trouble][] {
   const components = new Set(memoryBudgetsOf(cluster, 0).flatMap((budget) => budget.components));
   return [...components].flatMap((component): [Component, Trouble][] => {
-    const found = troubleOf(cluster, 0, component);
+    const found = troubleOf(cluster, 0, component) ?? observedTrouble(cluster, component);
     return found === undefined ? [] : [[component, found]];
   });
 }

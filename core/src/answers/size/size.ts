@@ -7,6 +7,7 @@ import { toEnd } from '../../base/steps';
 import { profiles } from '../../engines/formula/catalogue';
 import type { Sheet } from '../../engines/formula/sheet';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
+import { observedMemory } from '../../model/budgets/memory/observed';
 import { usesOf } from '../../model/budgets/uses';
 import { durationsOf } from '../../model/capacity/durations';
 import type { Description } from '../../model/description/describe';
@@ -124,6 +125,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
         : localized((own) => formatOutcome(rendered(judgedOutcome(latency, 'p99'), own))),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
+    memoryUse: observedMemory(described).map(({ at: _, seenBytes: __, isRisk: ___, ...use }) => use),
     durations: durationsOf(described, horizon),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, today)),

@@ -9,6 +9,7 @@ import type { ByteFamily } from '../../base/units/unit';
 import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
 import type { SpaceBudget } from '../../model/budgets/disk/space';
+import { observedMemory } from '../../model/budgets/memory/observed';
 import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -46,6 +47,7 @@ const sentences = {
   cap: tr('{scope} may use {total} of memory.'),
   noMemory: tr('No file gives the memory of {scope}.'),
   needs: tr('Needed today: {parts}.'),
+  limit: tr('Its settings allow {bytes}.'),
   limits: tr('Its settings allow {bytes}, so the kernel may kill a process under load.'),
   later: tr('In {months} months it needs {bytes}.'),
 };
@@ -128,13 +130,24 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
     memorySentence(context, today),
     ...(today.isComplete ? [format(sentences.needs, { parts: partsText(context, today, family) })] : []),
     ...(today.status === 'warning' ? [format(sentences.limits, { bytes: rough(taken) })] : []),
+    ...(today.status === 'ok' && today.limitBytes !== null
+      ? [format(sentences.limit, { bytes: rough(today.limitBytes) })]
+      : []),
+    ...observedMemory(described)
+      .filter(({ role }) => nodes.some((node) => node.role === role))
+      .flatMap(({ sentence, details }) =>
+        [sentence, ...details].map(({ template, args }) => format(template, args)),
+      ),
     ...(status === today.status
       ? []
       : [format(sentences.later, { months: usualHorizon, bytes: rough(later.neededBytes.mid) })]),
   ];
   if (total === null) {
     const bytes = rough(later.neededBytes.mid);
-    const words = today.isComplete ? [titles.memoryNeeded, titles.memoryLeast] : [titles.memoryUnknown];
+    // TiDB's memory follows its queries, so without them the figure is only a lower bound.
+    const isLeast = today.components.includes('tidb') && !described.demand.subject.workload.knowsQueries;
+    const known = isLeast ? [titles.memoryLeast] : [titles.memoryNeeded, titles.memoryLeast];
+    const words = today.isComplete ? known : [titles.memoryUnknown];
     return [{ titles: words.map((one) => format(one, { bytes })), explain }];
   }
   const own =

@@ -13,6 +13,7 @@ import { nodes } from './catalogue/nodes';
 import { regionInputs, regions } from './catalogue/regions';
 import { serverMemory } from './catalogue/server-memory';
 import { engineInputs, physicalStorage, storage, textbookStorage } from './catalogue/storage';
+import { tidbMemory } from './catalogue/tidb-memory';
 import { tiflash, tiflashInputs } from './catalogue/tiflash';
 import { traffic, trafficInputs } from './catalogue/traffic';
 import type { Formula, Input } from './formula';
@@ -32,6 +33,7 @@ const shared = [
   ...cost,
   ...failures,
   ...memory,
+  ...tidbMemory,
   ...serverMemory,
   ...tiflash,
   ...hotData,

@@ -75,7 +75,10 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
   }
   if (tables.length > mostListed) {
     const args = { listed: mostListed, count: tables.length };
-    lines.push(`# ${format(data.mid === 0 ? messages.first : messages.largest, args)}`);
+    lines.push(
+      `# ${format(data.mid === 0 ? messages.first : messages.largest, args)}`,
+      `tableCount: ${tables.length}`,
+    );
   }
   lines.push('tables:', ...largestFirst(tables).slice(0, mostListed).map(tableLine));
   return lines.map((line) => `  ${line}`);

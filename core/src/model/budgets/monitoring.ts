@@ -12,11 +12,16 @@ import { systemNeeds } from '../sizing/memory/system-needs';
 /** TiUP's default. */
 const retentionSeconds = 30 * 86_400;
 
-/** Bytes, by the middle figures of the budgets, for a cluster of so many other processes. */
-export function monitoringNeeds(processes: number, plan: Plan): { memoryBytes: number; diskBytes: number } {
+/** Bytes, by the middle figures of the budgets, for a cluster of so many other processes, of which `stores` are TiKV or TiFlash. */
+export function monitoringNeeds(
+  processes: number,
+  stores: number,
+  plan: Plan,
+): { memoryBytes: number; diskBytes: number } {
   const programs = ['prometheus_caches', 'grafana_caches', 'alertmanager_caches'];
   const given = new Map([
     ['monitored_processes', value(processes, derived)],
+    ['monitored_stores', value(stores, derived)],
     ['monitored_instances', value(processes + programs.length, derived)],
     ['metrics_retention', value(retentionSeconds, derived)],
   ]);

@@ -14,7 +14,7 @@ import { fullestMeasured } from '../description/store-disks';
 import type { Use } from '../results/size-result';
 import { componentOf, roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
-import { memoryLoadsOf } from '../sizing/memory/loads';
+import { memoryLoadsByComponent } from '../sizing/memory/loads';
 import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
 
@@ -49,7 +49,7 @@ function rankOf({ month }: Use): number {
 
 /** Caches fill whatever memory there is, so memory is listed only for a component with a budget that does not hold. */
 function memoryUses(cluster: Description, horizon: number): Use[] {
-  return memoryLoadsOf(cluster.demand.subject).flatMap(({ component }) => {
+  return [...memoryLoadsByComponent(cluster.demand.subject).keys()].flatMap((component) => {
     const budgetsIn = (month: number) =>
       memoryBudgetsOf(cluster, month).filter(({ components }) => components.includes(component));
     const excessesIn = (month: number) =>

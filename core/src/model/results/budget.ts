@@ -1,5 +1,7 @@
 /** What fills the memory of a machine, a disk or a bucket: the key `budgets` of `size`. */
 
+import type { Role } from '../../base/facts/roles';
+import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { OutcomeStatus } from './outcome';
 import type { Component } from './resource';
@@ -50,6 +52,22 @@ export interface Budget {
   readonly leastBytes?: number;
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
+}
+
+/** The resident memory that the plan has observed of a role, beside what is expected today of its largest process. */
+export interface MemoryUse {
+  readonly role: Role;
+  readonly observedBytes: number;
+  readonly expectedBytes: Interval;
+  /** What the process allows itself. Null where it has no limit. */
+  readonly limitBytes: number | null;
+  /** Where `observedBytes` lies in `expectedBytes`. `unknown` where that needs the machine's memory. */
+  readonly standing: 'below' | 'within' | 'above' | 'unknown';
+  /** The setting that lowers the largest part. */
+  readonly setting: string | null;
+  readonly sentence: Words;
+  /** Sentences on the largest part, and on the peaks that a restore, an import or a changefeed adds. */
+  readonly details: readonly Words[];
 }
 
 /** The components whose disks hold tables, or a cache of them. */

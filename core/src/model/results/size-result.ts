@@ -4,7 +4,7 @@ import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
-import type { Budget } from './budget';
+import type { Budget, MemoryUse } from './budget';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
 
@@ -31,6 +31,8 @@ export interface SizeResult extends Warned {
   readonly budgets: readonly Budget[];
   /** The same today. */
   readonly budgetsToday: readonly Budget[];
+  /** One for each role whose memory the plan has observed. */
+  readonly memoryUse: readonly MemoryUse[];
   /** On the nodes that are there. Empty where the amount of data is unknown. */
   readonly durations: readonly Duration[];
   readonly figures: readonly Figure[];

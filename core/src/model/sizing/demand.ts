@@ -18,7 +18,7 @@ import { isLoaded } from './companions';
 import { instancesOf } from './components';
 import { coresOf } from './core-pools';
 import { type End, type Grower, type Growing, growingOf, grown } from './growing';
-import { memoryLoadsOf } from './memory/loads';
+import { memoryLoadsByComponent } from './memory/loads';
 import type { Growth } from './months';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
@@ -345,11 +345,26 @@ function companionWorks(source: Source): Work[] {
 /** Caches take memory under any load, so every component has a work. The machine's pool holds what they take. */
 function memoryWorks(source: Source): Work[] {
   const { sheet, subject } = source;
-  return memoryLoadsOf(subject).map(({ component, memory, factor, grows, copies }) => {
-    const placed = { limit: 1, copied: copies === undefined ? 0 : 1, copies: copies ?? 1 };
-    const today = memory === undefined ? undefined : sheet.value(memory);
-    const [loaded] = work(source, component, 'memory', today, { ...placed, factor, grows });
-    return loaded ?? { ...placed, component, resource: 'memory', amount: () => 0, usual: undefined };
+  return [...memoryLoadsByComponent(subject)].map(([component, loads]): Work => {
+    const parts = loads.flatMap(({ memory, factor, grows, copies }) => {
+      const today = memory === undefined ? undefined : sheet.value(memory);
+      return work(source, component, 'memory', today, {
+        factor,
+        grows,
+        copied: copies === undefined ? 0 : 1,
+      });
+    });
+    const now = ({ amount }: Work) => amount({ month: 0, end: 'mid' }, subject.stores);
+    return {
+      component,
+      resource: 'memory',
+      amount: (outlook, stores) => parts.reduce((total, { amount }) => total + amount(outlook, stores), 0),
+      place: parts[0]?.place,
+      copied: sum(parts.map((part) => part.copied * now(part))) / (sum(parts.map(now)) || 1),
+      copies: loads[0].copies ?? 1,
+      limit: 1,
+      usual: undefined,
+    };
   });
 }
 

@@ -45,10 +45,15 @@ export interface MeasuredOn {
   readonly stores: number;
   /** Bytes a second, as the plan observed it. */
   readonly ingest: Interval | undefined;
+  /** Bytes of one replica, where the plan gives the data by its size on disk. */
+  readonly replicaBytes: Interval | undefined;
 }
 
 /** The textbook profile models use its own way: it takes only what PD itself counts. */
-export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profile: Profile): Override[] {
+export function measuredFormulas(
+  { measured, stores, ingest, replicaBytes }: MeasuredOn,
+  profile: Profile,
+): Override[] {
   const { regions, peers, usedBytes, tiflashBytes } = measured;
   const overrides: Override[] = [];
   const add = (name: string, expression: Override['expression'], source: Override['source']) =>
@@ -62,14 +67,17 @@ export function measuredFormulas({ measured, stores, ingest }: MeasuredOn, profi
     for (const name of ['tiflash_storage', 'tiflash_live_data'])
       add(name, `${tiflashBytes} B`, sources.counted);
   }
-  if (usedBytes === undefined || (profile === 'textbook' && !usedBytes.isCounted)) return overrides;
-  const source = sourceOf(usedBytes);
-  add('storage_provisioned', constant(usedBytes.value, 'B'), source);
+  const stored = usedBytes
+    ? constant(usedBytes.value, 'B')
+    : replicaBytes && constant(replicaBytes, 'B * replicas');
+  if (stored === undefined || (profile === 'textbook' && !usedBytes?.isCounted)) return overrides;
+  const source = usedBytes ? sourceOf(usedBytes) : sources.measured;
+  add('storage_provisioned', stored, source);
   add('disk_per_byte', 'storage_provisioned / (data * replicas)', source);
   // Raft's log and old versions are among the bytes that were measured.
   for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
   // PD's figure of the free space already lacks TiKV's placeholder file.
-  if (usedBytes.isCounted && profile === 'physical') add('placeholder_share', '0', source);
+  if (usedBytes?.isCounted && profile === 'physical') add('placeholder_share', '0', source);
   add('stored_data', 'stored_copies', source);
   return overrides;
 }

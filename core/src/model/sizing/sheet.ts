@@ -1,11 +1,12 @@
 /** The formulas of a profile over one cluster and its plan. */
 
-import { queryFactors } from '../../base/facts/query-costs';
+import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasOf, type Profile } from '../../engines/formula/catalogue';
 import { constant } from '../../engines/formula/formula';
 import { type Sampling, usualSampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
+import { replicaOnDisk } from '../../input/formats/plan/other-sizes';
 import { sources } from './assumptions';
 import { keepsBackups } from './backups/inputs';
 import { changefeedOverrides } from './companions';
@@ -43,6 +44,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     expression,
     source: sources.formulas,
   }));
+  const { data, dataFrom } = plan?.workload ?? {};
   const disk = shapes.tikv.diskBytes;
   const stated =
     disk === undefined
@@ -55,6 +57,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
         measured: subject.measured,
         stores: subject.stores,
         ingest: plan?.observed.ingest?.value,
+        replicaBytes: data && dataFrom === 'sizeOnDisk' ? replicaOnDisk(data.value) : undefined,
       },
       profile,
     ),
@@ -69,15 +72,29 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
   return [...first.values()];
 }
 
+/** Sysbench prepares about ten statements. A statement that is planned anew each time leaves no plan, and takes three times as long. */
+const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Override['expression']>>>> = {
+  simple: { plans_per_session: { low: '0', mid: '10', high: '20' } },
+  typical: { plans_per_session: { low: '5', mid: '20', high: '100' } },
+  heavy: {
+    plans_per_session: { low: '0', mid: '1', high: '10' },
+    statement_time: { low: '6 ms', mid: '30 ms', high: '150 ms' },
+  },
+};
+
 /** What `workload.costPerQuery` and `workload.autocommit` settle. */
 function statedQueries({ plan }: Subject): Override[] {
   const { costPerQuery, autocommit } = plan?.workload ?? {};
   const factors = costPerQuery && queryFactors[costPerQuery.value];
-  return Object.entries({
+  const planning = Object.entries(costPerQuery ? queryMemory[costPerQuery.value] : {}).map(
+    ([name, expression]) => ({ name, expression, source: sources.plan }),
+  );
+  const costs = Object.entries({
     tidb_query_factor: factors?.tidb,
     tikv_query_factor: factors?.tikv,
     autocommit_share: autocommit?.value,
   }).flatMap(([name, range]) => (range ? { name, expression: constant(range), source: sources.plan } : []));
+  return [...costs, ...planning];
 }
 
 /** What takes no cores and writes nothing, as far as anybody knows; and PD as it is where there is no plan. */

@@ -40,6 +40,7 @@ export function storageInputs(subject: Subject): Inputs {
     ['write_nodes', instancesOf(cluster, 'tiflash-write').length, sources.topology],
     ['changefeed_nodes', countOf(['ticdc']), sources.topology],
     ['monitored_processes', countOf(['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy']), sources.topology],
+    ['monitored_stores', countOf(['tikv', 'tiflash']), sources.topology],
     ['disk_write_speed', writeSpeed(diskBytesPerSecond, diskIops), sources.plan],
   ];
   return {

@@ -27,6 +27,7 @@ const messages = {
   alike: tr('{scope} and {count} more'),
   title: tr('Parts of memory and disks'),
   contents: tr('all parts'),
+  limit: tr('limit of the processes'),
   part: tr('Part'),
   owner: tr('Of'),
   today: tr('Today'),
@@ -174,6 +175,9 @@ export function budgetSection(result: SizeResult, month: number, language: Langu
         part.of ?? '',
         ...range(part),
       ]),
+      ...(budget.limitBytes === null
+        ? []
+        : [[`· ${format(messages.limit)}`, '', ...times.map(() => bytesOf(budget, budget.limitBytes ?? 0))]]),
     ];
   });
   return {

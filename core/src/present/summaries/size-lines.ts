@@ -18,6 +18,7 @@ const messages = {
   measured: tr('measured or set in the plan; the usual factor of {factor} gives {bytes}'),
   counted: tr('as PD counts it'),
   memory: tr('TiKV memory'),
+  limited: tr('{parts}; limit {limit}'),
   usualCache: tr('the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}'),
   sameCache: tr('the usual rule counts only the cache, at {usual}'),
   bucket: tr('{bytes} in {bucket} today'),
@@ -80,7 +81,8 @@ function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFi
   const format = formatIn(language);
   const budget = tightest(budgetsToday, 'memory', 'tikv');
   if (budget === undefined || !isSized(budget)) return undefined;
-  const parts = namedParts(budget, language);
+  // A part of less than a thousandth, such as the queries of an idle store, only lengthens the line.
+  const parts = namedParts(budget, language).filter(({ bytes }) => bytes > budget.neededBytes.mid / 1000);
   // All parts are in the unit of the first.
   const [first] = parts;
   const unit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
@@ -91,11 +93,15 @@ function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFi
   const cache = parts.find(({ name }) => name === 'block-cache');
   const total = budget.totalBytes;
   const share = cache && total ? printShare(cache.bytes / total) : undefined;
+  const all = texts.join(punctuation(language).comma);
   const usual = printShare(usualCacheShare);
   const bytes = bytesOf(budget, (total ?? 0) * usualCacheShare);
   return {
     label: format(messages.memory),
-    text: texts.join(punctuation(language).comma),
+    text:
+      budget.limitBytes === null
+        ? all
+        : format(messages.limited, { parts: all, limit: bytesOf(budget, budget.limitBytes) }),
     note:
       share &&
       format(share?.text === usual.text ? messages.sameCache : messages.usualCache, { usual, bytes, share }),

@@ -69,6 +69,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const notes: Value[] = [
     ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
+    ...result.memoryUse.map(({ sentence, details }) => ({
+      text: [sentence, ...details].join(punctuation(language).sentence),
+    })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
     ...(saturation ? [{ text: saturation.title + punctuation(language).colon + saturation.text }] : []),

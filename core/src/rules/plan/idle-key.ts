@@ -46,7 +46,7 @@ export const idleKey: Rule = {
         args: {
           key: path.join('.'),
           other,
-          name: names[key] ?? key,
+          name: names[key.replace(/Memory$/, '')] ?? key,
           level: asScalar(pair.value)?.text ?? key,
         },
         fixes: removalFix(map, key),
@@ -107,6 +107,7 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   };
   for (const role of Object.keys(names)) {
     for (const section of ['hardware', 'prices']) add(!has(role), section, role, reasons.role);
+    add(!has(role), 'observed', `${role}Memory`, reasons.role);
   }
   idle.push({ path: ['catalogue'], reason: reasons.onlyDesign });
   idle.push({ path: ['sharing'], reason: reasons.onlyDesign });

@@ -1,4 +1,5 @@
 /** The rules on TiKV's memory, disks and Regions, in the order of their findings. */
+
 import type { Rule } from '../rule';
 import { blockCaches } from './block-caches';
 import { cacheBeyondLimit } from './cache-beyond-limit';
@@ -6,6 +7,7 @@ import { diskCountedTwice } from './disk-counted-twice';
 import { lowSpace } from './low-space';
 import { lowSpaceAhead } from './low-space-ahead';
 import { noRoomAfterLoss } from './no-room-after-loss';
+import { observedMemoryRule } from './observed-memory';
 import { regionHeartbeats } from './region-heartbeats';
 import { regionsPerStore } from './regions-per-store';
 import { smallMachine } from './small-machine';
@@ -21,6 +23,7 @@ export const resourceRules: readonly Rule[] = [
   lowSpace,
   lowSpaceAhead,
   noRoomAfterLoss,
+  observedMemoryRule,
   regionHeartbeats,
   regionsPerStore,
   smallMachine,

@@ -69,7 +69,7 @@ describe('other sizes than workload.data', () => {
   for (const [keys, expected] of [
     ['innodbSize: 100 GB', [50, 85, 130]],
     ['exportSize: 100 GB', [80, 130, 200]],
-    ['sizeOnDisk: 100 GB', [46, 75, 101]],
+    ['sizeOnDisk: 100 GB', [48, 75, 150]],
     ['exportSize: { low: 10 GB, mid: 100 GB, high: 200 GB }', [8, 130, 400]],
     ['innodbSize: 1 TB, data: 100 GB', [100, 100, 100]],
   ] as const)

@@ -161,7 +161,7 @@ hosts: { m2: { memory: 128 GiB, disk: 4 TB } }`,
         for (const { neededBytes, parts, totalBytes, limitBytes, status } of merged) {
           assert.equal(neededBytes.mid, sum(parts.map(({ bytes }) => bytes.mid)));
           for (const { low, mid, high } of [neededBytes, ...parts.map(({ bytes }) => bytes)])
-            assert.ok(0 < low && low <= mid && mid <= high);
+            assert.ok(0 <= low && low <= mid && mid <= high);
           const exceeds = (bytes: number | null) => (bytes ?? 0) > (totalBytes ?? 0);
           assert.equal(status, exceeds(neededBytes.mid) ? 'failed' : exceeds(limitBytes) ? 'warning' : 'ok');
         }

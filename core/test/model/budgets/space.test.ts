@@ -234,8 +234,8 @@ observed: { ingest: 10 MB/s }\nhardware: { default: { disk: 200 GB } }\n${measur
     ['10.0.7.2:9000', onS3, 'failed 200: cache 300'],
     ['columns', onS3, 'ok null: data 300, old-versions 60'],
     ['10.0.8.1:8300', onS3, 'ok 200: temporary 72'],
-    ['10.0.9.1:9090', onS3, 'ok 200: metrics 19, temporary 74'],
-    ['10.0.9.2:9090', onS3, 'ok 200: metrics 37, temporary 74'],
+    ['10.0.9.1:9090', onS3, 'ok 200: metrics 43, temporary 74'],
+    ['10.0.9.2:9090', onS3, 'ok 200: metrics 87, temporary 74'],
     ['10.0.9.3:9090', onS3, 'ok 200: metrics 107, temporary 74'],
   ] as const;
   for (const [scope, topology, expected] of rows)

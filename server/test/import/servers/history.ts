@@ -48,6 +48,7 @@ export function historyOf({ days, labels: shared = {}, gap, hasPd = true }: Past
     for (const [type, share] of Object.entries({ Select: 0.7, Update: 0.2, Commit: 0.1 }))
       add('tidb_executor_statement_total', { instance, type }, (age) => (counted(age) * share) / 2);
     add('process_cpu_seconds_total', { instance }, (age) => counted(age) / 3000, day);
+    add('process_resident_memory_bytes', { instance }, (age) => (age > hour ? zone : 0.5) * gib, day);
     add('tidb_server_maxprocs', { instance }, () => 8, day);
     add('tidb_server_connections', { instance }, () => 450, day);
     machine(`10.0.${zone}.5`, 8);
@@ -56,6 +57,7 @@ export function historyOf({ days, labels: shared = {}, gap, hasPd = true }: Past
     const instance = `10.0.${zone}.1:20180`;
     const bytes = (age: number) => 2e12 - (1e10 * age) / day;
     add('process_cpu_seconds_total', { instance }, (age) => queries(age) / 3000, day);
+    add('process_resident_memory_bytes', { instance }, () => (35 + zone) * gib, day);
     add('tikv_server_cpu_cores_quota', { instance }, () => 16, day);
     add('tikv_store_size_bytes', { instance, type: 'used' }, (age) => bytes(age) / 4);
     current('tikv_store_size_bytes', { instance, type: 'capacity' }, 2048 * gib);

@@ -20,6 +20,7 @@ export const diskInputs: readonly Input[] = [
     unit: 'count',
     title: tr('Processes that Prometheus scrapes'),
   },
+  { name: 'monitored_stores', unit: 'count', title: tr('TiKV and TiFlash among them') },
   {
     name: 'metrics_retention',
     unit: 's',
@@ -202,14 +203,31 @@ export const physicalDisks: readonly Formula[] = [
     source: `TiDB documentation: ticdc-server-config; ${requirements}`,
   },
   {
-    name: 'series_per_process',
+    name: 'series_per_store',
+    unit: 'count',
+    expression: { low: '20000', mid: '25000', high: '80000' },
+    title: tr('Time series of a store'),
+    explanation: tr('A nearly idle TiKV v8.5.0 gave 22,790. Each further kind of request adds some.'),
+    source: 'a recording of Regionwise; the high end is an assumption',
+  },
+  {
+    name: 'series_per_server',
     unit: 'count',
     expression: { low: '2000', mid: '6000', high: '20000' },
+    title: tr('Time series of another process'),
+    explanation: tr('With the exporters of its machine. A nearly idle PD v8.5.0 gave about 4,100.'),
+    source: assumed,
+  },
+  {
+    name: 'series_per_process',
+    unit: 'count',
+    expression:
+      '(monitored_stores * series_per_store + (monitored_processes - monitored_stores) * series_per_server) / monitored_processes',
     title: tr('Time series of one process'),
     explanation: tr(
-      'With the exporters of its machine. Nobody has published the number: read prometheus_tsdb_head_series.',
+      'The mean. To measure it, divide prometheus_tsdb_head_series by the number of processes.',
     ),
-    source: assumed,
+    source: derived,
   },
   {
     name: 'sample_bytes',

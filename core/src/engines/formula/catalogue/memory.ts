@@ -1,6 +1,6 @@
 /** The memory of a TiKV and of the system. Each process has a sheet of its own, with the values of its machine. */
 import { tr } from '../../../base/messages/message';
-import { assumed, type Formula, type Input } from '../formula';
+import { assumed, derived, type Formula, type Input } from '../formula';
 
 export const memoryInputs: readonly Input[] = [
   {
@@ -13,6 +13,11 @@ export const memoryInputs: readonly Input[] = [
     unit: 'count',
     title: tr('Connections to this server'),
   },
+  { name: 'session_plans', unit: 'count', title: tr('Plans that the sessions of this server cache') },
+  { name: 'running_statements', unit: 'count', title: tr('Statements that run on this server at once') },
+  { name: 'running_requests', unit: 'count', title: tr('Requests that run on this store at once') },
+  { name: 'read_changes', unit: 'B/s', title: tr('Changed bytes that this node handles for TiCDC') },
+  { name: 'columnar_data', unit: 'B', title: tr('Data of this TiFlash node, before compression') },
   {
     name: 'monitored_instances',
     unit: 'count',
@@ -116,31 +121,148 @@ export const memory: readonly Formula[] = [
     source: 'tikv/tikv#17072, #16243, #13042',
   },
   {
+    name: 'request_time',
+    unit: 'ms',
+    expression: { low: '1 ms', mid: '5 ms', high: '50 ms' },
+    title: tr('Time that a query spends in TiKV'),
+    explanation: tr('Point reads take under a millisecond, and writes and scans longer.'),
+    source: assumed,
+  },
+  {
+    name: 'tikv_requests',
+    unit: 'count',
+    expression: 'qps * request_time',
+    title: tr('Requests that run in TiKV at once'),
+    explanation: tr('The rate times the time of each, by Little’s law.'),
+    source: derived,
+  },
+  {
+    name: 'request_memory',
+    unit: 'B',
+    expression: { low: '128 KiB', mid: '2 MiB', high: '8 MiB' },
+    title: tr('Memory of a request in TiKV'),
+    explanation: tr('Its rows and its gRPC buffers. A stream may buffer 2 MiB.'),
+    source: 'TiKV: server.grpc-stream-initial-window-size; the size is an estimate of Regionwise',
+  },
+  {
+    name: 'all_requests_memory',
+    unit: 'B',
+    expression: 'tikv_requests * request_memory',
+    title: tr('Memory of all requests in TiKV'),
+    explanation: tr('Of all stores together.'),
+    source: derived,
+  },
+  {
     name: 'tikv_query_share',
     unit: 'share',
-    expression: { low: '3 %', mid: '8 %', high: '17 %' },
-    title: tr('Part of TiKV’s limit that requests take'),
+    expression: { low: '0 %', mid: '0 %', high: 'max(1 - block_cache / tikv_memory_limit, 0)' },
+    title: tr('Part of TiKV’s limit that bursts take'),
     explanation: tr(
-      'The coprocessor refuses requests at an eighth of the memory, which is 17 % of the default limit.',
+      'Large scans and slow clients can fill all that the limit leaves beside the block cache.',
     ),
-    source: 'TiKV: server.end-point-memory-quota; the size is an estimate of Regionwise',
+    source: 'TiKV: memory-usage-limit, server.end-point-memory-quota, server.grpc-memory-pool-quota',
   },
   {
     name: 'tikv_queries',
     unit: 'B',
-    expression: 'tikv_query_share * tikv_memory_limit',
+    expression: 'running_requests * request_memory + tikv_query_share * tikv_memory_limit',
     title: tr('Requests in TiKV'),
     explanation: tr('Scans, transactions and their gRPC buffers.'),
+    source: derived,
+  },
+  {
+    name: 'transaction_caches',
+    unit: 'B',
+    expression: { low: '100 MiB', mid: '300 MiB', high: '800 MiB' },
+    title: tr('Caches of transactions'),
+    explanation: tr('The status of transactions, pessimistic locks and resolved timestamps.'),
+    source:
+      'TiKV: storage.txn-status-cache-capacity, resolved-ts.memory-quota; the size is an estimate of Regionwise',
+  },
+  {
+    name: 'allocator_share',
+    unit: 'share',
+    expression: { low: '2 %', mid: '10 %', high: '20 %' },
+    title: tr('Overhead of the block cache'),
+    explanation: tr(
+      'The allocator rounds blocks up and keeps freed pages, and the cache does not count that.',
+    ),
     source: assumed,
+  },
+  {
+    name: 'in_memory_engine',
+    unit: 'B',
+    expression: '0 B',
+    title: tr('In-memory engine'),
+    explanation: tr(
+      'It is off by default. Where its capacity is set, TiKV does not shrink the block cache for it.',
+    ),
+    source: 'TiKV: in-memory-engine.capacity',
+  },
+  {
+    name: 'blob_cache',
+    unit: 'B',
+    expression: '0 B',
+    title: tr('Titan’s own cache'),
+    explanation: tr('By default Titan shares the block cache.'),
+    source: 'TiKV: rocksdb.defaultcf.titan.blob-cache-size',
+  },
+  {
+    name: 'old_value_quota',
+    unit: 'B',
+    expression: '512 MiB',
+    title: tr('Limit of the old values for TiCDC'),
+    explanation: tr('The default of the setting.'),
+    source: 'TiKV: cdc.old-value-cache-memory-quota',
+  },
+  {
+    name: 'old_value_cache',
+    unit: 'B',
+    expression: '0 B',
+    title: tr('Old values for TiCDC'),
+    explanation: tr('The cache fills only where a changefeed runs.'),
+    source: derived,
+  },
+  {
+    name: 'change_queue_time',
+    unit: 's',
+    expression: { low: '1 s', mid: '10 s', high: '1 min' },
+    title: tr('Time that a change waits in TiKV for TiCDC'),
+    explanation: tr('Changes wait for their commit and for the network.'),
+    source: assumed,
+  },
+  {
+    name: 'all_change_queues',
+    unit: 'B',
+    expression: 'changefeed_traffic * change_queue_time',
+    title: tr('Changes that wait in TiKV for TiCDC'),
+    explanation: tr('Of all stores together.'),
+    source: derived,
   },
   {
     name: 'tikv_caches',
     unit: 'B',
-    expression: { low: '100 MiB', mid: '300 MiB', high: '800 MiB' },
+    expression:
+      'transaction_caches + allocator_share * block_cache + in_memory_engine + blob_cache + old_value_cache + read_changes * change_queue_time',
     title: tr('Other caches of TiKV'),
-    explanation: tr('The status of transactions, pessimistic locks and resolved timestamps.'),
-    source:
-      'TiKV: storage.txn-status-cache-capacity, resolved-ts.memory-quota; the size is an estimate of Regionwise',
+    explanation: tr('All that TiKV caches outside the block cache.'),
+    source: derived,
+  },
+  {
+    name: 'restore_peak',
+    unit: 'B',
+    expression: '30 % * memory_seen',
+    title: tr('Memory of a point-in-time restore'),
+    explanation: tr('TiKV reads the files of the log backup into memory.'),
+    source: 'TiKV: import.memory-use-ratio',
+  },
+  {
+    name: 'sink_peak',
+    unit: 'B',
+    expression: '512 MiB',
+    title: tr('Memory for a changefeed that lags'),
+    explanation: tr('Beyond it, TiKV drops the connection to TiCDC.'),
+    source: 'TiKV: cdc.sink-memory-quota',
   },
   {
     name: 'operating_system',

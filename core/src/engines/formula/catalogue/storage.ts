@@ -1,5 +1,8 @@
 /** What data becomes on the disks of TiKV. */
+
+import { compressedShare } from '../../../base/facts/compression';
 import { tr } from '../../../base/messages/message';
+import type { Interval } from '../../../base/units/quantity';
 import { derived, type Formula, type Input } from '../formula';
 
 export const engineInputs: readonly Input[] = [
@@ -31,6 +34,11 @@ const diskClasses = ['500 GB', '750 GB', '1 TB', '1.5 TB', '2 TB', '3 TB', '4 TB
 /** The first class that is enough, the last where none is. */
 function nextClass(name: string, [first = '', ...rest]: readonly string[]): string {
   return rest.length === 0 ? first : `${name} <= ${first} ? ${first} : ${nextClass(name, rest)}`;
+}
+
+/** Returns one end of the size after compression, with the saving that a weaker codec loses. */
+function compressed(end: keyof Interval): string {
+  return `${compressedShare[end]} + ${1 - compressedShare[end]} * codec_loss`;
 }
 
 /** The same in both profiles. */
@@ -146,18 +154,12 @@ export const physicalStorage: readonly Formula[] = [
   {
     name: 'compression_ratio',
     unit: 'factor',
-    expression: {
-      low: '0.33 + 0.67 * codec_loss',
-      mid: '0.4 + 0.6 * codec_loss',
-      high: '0.52 + 0.48 * codec_loss',
-    },
+    expression: { low: compressed('low'), mid: compressed('mid'), high: compressed('high') },
     title: tr('Size after compression'),
     explanation: tr(
-      'The compression of the last level, Zstandard by default. It depends on the data, so measure it and override this value.',
+      'The compression of the last level, Zstandard by default. It depends on the data. To measure it, load a tenth and divide used_size by region_size in pd-ctl store.',
     ),
-    source:
-      'TiDB Cloud, size-your-cluster (0.40); TiDB Lightning’s check (0.33, pingcap/tidb#41943); BR v6 test \
-(0.52)',
+    source: 'TiDB Cloud, size-your-cluster (0.40); tikv/pd#5417 (0.25 on disk); pingcap/tidb#58800 (0.74)',
   },
   {
     name: 'space_amplification',

@@ -4,6 +4,7 @@ import { sum } from '../../../base/collections/sum';
 import { podShareOf } from '../../../base/facts/pod-share';
 import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { monitoringNeeds } from '../../../model/budgets/monitoring';
+import { storeComponents } from '../../../model/results/budget';
 import { type Candidate, groupsOf } from '../candidate';
 import { costOf, mayRun } from '../catalogue';
 import { graded } from '../recommend/grades';
@@ -20,7 +21,13 @@ export function withMonitoring(
 ): Candidate | undefined {
   const listed = wish.machines.filter((machine) => mayRun(machine, 'monitoring') && machine.available !== 0);
   if (listed.length === 0 || (isForTests(wish) && wish.plan.catalogue.length === 0)) return candidate;
-  const needed = monitoringNeeds(sum(groupsOf(wish, candidate).map(({ nodes }) => nodes)), wish.plan);
+  const groups = groupsOf(wish, candidate);
+  const stores = groups.filter(({ component }) => storeComponents.includes(component));
+  const needed = monitoringNeeds(
+    sum(groups.map(({ nodes }) => nodes)),
+    sum(stores.map(({ nodes }) => nodes)),
+    wish.plan,
+  );
   const coverage = (machine: CatalogueMachine) => {
     const { memoryBytes, diskBytes } = wish.options.platform === 'kubernetes' ? podShareOf(machine) : machine;
     return Math.min(1, memoryBytes / needed.memoryBytes, diskBytes / needed.diskBytes);

@@ -1,5 +1,6 @@
 /** Sizes that people can look up, and how much logical data (one copy with indexes, before compression) each stands for. */
 
+import { compressedShare } from '../../../base/facts/compression';
 import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 
@@ -8,7 +9,14 @@ export const otherSizeKeys = ['innodbSize', 'exportSize', 'sizeOnDisk'] as const
 export type OtherSizeKey = (typeof otherSizeKeys)[number];
 
 /** Logical bytes for each byte that one replica takes on disk: compression and amplification of the physical profile. */
-export const dataPerDiskByte: Interval = { low: 1 / (0.52 * 1.4), mid: 1 / (0.4 * 1.11), high: 1 / 0.33 };
+export const dataPerDiskByte: Interval = {
+  low: 1 / (compressedShare.high * 1.11),
+  mid: 1 / (compressedShare.mid * 1.11),
+  high: 1 / (compressedShare.low * 1.11),
+};
+
+/** The replicas of the cluster whose `sizeOnDisk` was measured. The planned one may have others. */
+const measuredReplicas = 3;
 
 interface OtherSize {
   /** Logical bytes for each byte of this size. */
@@ -33,11 +41,24 @@ export const otherSizes: Readonly<Record<OtherSizeKey, OtherSize>> = {
       'The data is assumed to be 1.3 × workload.exportSize (0.8–2): an export has no indexes, and TiDB Lightning’s guide allows twice its size.',
     ),
   },
-  // The replicas are those of the cluster that was measured, which need not be the one that is planned.
   sizeOnDisk: {
-    factor: { low: dataPerDiskByte.low / 3, mid: dataPerDiskByte.mid / 3, high: dataPerDiskByte.high / 3 },
+    factor: {
+      low: dataPerDiskByte.low / measuredReplicas,
+      mid: dataPerDiskByte.mid / measuredReplicas,
+      high: dataPerDiskByte.high / measuredReplicas,
+    },
     assumption: tr(
-      'The data is assumed to be 0.75 × workload.sizeOnDisk (0.46–1): three replicas, each compressed to 33–52 %, with obsolete entries.',
+      'workload.sizeOnDisk is taken to be of three replicas. Before compression, the data is assumed to be 0.75 times that (0.48–1.5), which counts only for Regions and traffic.',
     ),
   },
 };
+
+/** Returns the bytes that one replica takes on disk, of `data` that was estimated from `sizeOnDisk`. */
+export function replicaOnDisk({ low, mid, high }: Interval): Interval {
+  const end = (bytes: number, factor: number) => Number((bytes / factor).toPrecision(12));
+  return {
+    low: end(low, dataPerDiskByte.low),
+    mid: end(mid, dataPerDiskByte.mid),
+    high: end(high, dataPerDiskByte.high),
+  };
+}

@@ -8,8 +8,9 @@ import type { Profile } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
 import type { SurviveObjective } from '../../cluster/survive-objective';
 
-/** A quantity of the plan. Its origin is always `plan`. */ import type { OtherSizeKey } from './other-sizes';
+import type { OtherSizeKey } from './other-sizes';
 
+/** A quantity of the plan. Its origin is always `plan`. */
 export type Planned<D extends DimensionName> = Sourced<Quantity<D>>;
 
 export interface Plan {
@@ -58,6 +59,8 @@ export interface Workload {
   readonly qpsGrowth?: Planned<'growth'>;
   /** Of clients, to all TiDB servers together. */
   readonly connections?: Planned<'count'>;
+  /** All tables, not only those that `tables` lists. */
+  readonly tableCount?: Planned<'count'>;
   /** Changed rows a second that TiCDC reads, or `all` for those of the plan's writes. */
   readonly cdc?: Sourced<Quantity<'rate'> | 'all'>;
   readonly reads?: Planned<'share'>;
@@ -90,7 +93,14 @@ export interface Table {
   readonly tiflash?: Sourced<number>;
 }
 
-export interface Observed {
+/** The roles whose resident memory a plan can give, as `observed.tikvMemory` and so on. */
+export const memoryRoles = ['tikv', 'tidb', 'pd', 'tiflash', 'ticdc', 'tiproxy'] as const;
+export type MemoryRole = (typeof memoryRoles)[number];
+
+/** Of the process of each role that uses most. */
+type ObservedMemory = { readonly [Role in MemoryRole as `${Role}Memory`]?: Planned<'bytes'> };
+
+export interface Observed extends ObservedMemory {
   readonly regions?: Planned<'count'>;
   /** Of one TiKV store, the mean. */
   readonly storeUsed?: Planned<'bytes'>;

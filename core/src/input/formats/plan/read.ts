@@ -28,6 +28,7 @@ import type {
   Table,
   Workload,
 } from './plan';
+import { memoryRoles } from './plan';
 import { planCodes, Reader } from './reader';
 
 export interface PlanFile {
@@ -97,6 +98,7 @@ function readWorkload(at: Reader): Workload {
     qps: at.quantity('qps', 'rate'),
     qpsGrowth: at.quantity('qpsGrowth', 'growth'),
     connections: at.quantity('connections', 'count'),
+    tableCount: at.quantity('tableCount', 'count'),
     cdc: cdc?.value === 'all' ? { ...cdc, value: 'all' } : at.quantity('cdc', 'rate'),
     reads: at.quantity('reads', 'share'),
     statements: readStatements(at.below('statements')),
@@ -156,6 +158,9 @@ function readObserved(at: Reader): Plan['observed'] {
     tiflashCpu: at.quantity('tiflashCpu', 'share'),
     tiflashDiskBandwidth: at.quantity('tiflashDiskBandwidth', 'share'),
     tiflashNetwork: at.quantity('tiflashNetwork', 'share'),
+    ...Object.fromEntries(
+      memoryRoles.map((role) => [`${role}Memory`, at.quantity(`${role}Memory`, 'bytes')]),
+    ),
   });
 }
 

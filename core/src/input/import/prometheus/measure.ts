@@ -7,6 +7,7 @@ import { chooseCluster } from './clusters';
 import { measureData } from './data';
 import { measureLoad } from './load';
 import { coresMetric, measureMachines, tidbNodes } from './machines';
+import { measureMemory } from './memory';
 import { messages } from './messages';
 import { type Asking, lastValue, valuesBy } from './query';
 import { daySeconds, Survey } from './survey';
@@ -47,6 +48,7 @@ export function* measureCluster({
   const machines = yield* measureMachines(survey);
   yield* measureData(survey);
   yield* measureLoad(survey, machines);
+  yield* measureMemory(survey);
   const nodes = listsTidb ? tidbNodes(survey, machines) : [];
   const { measured, warnings } = survey;
   const { namespace } = cluster;

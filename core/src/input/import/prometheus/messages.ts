@@ -5,6 +5,7 @@ export const messages = {
   peak: tr('the busiest 5 minutes since {since}, at {time}'),
   atPeak: tr('at the peak, {time}'),
   cpuAtPeak: tr('{used} cores in use at the peak, of {cores} today'),
+  mostOfDay: tr('the most that one process has used in the last day'),
   metric: tr('from {metric}'),
   machines: tr('the smallest of the machines ({count})'),
   fitted: tr('a straight line through {metric} since {since}'),

@@ -10,11 +10,11 @@ import { componentOf } from '../../sizing/components';
 import { value } from '../../sizing/given';
 import { type End, grown } from '../../sizing/growing';
 import { lazily } from '../../sizing/intervals';
-import { type MemoryLoad, memoryLoadsOf } from '../../sizing/memory/loads';
+import { type MemoryLoad, memoryLoadsByComponent } from '../../sizing/memory/loads';
 import { type MemoryBudget, machineBudgets } from '../../sizing/memory/machines';
 import { type ProcessNeeds, underLoad } from '../../sizing/memory/process-needs';
 
-/** Puts a load on the process of one node. */
+/** Puts its loads on the process of one node. */
 type Loader = (id: string, idle: ProcessNeeds) => ProcessNeeds;
 
 const byMonth = remembered((_: Description) => new Map<number, readonly MemoryBudget[]>());
@@ -23,8 +23,11 @@ const byMonth = remembered((_: Description) => new Map<number, readonly MemoryBu
 export function memoryBudgetsOf(described: Description, month: number): readonly MemoryBudget[] {
   return cached(byMonth(described), month, () => {
     const { subject } = described.demand;
-    const loaders = new Map<string, Loader | undefined>(
-      memoryLoadsOf(subject).map((load) => [load.component, judgedLoader(described, load, month)]),
+    const loaders = new Map<string, Loader>(
+      [...memoryLoadsByComponent(subject)].map(([component, loads]) => [
+        component,
+        loaderOf(described, loads, month),
+      ]),
     );
     return machineBudgets(
       subject.cluster,
@@ -34,34 +37,40 @@ export function memoryBudgetsOf(described: Description, month: number): readonly
   });
 }
 
-/** Each node gets the part that the judge gives it. */
-function judgedLoader(described: Description, load: MemoryLoad, month: number): Loader | undefined {
+/** Gives each node the part of each load that the judge gives it. All `loads` are of one component. */
+function loaderOf(described: Description, loads: readonly MemoryLoad[], month: number): Loader {
   const { demand } = described;
-  const work = demand.works.find((one) => one.component === load.component && one.resource === 'memory');
-  if (work === undefined || load.count === undefined) return undefined;
-  const parts = nodeParts(placedFleetOf(described), demand, work, month);
-  return loaderOf(described, load, month, (id) => parts.get(id) ?? 0);
-}
-
-function loaderOf(
-  { demand: { sheet, growing } }: Description,
-  { name, count, factor, grows }: MemoryLoad,
-  month: number,
-  partOf: (id: string) => number,
-): Loader | undefined {
-  const today = count === undefined ? undefined : sheet.value(count);
-  if (count === undefined || today === undefined) return undefined;
-  const source = tr('this node’s part of {count} in month {month}', { count, month });
-  const equal = new Map<ProcessNeeds, Map<number, ProcessNeeds>>();
-  return (id, idle) => {
-    // The last digits of a part are noise, which would tell equal nodes apart.
-    const part = Number((partOf(id) * factor).toPrecision(10));
-    const at = (end: End) => part * grown(today, growing[grows], month, end);
-    const make = () => underLoad(idle, name, value(lazily(at), source));
-    return cached(
-      cached(equal, idle, () => new Map()),
-      part,
-      make,
+  const { sheet, growing, works } = demand;
+  const work = works.find((one) => one.component === loads[0]?.component && one.resource === 'memory');
+  const partsByCopied = new Map<number, ReadonlyMap<string, number>>();
+  const known = loads.flatMap(({ name, count, factor, grows, copies }) => {
+    const today = count === undefined ? undefined : sheet.value(count);
+    if (work === undefined || count === undefined || today === undefined) return [];
+    const copied = copies === undefined ? 0 : 1;
+    const parts = cached(partsByCopied, copied, () =>
+      nodeParts(placedFleetOf(described), demand, { ...work, copied }, month),
     );
-  };
+    const source = tr('this node’s part of {count} in month {month}', { count, month });
+    // The last digits of a part are noise, which would tell equal nodes apart.
+    const partOf = (id: string) => Number(((parts.get(id) ?? 0) * factor).toPrecision(10));
+    const given = (id: string) =>
+      value(
+        lazily((end: End) => partOf(id) * grown(today, growing[grows], month, end)),
+        source,
+      );
+    return { name, partOf, given };
+  });
+  const equal = new Map<ProcessNeeds, Map<string, ProcessNeeds>>();
+  return (id, idle) =>
+    known.length === 0
+      ? idle
+      : cached(
+          cached(equal, idle, () => new Map()),
+          known.map(({ partOf }) => partOf(id)).join(),
+          () =>
+            underLoad(
+              idle,
+              known.map(({ name, given }) => [name, given(id)]),
+            ),
+        );
 }

@@ -1,6 +1,9 @@
-/** What a workload adds to the memory of each component: peers, connections and Regions. */
+/** What a workload adds to the memory of each component: peers, data, sessions, queries and changes. */
 
+import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
 import type { Component } from '../../results/size-result';
+import { isLoaded } from '../companions';
 import { componentOf } from '../components';
 import type { Grower } from '../growing';
 import type { Subject } from '../subject';
@@ -20,38 +23,33 @@ export interface MemoryLoad {
   readonly copies?: number;
 }
 
-/** One for each component. PD is last: where it shares a machine, the others name the shortage. */
-export function memoryLoadsOf({
-  cluster,
-  workload,
-  stores,
-  replicas,
-  copies,
-  measured,
-}: Subject): MemoryLoad[] {
-  const ofData = (component: Component, name: LoadName, count?: string, memory?: string): MemoryLoad => ({
-    component,
-    name,
-    count: workload.knowsData ? count : undefined,
-    memory: workload.knowsData ? memory : undefined,
-    factor: 1,
-    grows: 'data',
-  });
-  const has = (component: Component) => cluster.instances.some((one) => componentOf(one) === component);
-  const tiflash = [
-    ofData('tiflash', 'peers_per_store', 'tiflash_peers', 'tiflash_peers_memory'),
-    ofData('tiflash-write', 'peers_per_store', 'tiflash_peers', 'tiflash_peers_memory'),
+/** Returns at least one load for each component. PD is last: where it shares a machine, the others name the shortage. */
+function memoryLoadsOf(subject: Subject): MemoryLoad[] {
+  const { cluster, workload, stores, replicas, copies, measured } = subject;
+  const load =
+    (grows: Grower, isKnown: boolean) =>
+    (component: Component, name: LoadName, count?: string, memory?: string): MemoryLoad => ({
+      component,
+      name,
+      count: isKnown ? count : undefined,
+      memory: isKnown ? memory : undefined,
+      factor: 1,
+      grows,
+    });
+  const ofData = load('data', workload.knowsData);
+  const ofQueries = load('queries', true);
+  const ofChanges = load('queries', isLoaded(subject, 'ticdc'));
+  const ofTiflash = (['tiflash', 'tiflash-write'] as const).flatMap((component) => [
+    ofData(component, 'peers_per_store', 'tiflash_peers', 'tiflash_peers_memory'),
+    ofData(component, 'columnar_data', 'tiflash_data', 'all_delta_memory'),
+  ]);
+  const optional = [
+    ...ofTiflash,
     ofData('tiflash-compute', 'peers_per_store'),
+    ofQueries('tiproxy', 'open_connections', 'connections', 'all_tiproxy_connections'),
+    ofChanges('ticdc', 'read_changes', 'changefeed_traffic', 'all_changes_memory'),
   ];
-  const ofConnections = (component: Component, memory: string): MemoryLoad => ({
-    component,
-    name: 'open_connections',
-    count: 'connections',
-    memory,
-    factor: 1,
-    grows: 'queries',
-  });
-  const proxy = ofConnections('tiproxy', 'all_tiproxy_connections');
+  const present = new Set(cluster.instances.map(componentOf));
   return [
     {
       ...ofData('tikv', 'peers_per_store', 'peers_per_store', 'memory_peers'),
@@ -59,8 +57,17 @@ export function memoryLoadsOf({
       // Measurements are of the copies that exist. The formulas count all that the rules ask for.
       copies: measured.peers === undefined ? replicas : copies,
     },
-    ofConnections('tidb', 'all_connections_memory'),
-    ...[...tiflash, proxy].filter(({ component }) => has(component)),
+    ofQueries('tikv', 'running_requests', 'tikv_requests', 'all_requests_memory'),
+    ofChanges('tikv', 'read_changes', 'changefeed_traffic', 'all_change_queues'),
+    ofQueries('tidb', 'open_connections', 'connections', 'all_connections_memory'),
+    ofQueries('tidb', 'session_plans', 'cached_plans', 'all_plans_memory'),
+    ofQueries('tidb', 'running_statements', 'tidb_statements', 'all_statements_memory'),
+    ...optional.filter(({ component }) => present.has(component)),
     ofData('pd', 'regions_count', 'regions_count', 'pd_region_memory'),
   ];
 }
+
+/** Returns the same loads by their component. */
+export const memoryLoadsByComponent = remembered((subject: Subject) =>
+  groupBy(memoryLoadsOf(subject), ({ component }) => component),
+);

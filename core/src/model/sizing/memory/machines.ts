@@ -8,7 +8,7 @@ import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster'
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
 import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
-import { idleNeeds, type ProcessNeeds } from './process-needs';
+import { idleNeeds, type ProcessNeeds, planOfIdleMemory } from './process-needs';
 import { type SystemNeeds, storingBytes, systemNeeds } from './system-needs';
 
 /** A process on its machine. */
@@ -56,7 +56,7 @@ const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, readonly Mem
 
 /** The budgets without any load: what the settings alone take. They need no description, so a rule can afford them. */
 export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): readonly MemoryBudget[] {
-  const own = plan?.formulas.length ? plan : undefined;
+  const own = planOfIdleMemory(plan);
   return cached(byPlan(cluster), own, () => machineBudgets(cluster, own, (_, idle) => idle));
 }
 

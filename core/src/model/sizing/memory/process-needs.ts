@@ -9,6 +9,8 @@ import { allInputs } from '../../../engines/formula/catalogue';
 import { memory } from '../../../engines/formula/catalogue/memory';
 import { regions } from '../../../engines/formula/catalogue/regions';
 import { serverMemory } from '../../../engines/formula/catalogue/server-memory';
+import { tidbMemory } from '../../../engines/formula/catalogue/tidb-memory';
+import { constant } from '../../../engines/formula/formula';
 import { type GivenValue, type Override, Sheet } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
@@ -94,16 +96,30 @@ const kinds: Partial<Record<Role | 'write' | 'compute', Kind>> = {
 };
 
 /** What the workload puts on one process, by the names of the formulas. */
-export type LoadName = 'peers_per_store' | 'open_connections' | 'regions_count';
+export type LoadName = (typeof loadNames)[number];
 
-const loadNames: readonly LoadName[] = ['peers_per_store', 'open_connections', 'regions_count'];
+const loadNames = [
+  'peers_per_store',
+  'regions_count',
+  'open_connections',
+  'session_plans',
+  'running_statements',
+  'running_requests',
+  'read_changes',
+  'columnar_data',
+] as const;
 
 /** The loads are formulas of the cluster's sheet, and inputs here. */
 const catalogue = once(() => {
   const used = ['peer_memory', 'memory_peers', 'pd_region_memory'];
   const loads = regions.filter(({ name }) => loadNames.some((load) => load === name));
   return {
-    formulas: [...memory, ...serverMemory, ...regions.filter(({ name }) => used.includes(name))],
+    formulas: [
+      ...memory,
+      ...tidbMemory,
+      ...serverMemory,
+      ...regions.filter(({ name }) => used.includes(name)),
+    ],
     inputs: new Map([...allInputs, ...loads.map((load) => [load.name, load] as const)]),
   };
 });
@@ -123,12 +139,31 @@ export function memorySheet(
   return new Sheet(formulas, inputs, new Map(given), [...overrides, ...own]);
 }
 
+/** Without the memory of the machine, the limit of the cache is unknown, and the need is that of all tables. */
+const statisticsWithoutQuota = { name: 'statistics_quota', expression: '1 PB', source: sources.assumption };
+
 const byPlan = remembered((_: Cluster) => new Map<Plan | undefined, ReadonlyMap<Instance, ProcessNeeds>>());
+
+/** Returns the plan if it changes what a process takes without load. All other plans share one cached result. */
+export function planOfIdleMemory(plan: Plan | undefined): Plan | undefined {
+  const { tableCount, cdc } = plan?.workload ?? {};
+  return plan?.formulas.length || tableCount || cdc ? plan : undefined;
+}
 
 /** The needs of each process without any load. Pump, Drainer and PD's microservices have no formulas. */
 export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, ProcessNeeds> {
-  return cached(byPlan(cluster), plan?.formulas.length ? plan : undefined, () => {
+  return cached(byPlan(cluster), planOfIdleMemory(plan), () => {
     const settingsOf = memorySettings(cluster);
+    const { tableCount, cdc } = plan?.workload ?? {};
+    const hasChangefeed = cdc !== undefined || cluster.instances.some(({ role }) => role === 'ticdc');
+    const planned = [
+      ...(tableCount
+        ? [{ name: 'table_count', expression: constant(tableCount.value), source: sources.plan }]
+        : []),
+      ...(hasChangefeed
+        ? [{ name: 'old_value_cache', expression: 'old_value_quota', source: sources.topology }]
+        : []),
+    ];
     const equal = new Map<string, ProcessNeeds>();
     const all = new Map<Instance, ProcessNeeds>();
     for (const instance of cluster.instances) {
@@ -149,7 +184,8 @@ export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, 
             'memory_seen',
             value(seen.value, seen.origin === 'plan' ? sources.plan : sources.topology),
           );
-        return needsOf(kind, memorySheet(given, settings, plan));
+        const unknown = seen === undefined ? [statisticsWithoutQuota] : [];
+        return needsOf(kind, memorySheet(given, [...planned, ...settings, ...unknown], plan));
       };
       all.set(instance, cached(equal, key, make));
     }
@@ -157,9 +193,12 @@ export function idleNeeds(cluster: Cluster, plan?: Plan): ReadonlyMap<Instance, 
   });
 }
 
-/** The same process under a load. */
-export function underLoad({ kind, sheet }: ProcessNeeds, name: LoadName, load: GivenValue): ProcessNeeds {
-  return needsOf(kind, sheet.with([[name, load]]));
+/** Returns the needs of the same process under these loads. */
+export function underLoad(
+  { kind, sheet }: ProcessNeeds,
+  loads: readonly (readonly [LoadName, GivenValue])[],
+): ProcessNeeds {
+  return needsOf(kind, sheet.with(loads));
 }
 
 function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
@@ -170,7 +209,8 @@ function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
   return {
     kind,
     sheet,
-    parts: known.filter(({ bytes }) => bytes.mid > 0),
+    // Queries take nothing in the middle of an idle process, but the high end counts.
+    parts: known.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
     bytes: sum(known.map(({ bytes }) => bytes.mid)),
     isComplete: known.length === kind.parts.length,
     limitBytes: kind.limit === undefined ? undefined : sheet.value(kind.limit)?.mid,

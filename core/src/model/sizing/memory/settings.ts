@@ -57,7 +57,10 @@ function ofTiKV(settings: InstanceSettings): Override[] {
     default_write_buffer: 'rocksdb.defaultcf.write-buffer-size',
     write_write_buffer: 'rocksdb.writecf.write-buffer-size',
     lock_write_buffer: 'rocksdb.lockcf.write-buffer-size',
+    old_value_quota: 'cdc.old-value-cache-memory-quota',
+    sink_peak: 'cdc.sink-memory-quota',
   });
+  own.push(...otherCaches(settings));
   const cache = statedCache(settings);
   if (cache !== undefined) own.push(set('block_cache', `${cache.bytes} B`, cache.key));
   if (!isPartitionedEngine(settings.stated('storage.engine'))) return own;
@@ -71,12 +74,41 @@ function ofTiKV(settings: InstanceSettings): Override[] {
   ];
 }
 
-/** Source: TiDB documentation, configure-memory-usage. */
+export const inMemoryKey = 'in-memory-engine.capacity';
+export const blobCacheKey = 'rocksdb.defaultcf.titan.blob-cache-size';
+
+/** Returns the caches that are beside the block cache. Source: TiDB documentation, tikv-configuration-file. */
+function otherCaches(settings: InstanceSettings): Override[] {
+  const { version, stated } = settings;
+  const flag = (key: string) =>
+    stated(key) === undefined ? undefined : stated(key)?.toLowerCase() === 'true';
+  const overrides: Override[] = [];
+  if (atLeast(version, 'v8.5.0') && flag('in-memory-engine.enable')) {
+    // By default the engine gets a fifth of the block cache, at most 5 GiB, and the block cache gives up half of that.
+    const usual = set('in_memory_engine', 'min(5 GiB, 20 % * block_cache) / 2', 'in-memory-engine.enable');
+    overrides.push(usual, ...sizes(settings, { in_memory_engine: inMemoryKey }));
+  }
+  const hasTitan = flag('rocksdb.titan.enabled') ?? atLeast(version, 'v7.6.0');
+  const isShared = atLeast(version, 'v8.0.0') && flag('rocksdb.defaultcf.titan.shared-blob-cache') !== false;
+  if (hasTitan && !isShared) overrides.push(...sizes(settings, { blob_cache: blobCacheKey }));
+  const [statusKey, ratioKey] = ['storage.txn-status-cache-capacity', 'import.memory-use-ratio'];
+  const [entries, ratio] = [amountIn(stated(statusKey)), amountIn(stated(ratioKey))];
+  // The default of 5,120,000 entries takes about 300 MB.
+  if (entries !== undefined)
+    overrides.push(set('transaction_caches', `100 MiB + ${entries} * 60 B`, statusKey));
+  if (ratio !== undefined) overrides.push(set('restore_peak', `${ratio} * memory_seen`, ratioKey));
+  else if (!atLeast(version, 'v6.5.0')) overrides.push(byVersion('restore_peak', '0 B', version));
+  return overrides;
+}
+
+/** Source: TiDB documentation, configure-memory-usage and system-variables. */
 function ofTiDB(settings: InstanceSettings): Override[] {
   const { version, stated } = settings;
   const key = 'tikv-client.copr-cache.capacity-mb';
   const cache = amountIn(stated(key));
   const own = cache === undefined ? [] : [set('coprocessor_cache', `${cache} MiB`, key)];
+  if (!atLeast(version, 'v8.4.0')) own.push(byVersion('schema_cache', 'table_count * 2.5 KiB', version));
+  if (!atLeast(version, 'v8.5.1')) own.push(byVersion('statistics_quota', '50 % * memory_seen', version));
   if (atLeast(version, 'v6.5.0')) return own;
   const [quota] = sizes(settings, { tidb_memory_limit: 'performance.server-memory-quota' });
   return [...own, quota ?? byVersion('tidb_memory_limit', 'memory_seen', version)];

@@ -13,6 +13,7 @@ import {
   type MemoryExcess,
   worstExcessFirst,
 } from '../../../model/sizing/memory/machines';
+import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings';
 import { cacheKey, limitKeys, memoryLeast, typedSetting, usageLimitKey } from './settings';
 
 /** A block cache is too large for its process's limit, the caches are for their machine, or the processes are as a whole. */
@@ -55,7 +56,7 @@ function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess
 }
 
 function deciding(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
-  const settings = [limitKeys[instance.role], cacheKey].map(
+  const settings = [inMemoryKey, blobCacheKey, limitKeys[instance.role], cacheKey].map(
     (key) => key && typedSetting(cluster, instance, key),
   );
   return settings.find(Boolean) || (capBytes === undefined ? undefined : instance.resources.memoryBytes?.at);

@@ -1,7 +1,10 @@
 /** `version`, `profile` and `formulas`; `observed` and `objectives`. */
+
+import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
+import { memoryRoles } from '../plan';
 import { byteRate, count, price, share, size, time } from './types';
 
 export const version: readonly KeySpec[] = [
@@ -79,6 +82,15 @@ export const observed: readonly KeySpec[] = [
     example: '40 GB/day',
   },
   ...measuredCpu,
+  ...memoryRoles.map((role) => ({
+    path: `observed.${role}Memory`,
+    type: { ...size('1 PB'), interval: false },
+    description: tr(
+      'Resident memory of the {name} process that uses most. `regionwise size` says whether that is normal.',
+      { name: roleName(role) },
+    ),
+    example: role === 'tikv' ? '38 GiB' : '4 GiB',
+  })),
 ];
 
 /** Names of levels that `objectives.survive` takes. */

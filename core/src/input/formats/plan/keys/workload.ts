@@ -37,7 +37,7 @@ const load: readonly KeySpec[] = [
     path: 'workload.sizeOnDisk',
     type: size(),
     description: tr(
-      'In place of `data`: what all TiKV stores of a cluster with three replicas use together. The data is assumed to be 0.46–1 times that.',
+      'In place of `data`: what all TiKV stores of a cluster with three replicas use together. Before compression, the data is assumed to be 0.48–1.5 times that.',
     ),
     example: '700 GB',
   },
@@ -88,6 +88,12 @@ const load: readonly KeySpec[] = [
       'Open connections to all TiDB servers at the peak. They grow with the queries and count against `instance.max_connections`.',
     ),
     example: '3000',
+  },
+  {
+    path: 'workload.tableCount',
+    type: count('1e8'),
+    description: tr('The number of all tables. Each TiDB server caches their schemas and statistics.'),
+    example: '100000',
   },
   {
     path: 'workload.cdc',

@@ -1,0 +1,154 @@
+/** Compares the resident memory that a plan has observed with what the budgets expect. */
+
+import { remembered } from '../../../base/collections/remembered';
+import { roleName } from '../../../base/facts/roles';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import type { Place } from '../../../base/text/tree/node';
+import { printBytes } from '../../../base/units/print';
+import { type MemoryRole, memoryRoles } from '../../../input/formats/plan/plan';
+import type { Description } from '../../description/describe';
+import type { MemoryUse } from '../../results/budget';
+import type { ProcessNeeds } from '../../sizing/memory/process-needs';
+import { neededOf } from '../../sizing/own-budget';
+import { memoryBudgetsOf } from './loaded';
+
+export interface ObservedMemory extends Omit<MemoryUse, 'sentence' | 'details'> {
+  /** The value in the plan. */
+  readonly at: Place | undefined;
+  /** The most memory that a process of this role sees. Undefined unless it is known for all. */
+  readonly seenBytes: number | undefined;
+  /** It is above the range, and so high that the process could run out of memory. */
+  readonly isRisk: boolean;
+  readonly sentence: Message;
+  /** The largest part with its setting, and the peaks that come on top. */
+  readonly details: readonly Message[];
+}
+
+const sentences: Readonly<Record<MemoryUse['standing'], Template>> = {
+  within: tr('{name} uses {observed} of memory, which is normal ({low} to {high}).'),
+  above: tr('{name} uses {observed} of memory, more than expected ({low} to {high}).'),
+  below: tr(
+    '{name} uses {observed} of memory, less than expected ({low} to {high}). Its caches may not be full yet.',
+  ),
+  unknown: tr('{name} uses {observed} of memory. To judge that, give `hardware.{role}.memory`.'),
+};
+
+const messages = {
+  largest: tr('The largest part is expected to be {bytes}. To lower it, reduce `{setting}`.'),
+  limit: tr('To lower it, reduce its limit, `{setting}`.'),
+  restore: tr('A point-in-time restore can add {bytes} (`import.memory-use-ratio`).'),
+  sink: tr('A changefeed that lags can add {bytes} (`cdc.sink-memory-quota`).'),
+  import: tr('An import or a new index with global sort needs a server with at least 32 GiB.'),
+  catchUp: tr('Changefeeds that catch up take far more: four of them took 29 GiB (pingcap/ticdc#1404).'),
+};
+
+/** For each role, the formulas that a setting can lower, with that setting. */
+const settings: Readonly<Record<MemoryRole, Readonly<Record<string, string>>>> = {
+  tikv: {
+    block_cache: 'storage.block-cache.capacity',
+    in_memory_engine: 'in-memory-engine.capacity',
+    blob_cache: 'rocksdb.defaultcf.titan.blob-cache-size',
+    tikv_memtables: 'rocksdb.defaultcf.write-buffer-size',
+    tikv_queries: 'server.end-point-memory-quota',
+  },
+  tidb: {
+    plan_caches: 'tidb_session_plan_cache_size',
+    tidb_connections: 'instance.max_connections',
+    statistics_cache: 'tidb_stats_cache_mem_quota',
+    schema_cache: 'tidb_schema_cache_size',
+    tidb_queries: 'tidb_mem_quota_query',
+  },
+  tiflash: {
+    tiflash_queries: 'profiles.default.max_memory_usage_for_all_queries',
+    tiflash_caches: 'mark_cache_size',
+  },
+  ticdc: { ticdc_buffers: 'memory-quota' },
+  tiproxy: { tiproxy_connections: 'proxy.conn-buffer-size' },
+  pd: {},
+};
+
+const limitSettings: Partial<Record<MemoryRole, string>> = {
+  tikv: 'memory-usage-limit',
+  tidb: 'tidb_server_memory_limit',
+  tiflash: 'profiles.default.max_memory_usage_for_all_queries',
+};
+
+/** Lowering a part that is less than this share of the observed memory would hardly show. */
+const leastPartShare = 0.1;
+
+/** A process with less than this share of its memory can still double. */
+const riskShare = 0.5;
+
+/** Returns one comparison for each role that the plan has measured. It is made with the process that needs most today. */
+export const observedMemory = remembered((cluster: Description): readonly ObservedMemory[] =>
+  memoryRoles.flatMap((role) => {
+    const observed = cluster.demand.subject.plan?.observed[`${role}Memory`];
+    if (observed === undefined) return [];
+    const processes = memoryBudgetsOf(cluster, 0)
+      .flatMap((budget) => budget.processes)
+      .filter(({ instance }) => instance.role === role);
+    const [needs] = processes.map((one) => one.needs).sort((a, b) => b.bytes - a.bytes);
+    if (needs === undefined) return [];
+    const seen = processes.map(({ instance }) => instance.resources.memoryBytes?.value);
+    const [observedBytes, expectedBytes] = [observed.value.mid, neededOf(needs.parts)];
+    const { low, high } = expectedBytes;
+    const known = observedBytes > high ? 'above' : observedBytes < low ? 'below' : 'within';
+    const standing = needs.isComplete ? known : 'unknown';
+    const seenBytes = seen.every((bytes) => bytes !== undefined) ? Math.max(...seen) : undefined;
+    const largest = largestSetting(role, needs, observedBytes);
+    return {
+      role,
+      observedBytes,
+      expectedBytes,
+      limitBytes: needs.limitBytes ?? null,
+      standing,
+      setting: largest?.setting ?? null,
+      at: observed.at,
+      seenBytes,
+      isRisk: standing === 'above' && observedBytes > riskShare * (seenBytes ?? 0),
+      sentence: message(sentences[standing], {
+        role,
+        name: roleName(role),
+        observed: printBytes(observedBytes, 'binary'),
+        low: rough(low),
+        high: rough(high),
+      }),
+      details: [...(largest ? [largest.sentence] : []), ...peaksOf(role, needs)],
+    };
+  }),
+);
+
+const rough = (bytes: number) => printBytes(bytes, 'binary', 'rough');
+
+/** Returns the setting of the largest part. Where no such part explains much of what was observed, it returns the limit. */
+function largestSetting(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, observedBytes: number) {
+  const [largest] = Object.entries(settings[role])
+    .map(([formula, setting]) => ({ setting, bytes: sheet.value(formula)?.mid ?? 0 }))
+    .sort((a, b) => b.bytes - a.bytes);
+  if (isComplete && largest !== undefined && largest.bytes > leastPartShare * observedBytes) {
+    const { setting, bytes } = largest;
+    return { setting, sentence: message(messages.largest, { setting, bytes: rough(bytes) }) };
+  }
+  const setting = limitSettings[role];
+  return setting === undefined ? undefined : { setting, sentence: message(messages.limit, { setting }) };
+}
+
+/** Returns what rare events add to the usual memory. Source of the import: TiDB documentation, tidb-global-sort. */
+function peaksOf(role: MemoryRole, { sheet }: ProcessNeeds): Message[] {
+  const bytesOf = (formula: string) => sheet.value(formula)?.mid ?? 0;
+  const peak = (template: Template, bytes: number) =>
+    bytes > 0 ? [message(template, { bytes: rough(bytes) })] : [];
+  switch (role) {
+    case 'tikv':
+      return [
+        ...peak(messages.restore, bytesOf('restore_peak')),
+        ...peak(messages.sink, bytesOf('old_value_cache') > 0 ? bytesOf('sink_peak') : 0),
+      ];
+    case 'tidb':
+      return [message(messages.import)];
+    case 'ticdc':
+      return [message(messages.catchUp)];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,37 @@
+import { roleName } from '../../base/facts/roles';
+import { tr } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
+import { memoryRoles } from '../../input/formats/plan/plan';
+import { observedMemory } from '../../model/budgets/memory/observed';
+import { describeCluster } from '../../model/description/describe';
+import type { Rule } from '../rule';
+
+const messages = {
+  impossible: tr(
+    'No {name} can use {observed}, because none has more than {seen}. Give the memory of one process, not the sum, or correct `hardware`.',
+  ),
+  above: tr('{sentence} `regionwise size` says which setting lowers it.'),
+};
+
+export const observedMemoryRule: Rule = {
+  code: 'resources/observed-memory',
+  severity: 'warning',
+  title: tr('The measured memory is more than expected'),
+  check: function* (cluster, { plan }) {
+    if (cluster.fragment || !memoryRoles.some((role) => plan?.observed[`${role}Memory`])) return;
+    for (const one of observedMemory(describeCluster(cluster, plan))) {
+      const { at, role, observedBytes, seenBytes = observedBytes, standing, isRisk, sentence } = one;
+      if (at === undefined) continue;
+      if (observedBytes > seenBytes) {
+        const [observed, seen] = [printBytes(observedBytes, 'binary'), printBytes(seenBytes, 'binary')];
+        yield { at, template: messages.impossible, args: { name: roleName(role), observed, seen } };
+      } else if (standing === 'above')
+        yield {
+          at,
+          severity: isRisk ? 'warning' : 'information',
+          template: messages.above,
+          args: { sentence },
+        };
+    }
+  },
+};
