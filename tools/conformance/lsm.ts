@@ -2,6 +2,7 @@
 
 import type { LsmSettings } from '#core/model/sizing/lsm/levels';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
+import { quantile } from '../calibrate/errors';
 import { fillLsm } from './lsm-filling';
 import type { Aim, Suite } from './suite';
 
@@ -128,13 +129,6 @@ function placeOf(inputs: RunInputs): number[] {
     (writeBufferBytes * l0Trigger) / levelBaseBytes,
   ];
   return [...[...sizes, multiplier, overwriteFactor].map(Math.log), Number(inputs.dynamicLevelBytes)];
-}
-
-function quantile(values: readonly number[], rank: number): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const at = rank * (sorted.length - 1);
-  const [below = 0, above = below] = sorted.slice(Math.floor(at));
-  return below + (above - below) * (at % 1);
 }
 
 function percent(share: number): string {

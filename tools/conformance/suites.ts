@@ -1,5 +1,6 @@
 import { corpus } from './corpus';
 import { lsm } from './lsm';
+import { memory } from './memory';
 import { operator } from './operator';
 import { pd } from './pd';
 import { pdHttp } from './pd-http';
@@ -30,4 +31,5 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['tikv-failover', tikvFailover],
   ['published', published],
   ['lsm', lsm],
+  ['memory', memory],
 ]);
