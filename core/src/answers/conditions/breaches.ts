@@ -7,9 +7,9 @@ import { printShare } from '../../base/units/print';
 import { type LoadAfter, mayBeOverloaded } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
+import type { Cause } from '../../model/results/breach-result';
 import { busyShare, overloadMessage } from '../../model/results/overload';
 import type { Service } from '../../model/results/service';
-import type { Cause } from '../../model/results/state';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
 

@@ -3,7 +3,7 @@
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
-import type { Cause } from '../../model/results/state';
+import type { Cause } from '../../model/results/breach-result';
 import { type Assumption, type Check, trouble } from '../../model/results/verdict';
 import {
   loadAssumption,

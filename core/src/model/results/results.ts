@@ -5,6 +5,7 @@ import type { Words } from '../../base/messages/rendered';
 import type { Range } from '../../base/text/tree/lines';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
+import type { BreachResult } from './breach-result';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
@@ -16,7 +17,6 @@ import type { Service } from './service';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
-import type { BreachResult } from './state';
 import type { CatchUp, WrittenResult } from './writes-result';
 
 export interface CheckResult {

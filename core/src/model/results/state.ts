@@ -1,32 +1,7 @@
-import type { Unrendered, Words } from '../../base/messages/rendered';
-import type { OutcomeStatus } from './outcome';
+import type { Unrendered } from '../../base/messages/rendered';
+import type { BreachResult } from './breach-result';
 import type { FailureResult } from './results';
 import { stopsService } from './service';
-
-/** What a loss does that keeps a condition from holding. */
-export type Cause =
-  | 'data-lost'
-  | 'offline'
-  | 'unwritable'
-  | 'no-majority'
-  | 'no-tidb'
-  | 'no-tiproxy'
-  | 'no-tiflash'
-  | 'overload'
-  | 'busy'
-  | 'unknown-cores'
-  | 'repair-off'
-  | 'no-room'
-  | 'fills-disk';
-
-/** A condition that does not hold after one failure, with the mark that every command gives it. */
-export interface BreachResult {
-  readonly what: string;
-  readonly status: Exclude<OutcomeStatus, 'ok'>;
-  readonly cause: Cause;
-  /** A clause without a full stop. */
-  readonly reason: Words;
-}
 
 /** Returns the worst breach of the service. The repair has a mark of its own. */
 export function serviceBreach<One extends Unrendered<BreachResult>>({

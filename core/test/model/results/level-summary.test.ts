@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
+import type { BreachResult } from '#core/model/results/breach-result';
 import { levelSummary } from '#core/model/results/level-summary';
 import type { FailureResult } from '#core/model/results/results';
-import { type BreachResult, type FailureState, failureState } from '#core/model/results/state';
+import { type FailureState, failureState } from '#core/model/results/state';
 
 /** A failure through which the cluster serves and heals, changed where the case says so. */
 function failure(change: Partial<FailureResult>): FailureResult {
