@@ -126,7 +126,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     page.on('dialog', answer);
     await page.locator('#samples').selectOption('writes');
     await page.locator('#failures').selectOption({ label: 'orders_random · table' });
-    await verdict(page, /10 min of writes.*6\.00 GB, at up to 10\.0 MB\/s/s);
+    await verdict(page, /10 min of writes.*6 GB, at up to 10 MB\/s/s);
     page.off('dialog', answer);
   });
   await swaps(page, tally);
