@@ -63,7 +63,7 @@ export async function writing(workbench: Workbench, editor: Editor, tally: Tally
     async () => {
       await workbench.goTo(3, 6);
       await workbench.type('\n  replication.iso');
-      await workbench.suggested('replication.isolation-level');
+      await workbench.suggest('replication.isolation-level');
       await workbench.screenshot('complete-configuration');
       await workbench.accept('replication.isolation-level');
       await workbench.suggested('zone');
