@@ -175,8 +175,18 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     const { component, count, present, short } = need;
     const step = { component, month: 0, date: null, more: count.mid - present, count: count.mid };
     const found = short && orderTrouble([need], [step], guessesOf(cluster));
-    const why = needSentence(need);
-    return found ? [{ ...faultOf('nodes', found), part: component, amount: step.more, why }] : [];
+    if (!found) return [];
+    return [
+      {
+        ...faultOf('nodes', found),
+        part: component,
+        amount: step.more,
+        // The sentence needs the range of the count, which costs two more searches. Most faults are old, and never shown.
+        get why() {
+          return needSentence(need);
+        },
+      },
+    ];
   });
   const memory = memoryTroubles(cluster).map(([part, found]) => ({
     ...faultOf('memory', found),

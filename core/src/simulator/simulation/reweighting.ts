@@ -66,8 +66,9 @@ export class Reweighting {
     this.hasMoved ||= storeIndexes.some(isRemoved);
     if (storeIndexes.length === 0) return;
     const isHarmless = storeIndexes.length === 1 && fewestVoters(this.pd.cluster) > 2;
-    const isUp = (storeId: number) => world.isUp(storeId);
-    if (isHarmless && world.regions.every((region) => hasMajority(region, isUp))) return;
+    const serves = (region: Region) =>
+      world.copiesOf(region) === region.peers.length || this.stratumOf(region, isGone) === 'served';
+    if (isHarmless && world.regions.every(serves)) return;
     const strata = this.strata(isGone);
     const { unavailable, lost } = this.hasMoved
       ? this.estimated(strata, before, gone)
