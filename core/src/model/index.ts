@@ -7,6 +7,7 @@ export { type Description, describeCluster } from './description/describe';
 export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
 export { type Node, nodesOf } from './description/nodes';
 export { idsIn } from './results/absences';
+export { bucketPath, hasBucket, isBucket } from './results/bucket';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type { CollectResult } from './results/collect-result';

@@ -37,6 +37,8 @@ export interface FailurePart {
   /** The heading that it is listed under: `Zones`, `Machines`. */
   readonly group: string;
   readonly hasStores: boolean;
+  /** TiFlash's bucket on S3, which fails in only one way. */
+  readonly isBucket?: true;
   /** Which cluster, where the document has several. */
   readonly cluster?: string;
 }
@@ -52,6 +54,7 @@ export interface FailureKind {
 
 /** The kinds of failure that can happen to each of the parts. */
 export function kindsFor({ kinds }: FailureMenu, parts: readonly FailurePart[]): FailureKind[] {
+  if (parts.some(({ isBucket }) => isBucket)) return kinds.slice(0, 1);
   return kinds.filter(({ needsStores }) => !needsStores || parts.every(({ hasStores }) => hasStores));
 }
 

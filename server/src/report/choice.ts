@@ -1,5 +1,5 @@
 import { formatIn, languageOfTag, remembered, tr, translate } from '#core/base';
-import { type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
+import { bucketPath, type LoneResult, recoveryOf, type TopologyInstance } from '#core/model';
 import { repairCell, repairNote, serviceCell } from '#core/present';
 import type { View } from './links';
 import { html, type Markup, trusted } from './markup';
@@ -12,6 +12,11 @@ const messages = {
   repair: tr('Repair'),
   simulate: tr('Simulate this failure'),
 };
+
+/** Returns the number of each instance in a drawing, `data-node`, by its id. S3 has the number after the last instance. */
+export function partNumbers(instances: readonly TopologyInstance[]): ReadonlyMap<string, number> {
+  return new Map([...instances.map(({ id }) => id), bucketPath].map((id, at) => [id, at]));
+}
 
 /** What can fail alone in a drawing, and the answers that open next to a click. */
 export class Choices {
@@ -27,7 +32,7 @@ export class Choices {
   ) {
     // PD compares labels without case: results may spell a domain as another of its stores does.
     this.known = new Map(alone.map((one) => [(one.domains[0] ?? '').toLowerCase(), one]));
-    this.numbers = new Map(instances.map(({ id }, at) => [id, at]));
+    this.numbers = partNumbers(instances);
   }
 
   /** The attributes that make a button of the part with these names and instances; nothing where no answer is known. */

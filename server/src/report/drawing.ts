@@ -2,7 +2,7 @@
 
 import { formatIn, groupBy, punctuation, tr, trAs, translate } from '#core/base';
 import { isMachineLevel } from '#core/input';
-import { type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
+import { bucketPath, type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
 import { Choices } from './choice';
 import type { View } from './links';
 import { html, type Markup } from './markup';
@@ -49,6 +49,7 @@ export interface Look {
   readonly title?: Markup;
   /** Where TiFlash keeps its data in S3: the bucket and its bytes. */
   readonly bucket?: string | undefined;
+  readonly bucketState?: NodeState | undefined;
 }
 
 interface Pen extends Look, View {
@@ -110,7 +111,14 @@ export function drawing(
     alone.length === 0
       ? undefined
       : html` <span class="scripted if-saved">${format(messages.alone)}</span><span class="if-live">${format(messages.click)}</span>`;
-  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${density}">${drawn}</div>${look.bucket && html`<p class="bucket"><b>S3</b> ${look.bucket}</p>`}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+  return html`<h4>${look.title ?? format(messages.title)}</h4><figure class="topology"${alone.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${look.isPresent && html` data-present=""`}><div class="cards${density}">${drawn}</div>${bucket(pen)}${choices.popup(view.cluster)}<figcaption>${format(messages[look.caption])}${hint}${keys}</figcaption></figure>`;
+}
+
+function bucket({ bucket: text, bucketState: state, choices, numbers }: Pen): Markup | undefined {
+  if (text === undefined) return undefined;
+  const title = partName(bucketPath);
+  const attributes = html`class="bucket" title="${title}" data-node="${numbers.size}"${state && html` data-state="${state}"`}`;
+  return part(attributes, choices.of(title, [bucketPath], []), html`<b>${title}</b> ${text}`);
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {
@@ -193,7 +201,7 @@ function square(instance: TopologyInstance, pen: Pen): Markup {
   );
 }
 
-function part(attributes: Markup, choice: Markup | undefined, text: string): Markup {
+function part(attributes: Markup, choice: Markup | undefined, text: Markup | string): Markup {
   return choice === undefined
     ? html`<span ${attributes}>${text}</span>`
     : html`<button type="button" ${attributes} ${choice}>${text}</button>`;

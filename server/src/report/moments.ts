@@ -1,6 +1,7 @@
 import { type Language, printShare, punctuation, render } from '#core/base';
 import { idsIn, isInS3, type SeenNode, type SimulateResult, type TopologyInstance } from '#core/model';
 import { eventSentence } from '#core/present';
+import { partNumbers } from './choice';
 import { diskShares, type Shares } from './curves';
 import { fillStep, type NodeState } from './drawing';
 import { timeLabel } from './time-axis';
@@ -12,7 +13,7 @@ export interface Moment {
   readonly text: string;
   /** The value of each curve. */
   readonly values: readonly string[];
-  /** By the numbers of the instances; those that are healthy are left out. */
+  /** By the numbers of the instances and of S3; those that are healthy are left out. */
   readonly states: Readonly<Record<number, NodeState>>;
   /** A digit of base 36 for each instance, its step of fill; `-` where it has none. */
   readonly fills: string;
@@ -54,7 +55,7 @@ export function momentAt(
   const back = new Set(absences.flatMap(({ id, toMs }) => (toMs !== null && toMs <= tMs ? id : [])));
   const down = new Set(seen.flatMap(({ id, state }) => (state === 'down' && !back.has(id) ? id : [])));
   conditions.unshift({ state: 'failed', ids: down });
-  const states = instances.flatMap(({ id }, at) => {
+  const states = [...partNumbers(instances)].flatMap(([id, at]) => {
     const isLow = (shares.get(id) ?? 0) >= (lowSpaceRatio ?? 1);
     const state = conditions.find(({ ids }) => ids.has(id))?.state ?? (isLow ? 'low' : undefined);
     return state === undefined ? [] : [[at, state] as const];

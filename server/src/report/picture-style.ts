@@ -23,8 +23,8 @@ export const pictureStyle = `
 .card { flex: 1 1 150px; min-width: 0; padding: 8px 12px 12px; border: 1px solid color-mix(in srgb, var(--fg) 24%, var(--bg)); border-radius: 8px; }
 .card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
 .card > small { display: block; margin-bottom: 8px; font-size: 12px; }
-.bucket { margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--purple) 45%, var(--bg)); border-radius: 8px;
-  background: color-mix(in srgb, var(--purple) 6%, var(--bg)); font-size: 13px; text-align: center; }
+.bucket { --role: var(--purple); display: block; width: 100%; box-sizing: border-box; margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--role) 45%, var(--bg)); border-radius: 8px;
+  background: color-mix(in srgb, var(--role) 6%, var(--bg)); font-size: 13px; text-align: center; }
 .bucket b { margin-right: 6px; }
 .name { min-width: 24px; min-height: 24px; font-size: 12px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
 .card > .name { display: block; width: 100%; font-size: 14px; font-weight: 650; }
@@ -63,7 +63,7 @@ button.bar:hover { background: var(--link); }
 .store.write::after { content: "W"; font-weight: 650; }
 .store.compute { background: none; }
 .store.compute::after { content: "C"; font-weight: 650; }
-button:is(.store, .chip):hover { border-color: var(--fg); }
+button:is(.store, .chip, .bucket):hover { border-color: var(--fg); }
 ${fills.join('\n')}
 [data-state=low] { --role: var(--yellow); }
 .store[data-state=low]::after { content: "!"; color: var(--bg); font-weight: 700; }
@@ -71,6 +71,7 @@ ${fills.join('\n')}
 [data-state=outside] { border: 1px dashed var(--faint); background: none; }
 ${withFailed} [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
 ${withFailed} .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
+${withFailed} .bucket[data-state=failed]::before, .bucket.falls::before { content: "✕ "; color: var(--red); }
 ${withFailed} .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
 ${withFailed} .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
 .card:has(> [aria-expanded=true]) { border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }

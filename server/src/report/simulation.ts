@@ -18,6 +18,7 @@ import {
 } from '#core/model';
 import { simulateSummary } from '#core/present';
 import { lineChart, type Tick } from './chart';
+import { partNumbers } from './choice';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
 import { drawing, instancesIn, type Look, nodeStates } from './drawing';
 import { askButton, type DownPart, type View } from './links';
@@ -149,6 +150,7 @@ function timeline(
   const look: Look = {
     title: html`${before}${time}${after}`,
     bucket: bucketOf(cluster, language),
+    bucketState: now?.states[instances.length],
     caption: /[^-]/.test(now?.fills ?? '') ? 'filled' : 'squares',
     states: nodeStates.filter((state) => moments.some(({ states }) => Object.values(states).includes(state))),
     stateOf: (instance) => now?.states[numbers.get(instance) ?? -1],
@@ -168,7 +170,7 @@ function timeline(
 /** The parts that are down. An editor enables the buttons, which bring them back. */
 function downList(parts: readonly DownPart[], topology: TopologyNode, language: Language): Markup {
   const format = formatIn(language);
-  const numbers = new Map(instancesIn(topology).map(({ id }, at) => [id, at]));
+  const numbers = partNumbers(instancesIn(topology));
   const chips = parts.map(({ path, name: domain, ids }) => {
     const nodes = ids.flatMap((id) => numbers.get(id) ?? []).join(' ');
     return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${domain}</button>`;

@@ -9,6 +9,7 @@ import { report } from '#core/commands/report';
 import { simulate } from '#core/commands/simulate';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { nodesOf } from '#core/model/description/nodes';
+import { isBucket } from '#core/model/results/bucket';
 import type { ReportData } from '#core/model/results/report';
 import type { Tally } from '../../../tools/ci/tally';
 import { isExhaustive } from '../../../tools/mocha/runs';
@@ -187,7 +188,7 @@ async function clickEverything(page: Page, files: Files): Promise<void> {
     assert.ok(resolved.ok, `${fail} is a failure that can be simulated`);
     // Monitoring fails with its machine, and is not in the drawing.
     const expected = resolved.result
-      .flatMap(({ nodes }) => nodes.map(({ id }) => id))
+      .flatMap((domain) => (isBucket(domain) ? ['S3'] : domain.nodes.map(({ id }) => id)))
       .filter((id) => drawn.includes(id));
     assert.deepEqual([failed.sort(), answers], [expected.sort(), 1], fail);
   }

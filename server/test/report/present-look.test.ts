@@ -95,9 +95,23 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
     assert.equal(rows?.length, 2, 'the table of stores has no share of a disk for a Write Node');
   });
 
+  it('makes a button of S3 with its own answer, and draws it as failed only without S3', () => {
+    const text = readFileSync('samples/disaggregated/topology.yaml', 'utf8');
+    const page = reportPage(reportData(text, { plan, fail: 's3' }));
+    const buttons = [...page.matchAll(/<button[^>]*class="bucket"[^>]*>/g)].map(([tag]) => tag);
+    assert.deepEqual(
+      buttons.map((tag) => tag.includes('data-state="failed"')),
+      [false, true],
+    );
+    for (const tag of buttons) assert.match(tag, /data-node="(\d+)".* data-fail="s3" data-nodes="\1"/);
+    assert.match(textOf(page), /Service\s*▲\s*TiFlash queries fail/);
+  });
+
   it('draws S3 with its bytes where the plan has the tables, and only for Write Nodes', () => {
     const buckets = (made: ReportData) =>
-      [...reportPage(made).matchAll(/<p class="bucket">.*?<\/p>/g)].map(([bucket]) => textOf(bucket));
+      [...reportPage(made).matchAll(/<button[^>]*class="bucket".*?<\/button>/g)].map(([bucket]) =>
+        textOf(bucket),
+      );
     const [present, simulated] = buckets(data());
     assert.match(present ?? '', /^S3 [\d.]+ [GT]B in \S+ today$/);
     assert.equal(simulated, present);

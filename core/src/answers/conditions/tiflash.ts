@@ -5,6 +5,7 @@ import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
+import { isBucket } from '../../model/results/bucket';
 import type { Assumption } from '../../model/results/verdict';
 import { assumedFacts } from './assumptions';
 import type { AfterLoss } from './breaches';
@@ -18,8 +19,11 @@ export function tiflashAfter(
   nodes: readonly Node[],
   lost: ReadonlySet<Node>,
   perhaps: ReadonlySet<Node>,
+  failed: readonly { readonly path: string }[],
 ): AfterLoss['tiflash'] {
   if (nodes.length === 0) return 'serves';
+  // A query fails at the first file that is not cached, and no file says what the caches hold.
+  if (failed.some(isBucket)) return 'fails';
   const stops = (isLost: (node: Node) => boolean) =>
     stopsQueries(cluster, nodes, nodes.filter(isLost), fewestReplicas(cluster) ?? usualReplicas);
   if (stops((node) => lost.has(node))) return 'fails';

@@ -48,7 +48,7 @@ export function afterLoss(models: Models, failed: Failed, alike: readonly Failed
   return {
     quorums: quorums ?? allServed,
     service: serviceAfter(cluster, [...failed, gone], true),
-    tiflash: tiflashAfter(cluster, where.tiflash, lost, perhaps),
+    tiflash: tiflashAfter(cluster, where.tiflash, lost, perhaps, failed),
     load: { ...load, busy: busiestFirst([...load.busy, ...disksBeyondLine(cluster, lost)]) },
     repair: repairAfter(main, failed),
   };

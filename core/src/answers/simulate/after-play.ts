@@ -72,12 +72,18 @@ function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played):
   };
 }
 
+/** Returns whether TiFlash answers queries in one period of a simulation. */
+export function tiflashDuring(
+  cluster: Description,
+  { members, serving, domains }: Period,
+): AfterLoss['tiflash'] {
+  const nodes = members.filter(({ role }) => role === 'tiflash');
+  const lost = new Set(nodes.filter((node) => !serving.includes(node)));
+  return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')), domains);
+}
+
 function tiflashIn(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
-  const states = periods.map(({ members, serving, domains }) => {
-    const nodes = members.filter(({ role }) => role === 'tiflash');
-    const lost = new Set(nodes.filter((node) => !serving.includes(node)));
-    return tiflashAfter(cluster, nodes, lost, new Set(perhapsFailed(domains, 'tiflash')));
-  });
+  const states = periods.map((period) => tiflashDuring(cluster, period));
   return states.find((state) => state === 'fails') ?? states.find((state) => state === 'unknown') ?? 'serves';
 }
 

@@ -46,7 +46,11 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const stores = pd.cluster.stores.map((one, place) => ({ ...one, state: stateOf(run, one, place) }));
   const cluster = withStores({ ...pd.cluster, nodes: last.members }, stores);
   const failed = faults.all.filter(({ isPlanned }) => !isPlanned);
-  const isOver = failed.length > 0 && failed.every(({ nodes }) => nodes.size === 0);
+  const isOver = failed.length > 0 && !faults.lacksBucket && failed.every(({ nodes }) => nodes.size === 0);
+  const endsMs = [
+    ...failed.flatMap(({ endedMs }) => [...endedMs.values()]),
+    ...faults.bucketOutages.flatMap(({ toMs }) => toMs ?? []),
+  ];
   const obstaclesFor = (regions: Layout['regions']) =>
     pd.hasMajority ? obstaclesOf(cluster, world, regions, askedMost) : [];
   const leftOn = ({ operation, startsMs }: Progress) => {
@@ -63,7 +67,7 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     failures: failed.map(({ failure }) => failure),
     worst: periods.toSorted(worstFirst)[0] ?? last,
     last,
-    healsMs: isOver ? Math.max(...failed.flatMap(({ endedMs }) => [...endedMs.values()])) : undefined,
+    healsMs: isOver ? Math.max(...endsMs) : undefined,
     obstacles: obstaclesFor(ledger.lacking()),
     stuck: new Map(
       operations.filter(({ endsMs }) => endsMs === undefined).map((one) => [one, obstaclesFor(leftOn(one))]),

@@ -10,6 +10,7 @@ import { assumedDiskBytes } from '../../model/description/data';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { Absence } from '../../model/results/absences';
+import { bucketPath } from '../../model/results/bucket';
 import type { NextStep } from '../../model/results/next-step';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
 import { roomUpTo } from '../../simulator/pd/any-room';
@@ -34,6 +35,7 @@ import { recoveredOf, recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
+import { onS3 } from './s3/tiflash-result';
 import { lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
 
@@ -69,11 +71,13 @@ export function resultOf(
     !(written && losesWrites(written.writes)) &&
     [...objectives, ...expect].every((one) => one.ok) &&
     operations.every(({ endsMs }) => endsMs !== null);
+  const s3 = onS3(ending, client);
   const sentences = [
     ...operationMessages(ending),
     ...recoveryMessages(ending),
     ...partialFailureMessages(ending),
     ...lossMessages(ending, stores, fill),
+    ...(s3?.tiflash.notes ?? []),
     ...replicationMessages(ending),
     ...writeMessages(ending, written, stores),
     ...loadMessages(load),
@@ -118,6 +122,7 @@ export function resultOf(
     absences: absencesOf(ending),
     events: timeline(ending, stores, client.recoveredMs),
     ...(drAutoSync && { drAutoSync }),
+    ...(s3 && { tiflash: s3.tiflash }),
     ...(recovery && { recovery }),
     curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
       tMs,
@@ -126,7 +131,7 @@ export function resultOf(
     })),
     ...(!knowsFill(ending) ? {} : { lowSpaceRatio: cluster.view.config.schedule.lowSpaceRatio }),
     ...written,
-    assumptions: assumptionsOf(ending),
+    assumptions: [...assumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };
   return withOutageFirst({ ...result, outcome: simulateOutcome(ending, result) }, script.start);
 }
@@ -213,7 +218,10 @@ function absencesOf({ stage, operations }: Ending): Absence[] {
       ...of(operation.leaves, 'removed', endsMs, backMs),
     ];
   });
-  return [...ofFaults, ...ofOperations];
+  const ofBucket = stage.faults.bucketOutages.map(
+    ({ fromMs, toMs = null }): Absence => ({ id: bucketPath, why: 'crash', fromMs, toMs }),
+  );
+  return [...ofFaults, ...ofBucket, ...ofOperations];
 }
 
 function objectivesOf(

@@ -3,13 +3,13 @@
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import { cpuSkew } from '../../model/budgets/uses';
 import { durationInputs } from '../../model/capacity/durations';
+import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
 import type { Demand } from '../../model/sizing/demand';
 import { value } from '../../model/sizing/given';
 import { type Counter, countedInputs, countersOf } from './count-nodes';
-import { hotDataInputs } from './figures/hot-data';
 import { machineInputs } from './machines';
 import { ordersOf } from './needs';
 import type { Order } from './order';

@@ -1,12 +1,13 @@
 import type { Unrendered } from '../../base/messages/rendered';
-import { kinds, loneDomains } from '../../model/description/failures/levels';
+import { kinds, loneDomains, membersAmong } from '../../model/description/failures/levels';
+import { bucketPath, hasBucket } from '../../model/results/bucket';
 import type { LoneResult } from '../../model/results/results';
 import type { SurvivalModel } from '../judge/model';
 import { Classes } from './classes';
 import { countedMax, type Judge } from './matrix';
 
 /**
- * Every domain, machine and process by itself, for a drawing in which each can be chosen. Equivalent ones are judged once; in steps of
+ * Every domain, machine and process by itself, and S3, for a drawing in which each can be chosen. Equivalent ones are judged once; in steps of
  * some milliseconds.
  */
 export function* judgingAlone(
@@ -31,6 +32,11 @@ export function* judgingAlone(
       found.push({ domains: [domain.path], count: 1, ...judgement, members: ids });
     }
     yield;
+  }
+  if (hasBucket(where.tiflash)) {
+    const nobody = membersAmong(where, []);
+    const bucket = [{ ...nobody, path: bucketPath, perhaps: nobody }];
+    found.push({ domains: [bucketPath], count: 1, ...judge(bucket, [bucket]), members: [bucketPath] });
   }
   return found;
 }

@@ -8,6 +8,7 @@ import { type FailedDomain, resolveFailure } from '../../model/description/failu
 import { type FailureDomain, failureLevels, storeDomains } from '../../model/description/failures/levels';
 import { whereabouts } from '../../model/description/failures/whereabouts';
 import { arePodsApart } from '../../model/description/pods-apart';
+import { isBucket } from '../../model/results/bucket';
 import { levelWord } from '../../model/results/names';
 
 export interface SafetyRequest {
@@ -25,6 +26,10 @@ export interface SafetyQuestion {
   readonly isUnknown: boolean;
 }
 
+const noNode = tr(
+  '`--down` takes nodes. To see what the loss of S3 does, run `regionwise simulate --fail s3`.',
+);
+
 const noLevel = tr('This cluster has no level “{level}”. Available: {known}.');
 
 /** Refuses a domain or a level that the cluster does not have, and names those that it has. */
@@ -36,6 +41,7 @@ export function safetyQuestion(
   for (const expression of down) {
     const found = resolveFailure(cluster, expression);
     if (!found.ok) return found;
+    if (found.result.some(isBucket)) return { ok: false, problem: message(noNode) };
     gone.push(...found.result);
   }
   const choices = levelChoices(cluster);

@@ -7,10 +7,12 @@ import { printShare } from '../../base/units/print';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { deadMembers } from '../../model/description/nodes';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
+import { isBucket } from '../../model/results/bucket';
 import { partName } from '../../model/results/names';
 import type { BlockedBy, RegionCounts, WhyResult } from '../../model/results/why-result';
 import { togetherMessage } from '../../simulator/pd/together';
 import { repairWords } from '../diagnosis/messages/repair';
+import { backlogOf, bucketMessages } from '../judge/without-bucket';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import type { Supposed } from './supposed';
 
@@ -46,7 +48,8 @@ export function verdictAfter(supposed: Supposed, outcome: Outcome): Verdict {
       .map(({ regions, sentence }) => message(template, { share: share(regions), why: sentence }));
   const quorums = withReason(messages.noQuorum, (reason) => reason === 'no-leader');
   const stays = withReason(messages.stays, (reason) => reason !== 'no-leader');
-  const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0)];
+  const bucket = supposed.domains.some(isBucket) ? bucketMessages(backlogOf(supposed.whole)) : [];
+  const parts = [...quorums, ...stays, ...repaired(supposed, outcome, stays.length > 0), ...bucket];
   const verdict = withPd(supposed, { ok: counts.stuck === 0, sentence: paragraph(parts) });
   if (supposed.service.pd !== 'lost') return verdict;
   return { ok: false, sentence: paragraph([verdict.sentence, paragraph(quorums)]) };

@@ -1,12 +1,12 @@
 /** The lenses of TiFlash with its data in S3: its two kinds of nodes, the bucket and the caches. */
 
-import { hotDataInputs } from '../../answers/size/figures/hot-data';
 import { pricedSheet } from '../../answers/size/listed';
 import { tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare, roundFamily } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { instanceSettings } from '../../input/config/instance-settings';
+import { hotDataInputs } from '../../model/capacity/hot-data';
 import { familiesOf } from '../../model/sizing/families';
 import { worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';

@@ -3,6 +3,7 @@ import { type Format, formatIn, type Language, type Template, tr } from '../../b
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
+import { bucketPath } from '../../model/results/bucket';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { markOf } from '../../model/results/outcome';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
@@ -43,6 +44,7 @@ const messages = {
   perhaps: tr('? may be down too · location unknown'),
   noMajority: tr('✕ PD has no majority · {left} of {count} left'),
   connections: tr('↑ connections {before} → {after}'),
+  noBucket: tr('▲ loses S3'),
   serves: tr('keeps serving'),
 };
 
@@ -84,6 +86,7 @@ export function outcomesOf(
     if (noQuorum === 1) return format(messages.allOffline);
     return format(noQuorum > 0 && mostOffline < 1 ? messages.someOffline : messages.down);
   };
+  const losesBucket = result.absences.some(({ id }) => id === bucketPath);
   const serverOutcome = serverOutcomes(instances, result, format);
   return instances.map((instance): Outcome => {
     const { id } = instance;
@@ -105,6 +108,10 @@ export function outcomesOf(
     if (isDown(store)) {
       const text = downMark(store);
       return { id, state: 'failed', text, detail: detail || text };
+    }
+    if (losesBucket && isInS3(store) && past === undefined) {
+      const text = format(messages.noBucket);
+      return { id, state: 'filling', text, detail: result.tiflash?.notes[0] ?? text };
     }
     const written = state === 'failed' ? undefined : writeMark(result, store, language);
     if (written !== undefined) {

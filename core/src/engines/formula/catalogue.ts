@@ -11,6 +11,7 @@ import { inputs } from './catalogue/inputs';
 import { memory, memoryInputs } from './catalogue/memory';
 import { nodes } from './catalogue/nodes';
 import { regionInputs, regions } from './catalogue/regions';
+import { s3, s3Inputs } from './catalogue/s3';
 import { serverMemory } from './catalogue/server-memory';
 import { engineInputs, physicalStorage, storage, textbookStorage } from './catalogue/storage';
 import { tidbMemory } from './catalogue/tidb-memory';
@@ -37,6 +38,7 @@ const shared = [
   ...serverMemory,
   ...tiflash,
   ...hotData,
+  ...s3,
   ...companions,
   ...backups,
 ];
@@ -57,6 +59,7 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
     ...costInputs,
     ...tiflashInputs,
     ...hotDataInputs,
+    ...s3Inputs,
     ...backupInputs,
   ].map((input) => [input.name, input] as const),
 ]);

@@ -8,12 +8,15 @@ import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { isDownState } from '../../input/cluster/shown';
 import { memberOf } from '../../input/formats/pd/match';
+import { computeCacheBytes } from '../sizing/compute-cache';
 
 export interface Node {
   /** `ADDR:PORT`; on Kubernetes the Pod's name. Unique in the cluster. */
   readonly id: string;
   readonly role: Role;
   readonly tiflashMode?: TiFlashMode;
+  /** The size of a Compute Node's cache. */
+  readonly cacheBytes?: number;
   /** PD's member name, else the id. */
   readonly name: string;
   /** Nodes with one machine fail together. */
@@ -49,6 +52,7 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       id,
       role,
       ...(tiflashMode === undefined ? {} : { tiflashMode }),
+      ...(tiflashMode === 'compute' && { cacheBytes: computeCacheBytes(cluster, instance) }),
       ...(namespace === undefined ? {} : { namespace }),
       name: name?.value ?? id,
       isDown:

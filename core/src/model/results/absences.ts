@@ -2,6 +2,7 @@
 
 /** A time in which a node is not a healthy member. With `slowDisk`, `fullDisk`, `clock`, `cut` and `leaving` it still runs. */
 export interface Absence {
+  /** Of a node, or `s3` for TiFlash's bucket. */
   readonly id: string;
   readonly why:
     | 'crash'

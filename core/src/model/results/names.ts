@@ -1,5 +1,7 @@
 /** Levels and domains as people call them. */
 
+import { bucketPath, hasBucket } from './bucket';
+
 /** `topology.kubernetes.io/zone` is a zone. */
 export function levelWord(level: string): string {
   return level.split('/').at(-1) ?? level;
@@ -16,6 +18,7 @@ const betweenSteps = /(?<!(?:^|\/)[^/=]*\.[^/=]*)\/(?=(?:[^/=]*\.[^/=]*\/)?[^/=]
 /** Where a node stands, by the levels in lower case. */
 interface Located {
   readonly domains: ReadonlyMap<string, string>;
+  readonly tiflashMode?: string;
 }
 
 export interface Naming {
@@ -27,6 +30,7 @@ export interface Naming {
 
 /** A failure domain as people say it: `h1 (z1)` for `zone=z1/host=h1`. A number alone names nothing, so it is `rack 2`. */
 export function partName(path: string, { withLevel = false, among }: Naming = {}): string {
+  if (path.toLowerCase() === bucketPath && (among === undefined || hasBucket(among))) return 'S3';
   const [finest, ...coarser] = stepsOf(path).reverse();
   if (finest === undefined) return path;
   const name = stepName(finest, withLevel);

@@ -17,6 +17,7 @@ import type { Service } from './service';
 import type { SimulatedEvent } from './simulation/event';
 import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
+import type { TiflashResult } from './simulation/tiflash-result';
 import type { CatchUp, WrittenResult } from './writes-result';
 
 export interface CheckResult {
@@ -159,7 +160,7 @@ export interface LevelResult {
 
 /** What one place or one process takes along when it fails alone. */
 export interface LoneResult extends FailureResult {
-  /** The ids of the stores, PD members and TiDB servers that fall. */
+  /** The ids of the stores, PD members and TiDB servers that fall, or `s3`. */
   readonly members: readonly string[];
 }
 
@@ -260,6 +261,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly absences: readonly Absence[];
   readonly events: readonly SimulatedEvent[];
   readonly drAutoSync?: DrAutoSyncResult;
+  /** Only with TiFlash on S3. */
+  readonly tiflash?: TiflashResult;
   /** After `do: recover`: the shares of the Regions that may lack confirmed writes, and that came back empty. */
   readonly recovery?: { readonly forced: number; readonly emptied: number };
   /** Fill and missing copies over time, for the curves of the report. */

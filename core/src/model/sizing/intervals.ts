@@ -7,6 +7,15 @@ export function times(a: Interval, b: Interval): Interval {
   return { low: a.low * b.low, mid: a.mid * b.mid, high: a.high * b.high };
 }
 
+export function scaled({ low, mid, high }: Interval, factor: number): Interval {
+  return { low: low * factor, mid: mid * factor, high: high * factor };
+}
+
+/** Returns an interval of whole numbers, such as bytes or milliseconds. */
+export function byEnd(at: (end: keyof Interval) => number): Interval {
+  return { low: Math.round(at('low')), mid: Math.round(at('mid')), high: Math.round(at('high')) };
+}
+
 export function add(all: readonly Interval[]): Interval {
   return {
     low: sum(all.map(({ low }) => low)),

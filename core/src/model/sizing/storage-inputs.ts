@@ -4,9 +4,9 @@ import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { instanceSettings } from '../../input/config/instance-settings';
 import { sources } from './assumptions';
 import { instancesOf } from './components';
+import { computeCacheBytes } from './compute-cache';
 import { engineOf } from './engine';
 import { type Inputs, value } from './given';
 import type { Subject } from './subject';
@@ -60,15 +60,11 @@ export function writeSpeed(
   return bytesPerSecond === undefined ? undefined : Math.min(bytesPerSecond, iops * 256 * 1024);
 }
 
-/** Of all Compute Nodes in the busiest hour, bytes. No cache is larger than its disk. */
+/** Of all Compute Nodes in the busiest hour, bytes. */
 function computeCaches({ cluster, plan }: Subject): number | undefined {
   const nodes = instancesOf(cluster, 'tiflash-compute');
   if (nodes.length === 0) return undefined;
-  const settingsOf = instanceSettings(cluster, 'tiflash');
-  const caches = nodes.map((node) => {
-    const capacity = settingsOf(node).amount('storage.remote.cache.capacity') ?? 0;
-    return Math.min(capacity, node.resources.diskBytes?.value ?? capacity);
-  });
+  const caches = nodes.map((node) => computeCacheBytes(cluster, node));
   const scheduled = plan?.computeNodes.map(({ replicas }) => replicas) ?? [];
   return sum(caches) * (scheduled.length === 0 ? 1 : Math.max(...scheduled) / nodes.length);
 }

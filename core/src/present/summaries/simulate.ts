@@ -127,6 +127,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     notes: [
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
       ...(writes?.notes ?? []).map((text) => ({ text })),
+      ...(result.tiflash?.notes ?? []).map((text) => ({ text })),
       ...notesOf(result, language),
       ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],

@@ -28,7 +28,7 @@ const never = Number.POSITIVE_INFINITY;
 const reconnect: TimeRange = { low: second, mid: 10 * second, high: 30 * second };
 
 /** Processes start, and TiKV's stores refuse their vote for one election timeout: then all is as it was. */
-const restart: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * second };
+export const restart: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * second };
 
 /** Requests that were waiting try again. */
 const retry: TimeRange = { low: 0, mid: 0, high: 20 * second };

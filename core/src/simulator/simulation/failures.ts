@@ -36,7 +36,8 @@ export function fail(stage: Stage, failure: Failure): void {
   }
 }
 
-export function heal(stage: Stage, { nodes }: Heal): void {
+export function heal(stage: Stage, { nodes, hasBucket }: Heal): void {
+  if (hasBucket) stage.faults.healBucket(stage.nowMs);
   stage.faults.heal(nodes, stage.nowMs);
   stage.update();
   reportDown(stage.world, stage.pd.cluster.raftstore.maxPeerDownMs);

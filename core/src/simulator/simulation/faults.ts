@@ -1,6 +1,9 @@
 /** The failures of a play: which last, and what they mean for each node. */
+
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import { bucketDomain } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
+import { isBucket } from '../../model/results/bucket';
 import { type Failure, nodesIn, silences } from './script/script';
 
 export interface Fault {
@@ -14,8 +17,16 @@ export interface Fault {
   readonly isPlanned: boolean;
 }
 
+/** A time in which no TiFlash node reaches S3. */
+export interface BucketOutage {
+  readonly fromMs: number;
+  toMs: number | undefined;
+}
+
 export class Faults {
   readonly all: Fault[] = [];
+  /** In the order of time. They do not overlap. */
+  readonly bucketOutages: BucketOutage[] = [];
   /** Stores that an unsafe recovery has given up. PD never accepts them again, so their faults do not end. */
   readonly buried = new Set<Node>();
 
@@ -42,7 +53,17 @@ export class Faults {
       isPlanned,
     };
     this.all.push(fault);
+    if (failure.domains.some(isBucket) && !this.lacksBucket)
+      this.bucketOutages.push({ fromMs, toMs: undefined });
     return fault;
+  }
+
+  get lacksBucket(): boolean {
+    return this.bucketOutages.some(({ toMs }) => toMs === undefined);
+  }
+
+  healBucket(nowMs: number): void {
+    for (const outage of this.bucketOutages) outage.toMs ??= nowMs;
   }
 
   end(fault: Fault, nodes: Iterable<Node>, nowMs: number): void {
@@ -67,7 +88,7 @@ export class Faults {
 
   /** What is silent now, as failure domains. */
   get silentDomains(): FailedDomain[] {
-    return this.lasting
+    const ofNodes = this.lasting
       .filter(({ failure }) => silences(failure))
       .flatMap(({ failure, nodes }) =>
         failure.domains.map((domain) => ({
@@ -76,6 +97,7 @@ export class Faults {
         })),
       )
       .filter(({ nodes }) => nodes.length > 0);
+    return this.lacksBucket ? [...ofNodes, bucketDomain] : ofNodes;
   }
 
   /** Whether a request and its answer get through between two nodes. Undefined while no line is cut. */

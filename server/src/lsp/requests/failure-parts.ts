@@ -11,7 +11,16 @@ import {
   translate,
 } from '#core/base';
 import { type Cluster, clusterId, isMachineLevel } from '#core/input';
-import { type DomainChoice, levelName, listDomains, type Node, nodesOf, partName } from '#core/model';
+import {
+  bucketPath,
+  type DomainChoice,
+  hasBucket,
+  levelName,
+  listDomains,
+  type Node,
+  nodesOf,
+  partName,
+} from '#core/model';
 import type { FailurePart } from '../../protocol/failure-menu';
 import { roleName } from '../../report/role-names';
 
@@ -38,6 +47,8 @@ const groups = {
   processes: tr('Processes on shared machines'),
 };
 
+const bucket = { group: tr('Object storage'), detail: tr('TiFlash’s bucket') };
+
 type Named = Pick<FailurePart, 'label' | 'group'> & {
   readonly domain: DomainChoice;
   /** The places around a machine. */
@@ -57,20 +68,28 @@ export function roleCounts(nodes: readonly Node[]): string[] {
   });
 }
 
-/** Places, then machines or Pods, then the processes that share their machine. */
+/** Places, then machines or Pods, then the processes that share their machine, then S3. */
 export function failureParts(clusters: readonly Cluster[], language: Language): FailurePart[] {
   return clusters.flatMap((cluster) => {
     const domains = domainsIn(cluster).filter(({ nodes }) => roleCounts(nodes).length > 0);
     const named = groupBy(nameEachOnce(domains, language), ({ group }) => group);
-    return [...named.values()].flat().map(({ domain: { path, nodes }, label, group, within }) => ({
+    const own = clusters.length > 1 && { cluster: clusterId(cluster) };
+    const parts = [...named.values()].flat().map(({ domain: { path, nodes }, label, group, within }) => ({
       path,
       label: sanitizeLine(label),
       detail: sanitizeLine([...roleCounts(nodes), ...(within === undefined ? [] : [within])].join(' · ')),
       group: sanitizeLine(group),
       hasStores: nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'),
-      ...(clusters.length > 1 && { cluster: clusterId(cluster) }),
+      ...own,
     }));
+    return hasBucket(cluster.instances) ? [...parts, { ...bucketPart(language), ...own }] : parts;
   });
+}
+
+function bucketPart(language: Language): FailurePart {
+  const format = formatIn(language);
+  const [detail, group] = [format(bucket.detail), format(bucket.group)];
+  return { path: bucketPath, label: partName(bucketPath), detail, group, hasStores: false, isBucket: true };
 }
 
 /** A zone stays beside its only machine: nodes of unknown location may stand in the zone, but not on the machine. */

@@ -78,7 +78,7 @@ function usual(clusters: readonly Cluster[], language: Language): ScenarioChoice
     label: `${label}…`,
     detail: '',
     runs: parts
-      .filter(({ hasStores }) => hasStores || !needsStores)
+      .filter(({ hasStores, isBucket }) => (isBucket ? how === 'crash' : hasStores || !needsStores))
       .map((part) => offer(part.label, part.detail, { fail: part.path, how }, part.cluster)),
   }));
   const restarts = clusters.map((cluster) =>

@@ -3,7 +3,15 @@ import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
-import { describeCluster, partName, type ReportData, resolveFailure, type SimulateResult } from '#core/model';
+import {
+  bucketPath,
+  describeCluster,
+  isBucket,
+  partName,
+  type ReportData,
+  resolveFailure,
+  type SimulateResult,
+} from '#core/model';
 import { filesAbout, planPath, withJoining } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
@@ -99,6 +107,7 @@ function downParts({ plans }: Analysis, cluster: Cluster, shown: Shown): DownPar
   const description = describeCluster(cluster, plans.get(cluster));
   return failedParts(shown).map((path) => {
     const found = resolveFailure(description, path);
+    if (found.ok && found.result.some(isBucket)) return { path, name: partName(path), ids: [bucketPath] };
     const nodes = found.ok ? found.result.flatMap((domain) => domain.nodes) : [];
     // A machine goes by its name alone.
     const withLevel = new Set(nodes.map(({ machine }) => machine)).size > 1;

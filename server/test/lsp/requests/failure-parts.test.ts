@@ -100,6 +100,12 @@ describe('the parts that can fail', () => {
     });
   }
 
+  it('end with S3 where TiFlash has a bucket', () => {
+    const parts = failureParts(clustersOf(readFileSync('samples/disaggregated/topology.yaml', 'utf8')), 'en');
+    const { group, label, detail, path } = parts.at(-1) ?? {};
+    assert.deepEqual([group, label, detail, path], ['Object storage', 'S3', 'TiFlash’s bucket', 's3']);
+  });
+
   it('are read from the arguments of a command', () => {
     for (const fail of [undefined, null, 7, [], ['zone=z1', 7]]) assert.equal(readFailure(fail), undefined);
     assert.deepEqual(readFailure(['zone=z1'], null), { fail: 'zone=z1' });

@@ -17,6 +17,14 @@ export const tiflashInputs: readonly Input[] = [
 
 export const tiflash: readonly Formula[] = [
   {
+    name: 'tiflash_core_writes',
+    unit: 'B/s',
+    expression: { low: '0.9 MB/s', mid: '2 MB/s', high: '6 MB/s' },
+    title: tr('Writes that a core of TiFlash applies'),
+    explanation: tr('No limit is published. Only the low end rests on a measurement.'),
+    source: 'TiDB documentation: tiflash-performance-tuning-methods; the rest is an assumption of Regionwise',
+  },
+  {
     name: 'tiflash_replica_storage',
     unit: 'B',
     expression: 'tiflash_storage / tiflash_replicas',

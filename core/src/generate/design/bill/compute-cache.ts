@@ -1,6 +1,6 @@
 /** How much of TiFlash's data in S3 the Compute Nodes of a design can cache. */
 
-import { hotDataInputs } from '../../../answers/size/figures/hot-data';
+import { hotDataInputs } from '../../../model/capacity/hot-data';
 import type { Description } from '../../../model/description/describe';
 import type { Design } from '../../../model/results/design-result';
 import { sources } from '../../../model/sizing/assumptions';

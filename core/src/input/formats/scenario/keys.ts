@@ -114,7 +114,9 @@ const event: readonly KeySpec[] = [
   {
     path: 'events[].fail',
     type: { kind: 'text' },
-    description: tr('The failure domain that fails: its path or its unique name, or several with commas.'),
+    description: tr(
+      'The failure domain that fails: its path or its unique name, or several with commas. `s3` is TiFlash’s bucket.',
+    ),
     example: 'zone=z3',
   },
   {
@@ -168,7 +170,7 @@ const event: readonly KeySpec[] = [
   {
     path: 'events[].heal',
     type: { kind: 'text' },
-    description: tr('The failure domain that is back.'),
+    description: tr('The failure domain that is back, or `s3`.'),
     example: 'zone=z3',
   },
   {

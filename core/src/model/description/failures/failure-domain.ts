@@ -5,6 +5,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
+import { bucketPath, hasBucket } from '../../results/bucket';
 import { domainOf, type Node } from '../nodes';
 import { levelKeys, nodesByDomain } from './levels';
 import { whereabouts } from './whereabouts';
@@ -17,12 +18,15 @@ export interface Layout {
 
 /** What fails together. */
 export interface FailedDomain {
-  /** As the user wrote it, a path coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`. */
+  /** As the user wrote it, a path coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`; or `s3`. */
   readonly path: string;
   readonly nodes: readonly Node[];
   /** Nodes that may stand here too, since nothing says where they stand. */
   readonly perhaps: readonly Node[];
 }
+
+/** No TiFlash node reaches S3. Every node keeps running, and the contents of the bucket stay. */
+export const bucketDomain: FailedDomain = { path: bucketPath, nodes: [], perhaps: [] };
 
 /** Kinds of domain that every cluster has, beside its location labels. */
 export const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
@@ -31,6 +35,9 @@ const messages = {
   ambiguous: tr('Several things have the name “{value}”. Choose one: {known}.'),
   noZones: tr(
     'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan.',
+  ),
+  noBucket: tr(
+    'This cluster has no S3 to lose: only TiFlash with `flash.disaggregated_mode` keeps its data in a bucket. Fail another part, such as {example}.',
   ),
   empty: tr('Say what fails: a failure domain, such as {example}.'),
   noKind: tr('“{kind}” is not a kind of failure domain in this cluster. Available: {known}.'),
@@ -62,6 +69,12 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
   const { nodes, levels } = layout;
   const kinds = [...levels, ...unlistedKeys(layout), ...fixedKinds];
   const [named, ...namesakes] = path.includes('=') ? [] : pathsNamed(layout, path);
+  // In a cluster without a bucket, `s3` may be the name of a host or a rack.
+  if (path.toLowerCase() === bucketPath && (named === undefined || hasBucket(nodes))) {
+    return hasBucket(nodes)
+      ? { ok: true, result: [bucketDomain] }
+      : refuse(message(messages.noBucket, { example: exampleOf(layout) }));
+  }
   if (named !== undefined) {
     if (namesakes.length === 0) return resolveOne(layout, named);
     return refuse(message(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) }));

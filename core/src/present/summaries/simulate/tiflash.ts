@@ -4,12 +4,14 @@ import { groupBy } from '../../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../../base/messages/message';
 import { punctuation } from '../../../base/messages/punctuation';
 import { idsIn } from '../../../model/results/absences';
+import { bucketPath } from '../../../model/results/bucket';
 import { markOf } from '../../../model/results/outcome';
 import type { SimulatedStore, SimulateResult } from '../../../model/results/results';
 import type { Value } from '../../summary';
 
 const messages = {
   fails: tr('queries fail'),
+  noBucket: tr('no node reaches S3'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
   whole: tr('not affected'),
@@ -47,6 +49,8 @@ export function tiflashValue(result: SimulateResult, language: Language): Value 
   }));
   const note = kinds.map((kind) => format(messages.ofKind, kind)).join(punctuation(language).semicolon);
   const status = markOf(result, 'tiflash');
+  if (absences.some(({ id }) => id === bucketPath))
+    return { text: format(messages.fails), status, note: format(messages.noBucket) };
   if (status === 'warning') return { text: format(messages.fails), status, note };
   if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
     return { text: format(messages.unknown), status, note: format(messages.unplaced) };

@@ -11,8 +11,9 @@ import {
   resolveFailure,
 } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
+import { isBucket } from '../../../model/results/bucket';
 import { noPlannedWrites } from './data-change';
-import { type Failure, nodesIn, type Script, usualGrowthMs } from './script';
+import { type Failure, nodesIn, type Script, silences, usualGrowthMs } from './script';
 
 /** The values of `--how`. */
 export const failureWords = [
@@ -37,6 +38,9 @@ const modes: Readonly<Record<(typeof failureWords)[number], FailureMode>> = {
 
 const messages = {
   bothSides: tr('{node} is on both sides of the partition. Name sides that do not overlap.'),
+  wholeBucket: tr(
+    'S3 can only fail as a whole, for all TiFlash nodes. Fail `s3` by itself, and leave out how it fails.',
+  ),
   noDisk: tr(
     '{subject} has no TiKV or TiFlash, and only their disks are simulated. Use hang or crash instead.',
   ),
@@ -66,8 +70,10 @@ export function failureScript(cluster: Description, asked: OneFailure): Result<S
     return { ok: true, result: { ...script, steps: [], untilMs: untilMs ?? usualGrowthMs } };
   const failure = failureStep(cluster, fail, modes[how]);
   if (!failure.ok) return failure;
-  const nodes = failure.result.named;
-  const heals = healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject: fail, nodes } as const];
+  const { named: nodes, domains } = failure.result;
+  const hasBucket = domains.some(isBucket);
+  const heals =
+    healsMs === undefined ? [] : [{ kind: 'heal', atMs: healsMs, subject: fail, nodes, hasBucket } as const];
   return {
     ok: true,
     result: { ...script, steps: [failure.result, ...heals] },
@@ -86,6 +92,12 @@ export function failureStep(places: Layout, subject: string, how: FailureMode): 
     domains: found.result,
     named: nodesIn(found.result),
   };
+  const wholeBucket = { ok: false, problem: message(messages.wholeBucket) } as const;
+  const hasBucket = found.result.some(isBucket);
+  const hasSides = how.kind === 'partition' && (how.from ?? how.to) !== undefined;
+  if (hasBucket && (!silences(step) || hasSides)) return wholeBucket;
+  // The nodes cannot tell why S3 does not answer.
+  if (found.result.every(isBucket)) return { ok: true, result: { ...step, how: modes.crash } };
   if (
     (how.kind === 'slowDisk' || how.kind === 'fullDisk') &&
     !step.named.some(({ role }) => role === 'tikv' || role === 'tiflash')
@@ -97,6 +109,7 @@ export function failureStep(places: Layout, subject: string, how: FailureMode): 
   if (!from.ok) return from;
   const to = how.to === undefined ? undefined : resolveFailure(places, how.to);
   if (to?.ok === false) return to;
+  if ([...from.result, ...(to?.result ?? [])].some(isBucket)) return wholeBucket;
   return partition(places, step, from.result, to?.result ?? [restOf(places, from.result)], how.oneWay);
 }
 

@@ -14,10 +14,12 @@ import { type Layout, resolveFailure } from '../../../model/description/failures
 import type { Node } from '../../../model/description/nodes';
 import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/with-setting';
 import { withAmount, withNodesOf } from '../../../model/description/with-stores';
+import { bucketPath, isBucket } from '../../../model/results/bucket';
 import { dataChangeOf, noPlannedWrites } from './data-change';
 import { failureStep } from './failure';
 import {
   daysMost,
+  type Heal,
   nodesIn,
   type Operation,
   type Script,
@@ -34,6 +36,7 @@ const messages = {
   tooFar: tr('Without writes, at most {days} days are simulated. Lower `until`, or add `writes: plan`.'),
   needs: tr('`do: {action}` needs `{key}`.'),
   noStore: tr('{subject} is no store. `do: recover` takes the TiKV and TiFlash stores that are lost.'),
+  noNode: tr('S3 is no node. Only `fail` and `heal` take `s3`.'),
   nothingNew: tr('{file} has no node that the cluster lacks.'),
 };
 
@@ -130,6 +133,7 @@ class Walk {
   private readonly scaledIn = new Set<Node>();
   private readonly failed = new Set<Node>();
   private readonly down = new Set<Node>();
+  private lacksBucket = false;
   private readonly dropped = new Set<string>();
 
   constructor(
@@ -143,15 +147,13 @@ class Walk {
   stepOf(event: ScenarioEvent): Step | undefined {
     if (event.kind === 'do') return this.operation(event);
     const { value: subject, at = event.place } = event.domains;
-    if (event.kind === 'heal') {
-      const nodes = this.nodesOf(subject, at);
-      if (nodes.length > 0) for (const part of subject.split(',')) this.checkFailed(part.trim(), at);
-      for (const set of [this.failed, this.down]) for (const node of nodes) set.delete(node);
-      return { kind: 'heal', atMs: 0, subject, nodes };
-    }
+    if (event.kind === 'heal') return this.heal(subject, at);
     const failure = failureStep(this.places, subject, event.how);
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
-    const { named } = failure.result;
+    const { named, domains } = failure.result;
+    if (this.lacksBucket && domains.every(isBucket))
+      this.report('overlap', at, message(messages.down, { subject }));
+    this.lacksBucket ||= domains.some(isBucket);
     this.checkUp(named, subject, at);
     for (const node of named) this.failed.add(node);
     if (silences(failure.result) && event.how.kind !== 'partition')
@@ -166,8 +168,10 @@ class Walk {
     for (const part of text.split(',').map((each) => each.trim())) {
       const node = places.nodes.find(({ id, name }) => part === id || part === name);
       const named = resolveFailure(places, part);
-      const found = named.ok || part.includes('=') ? named : resolveFailure(places, `store=${part}`);
+      const isPath = part.includes('=') || part.toLowerCase() === bucketPath;
+      const found = named.ok || isPath ? named : resolveFailure(places, `store=${part}`);
       if (node !== undefined) nodes.push(node);
+      else if (this.namesBucket(part)) return this.report('unknownName', at, message(messages.noNode)) ?? [];
       else if (found.ok) nodes.push(...nodesIn(found.result));
       else return this.report('unknownName', at, found.problem) ?? [];
     }
@@ -184,6 +188,24 @@ class Walk {
 
   private get members(): Node[] {
     return [...this.joined].filter((node) => !this.scaledIn.has(node));
+  }
+
+  private namesBucket(part: string): boolean {
+    const found = resolveFailure(this.places, part);
+    return found.ok && found.result.some(isBucket);
+  }
+
+  private heal(subject: string, at: Place): Heal {
+    const all = subject.split(',').map((part) => part.trim());
+    const parts = all.filter((part) => !this.namesBucket(part));
+    const hasBucket = parts.length < all.length;
+    if (hasBucket && !this.lacksBucket)
+      this.report('notDown', at, message(messages.notDown, { subject: bucketPath }));
+    this.lacksBucket &&= !hasBucket;
+    const nodes = parts.length === 0 ? [] : this.nodesOf(parts.join(','), at);
+    if (nodes.length > 0) for (const part of parts) this.checkFailed(part, at);
+    for (const set of [this.failed, this.down]) for (const node of nodes) set.delete(node);
+    return { kind: 'heal', atMs: 0, subject, nodes, hasBucket };
   }
 
   private checkFailed(subject: string, at: Place): void {

@@ -50,6 +50,8 @@ export interface Failure extends Timed {
 export interface Heal extends Timed {
   readonly kind: 'heal';
   readonly nodes: readonly Node[];
+  /** S3 is back too. */
+  readonly hasBucket?: boolean;
 }
 
 export interface Operation extends Timed {

@@ -1,17 +1,17 @@
 /** What the formulas of hot data take from the plan and from the stores that serve reads. */
 
-import { sum } from '../../../base/collections/sum';
-import { exactly, type Interval } from '../../../base/units/quantity';
-import type { GivenValue } from '../../../engines/formula/sheet';
-import { placedFleetOf } from '../../../model/capacity/assumed-domains';
-import { processesOf } from '../../../model/capacity/fleet';
-import { spreadCopies, spreadLeaders } from '../../../model/capacity/spread';
-import type { Description } from '../../../model/description/describe';
-import { sources } from '../../../model/sizing/assumptions';
-import { value } from '../../../model/sizing/given';
-import { times } from '../../../model/sizing/intervals';
-import { machineCaches } from '../../../model/sizing/memory/block-cache';
-import { cacheBytes } from '../../../model/sizing/memory/cache-bytes';
+import { sum } from '../../base/collections/sum';
+import { exactly, type Interval } from '../../base/units/quantity';
+import type { GivenValue } from '../../engines/formula/sheet';
+import type { Description } from '../description/describe';
+import { sources } from '../sizing/assumptions';
+import { value } from '../sizing/given';
+import { times } from '../sizing/intervals';
+import { machineCaches } from '../sizing/memory/block-cache';
+import { cacheBytes } from '../sizing/memory/cache-bytes';
+import { placedFleetOf } from './assumed-domains';
+import { processesOf } from './fleet';
+import { spreadCopies, spreadLeaders } from './spread';
 
 /** Nothing without `workload.hotData`. What is not known is left out, and so are the figures that need it. */
 export function hotDataInputs(cluster: Description): [string, GivenValue][] {

@@ -1,0 +1,91 @@
+/** What the loss of S3 does to the Write Nodes. `simulate` and `why` both take their figures and sentences from here. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { printDuration } from '../../base/units/print';
+import type { Interval } from '../../base/units/quantity';
+import type { GivenValue } from '../../engines/formula/sheet';
+import type { Description } from '../../model/description/describe';
+import { storeDisks } from '../../model/description/store-disks';
+import { sources } from '../../model/sizing/assumptions';
+import { instancesOf } from '../../model/sizing/components';
+import { coresOf } from '../../model/sizing/core-pools';
+import { value } from '../../model/sizing/given';
+import { scaled } from '../../model/sizing/intervals';
+
+const messages = {
+  range: tr('{mid} ({low} to {high})'),
+  stops: tr(
+    'Without S3, TiFlash queries fail at the first file that no cache holds. Transactions go on, and TiKV has all data.',
+  ),
+  full: tr('An outage of {time} fills a Write Node’s disk with new rows. The node may stop sooner.'),
+  noWrites: tr(
+    'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, give the plan its writes and the tables with TiFlash replicas.',
+  ),
+  noDisks: tr(
+    'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, give their size under `hardware` in the plan.',
+  ),
+};
+
+/** The worst of the Write Nodes, with the plan's writes of today. Each figure is undefined where it is not known. */
+export interface Backlog {
+  /** What it gathers on its disk. */
+  readonly bytesPerSecond: Interval | undefined;
+  readonly roomBytes: number | undefined;
+  /** How long S3 must be away to fill the disk. */
+  readonly fillsInMs: Interval | undefined;
+  /** The time to catch up, as a multiple of the time without S3. Null where the node cannot keep up with the writes. */
+  readonly catchUp: Interval | null | undefined;
+  readonly areCoresAssumed: boolean;
+}
+
+/** For a Write Node of unknown size. TiDB's documentation recommends the high end for TiFlash. */
+export const assumedCores: Interval = { low: 8, mid: 16, high: 32 };
+
+export function backlogOf(cluster: Description): Backlog {
+  const nodes = cluster.stores.flatMap(({ node }) => (node.tiflashMode === 'write' ? node : []));
+  const disks = storeDisks(cluster);
+  const least = (all: readonly number[]) => (all.length === 0 ? undefined : Math.min(...all));
+  const roomBytes = least(
+    nodes.flatMap(({ id }) => {
+      const { sizeBytes = 0, ownBytes = 0, otherBytes = 0, isMeasured } = disks.get(id) ?? {};
+      const usedBytes = otherBytes + (isMeasured ? ownBytes : cluster.data.writeNodeBytes);
+      return sizeBytes > 0 ? Math.max(0, sizeBytes - usedBytes) : [];
+    }),
+  );
+  const cores = least(
+    coresOf(instancesOf(cluster.demand.subject.cluster, 'tiflash-write')).flatMap((one) => one ?? []),
+  );
+  const inputs: [string, GivenValue][] = [
+    ['write_node_cores', value(cores ?? assumedCores, cores ? sources.plan : sources.assumption)],
+  ];
+  if (roomBytes !== undefined) inputs.push(['write_node_room', value(roomBytes, sources.plan)]);
+  const sheet = cluster.demand.sheet.with(inputs);
+  const rate = sheet.value('backlog_rate');
+  const isKnown = nodes.length > 0 && rate !== undefined && rate.mid > 0;
+  const known = (name: string, factor = 1) => {
+    const found = isKnown ? sheet.value(name) : undefined;
+    return found && scaled(found, factor);
+  };
+  return {
+    bytesPerSecond: known('backlog_rate'),
+    roomBytes,
+    fillsInMs: known('backlog_full_time', 1000),
+    catchUp: (known('write_node_spare')?.mid ?? 1) > 0 ? known('catch_up_ratio') : null,
+    areCoresAssumed: isKnown && cores === undefined,
+  };
+}
+
+/** Returns what stops and what goes on, and how long the disks of the Write Nodes last. */
+export function bucketMessages({ bytesPerSecond, fillsInMs }: Backlog): Message[] {
+  const disk =
+    fillsInMs === undefined
+      ? message(bytesPerSecond === undefined ? messages.noWrites : messages.noDisks)
+      : message(messages.full, { time: printTimes(fillsInMs) });
+  return [message(messages.stops), disk];
+}
+
+/** Prints a range of milliseconds: `2.4 h (2 h to 3.2 h)`, or one time where the ends read alike. */
+export function printTimes(range: Interval): Message {
+  const [low, mid, high] = [printDuration(range.low), printDuration(range.mid), printDuration(range.high)];
+  return low.text === high.text ? mid : message(messages.range, { low, mid, high });
+}
