@@ -11,6 +11,7 @@ import { raftInteraction } from './raft/interaction';
 import { raftQuorum } from './raft/quorum';
 import { raftTables } from './raft/tables/suite';
 import type { Suite } from './suite';
+import { tiflash } from './tiflash';
 import { tikvConfig } from './tikv-config';
 import { tikvFailover } from './tikv-failover';
 import { tiup } from './tiup';
@@ -32,4 +33,5 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['published', published],
   ['lsm', lsm],
   ['memory', memory],
+  ['tiflash', tiflash],
 ]);

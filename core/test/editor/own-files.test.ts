@@ -74,6 +74,7 @@ describe('completion', () => {
       'replicaRead',
       'zone',
       'tables',
+      'analytics',
     ]);
     assert.ok(labels('|').includes('objectives'));
     assert.deepEqual(labels('hosts:\n  10.0.1.5:\n    |'), [

@@ -2,7 +2,7 @@
 
 import { type Language, type Template, tr, translate } from '#core/base';
 import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
-import { surviveSummary } from '#core/present';
+import { headroomLine, surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView, failuresView, overviewView } from './acts/views';
 import { capacitySection, unsizedSection } from './capacity/section';
@@ -133,7 +133,9 @@ function overview(cluster: ClusterReport, view: View): Markup {
     subject,
     notes,
     next: showsNext ? next : [],
-    figures: [],
+    figures: [cluster.size && headroomLine(cluster.size.headroom, language)].filter(
+      (line) => line !== undefined,
+    ),
     sections: [],
   };
   const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;

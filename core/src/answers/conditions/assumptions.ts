@@ -111,11 +111,12 @@ export function loadAssumption(cluster: Description, services: readonly Service[
   });
   if (roles.length === 0) return [];
   const scopes = listOf(roles.map(scopeName));
+  const source = roles.every((role) => role === 'tiflash') ? 'workload.analytics' : 'workload.qps';
   const clause = message(messages.withSource, {
     clause: message(messages.load, { scopes }),
-    source: 'workload.qps',
+    source,
   });
-  return [{ sources: ['workload.qps', ...roles.map((role) => `observed.${role}Cpu`)], clause }];
+  return [{ sources: [source, ...roles.map((role) => `observed.${role}Cpu`)], clause }];
 }
 
 /** Without the amount of data or the size of the disks, rebuilt copies are taken to fit. */

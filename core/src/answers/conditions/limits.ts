@@ -1,24 +1,28 @@
 /** The limits of a cluster under the plan's load. They are the same conditions in `size`, `design` and `simulate --writes`. */
 
 import { fewest } from '../../base/collections/fewest';
-import { testShapes } from '../../base/facts/hardware';
-import { message, tr } from '../../base/messages/message';
+import { type NodeShape, testShapes } from '../../base/facts/hardware';
+import { message, type Template, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
-import { smallStoresOf } from '../../model/capacity/limit/small-stores';
+import { leastTiflash, smallStoresOf, smallTiflashOf } from '../../model/capacity/limit/small-stores';
 import { isBeyond, type Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { type Check, type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
-import type { Work } from '../../model/sizing/demand';
+import type { Work } from '../../model/sizing/work';
 import { unknownSpeedCheck } from './disk-speed';
 import { hotRegionCheck } from './hot-region';
 
 const messages = {
   now: tr('{name} needs {use} of its {resource}'),
   later: tr('{name} is limited by {resource} from month {month}'),
+  smallTiflash: {
+    ...tr('TiFlash has less than the {cores} cores and {memory} that are documented as its least'),
+    short: tr('The machines of TiFlash are too small'),
+  },
   small: {
     ...tr('TiKV has less than the {cores} cores and {memory} that even a test needs'),
     short: tr('The machines of TiKV are too small'),
@@ -101,14 +105,18 @@ function troubleOf({ component, resource, use }: Usage, month: number): Trouble 
 
 /** A plan that asks to survive nothing is that of a test, which may be as small as it likes. */
 function machinesCheck({ demand: { subject } }: Description): Check | undefined {
-  const { cpuCores, memoryBytes } = subject.shapes.tikv;
-  if ((cpuCores ?? memoryBytes) === undefined || subject.plan?.objectives.survive?.unit === 'nothing')
-    return undefined;
-  const least = { cores: testShapes.tikv.cpuCores, memory: printBytes(testShapes.tikv.memoryBytes) };
+  const { cluster, shapes, plan } = subject;
+  const isKnown = [shapes.tikv, shapes.tiflash].some(
+    (one) => (one.cpuCores ?? one.memoryBytes) !== undefined,
+  );
+  if (!isKnown || plan?.objectives.survive?.unit === 'nothing') return undefined;
+  const below = (template: Template, { cpuCores, memoryBytes }: Omit<NodeShape, 'diskBytes'>) =>
+    message(template, { cores: cpuCores, memory: printBytes(memoryBytes) });
+  const small = smallStoresOf(cluster)[0]?.isBelowTests
+    ? below(messages.small, testShapes.tikv)
+    : smallTiflashOf(cluster).length > 0 && below(messages.smallTiflash, leastTiflash);
   return {
     what: 'least-machines',
-    trouble: smallStoresOf(subject.cluster)[0]?.isBelowTests
-      ? { ...trouble('warning', message(messages.small, least)), weight: -2 }
-      : undefined,
+    trouble: small ? { ...trouble('warning', small), weight: -2 } : undefined,
   };
 }

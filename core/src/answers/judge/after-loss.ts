@@ -12,7 +12,7 @@ import type { Node } from '../../model/description/nodes';
 import { fullestMeasured, fullStores } from '../../model/description/store-disks';
 import { holdsRegions } from '../../model/description/stores';
 import { busiestFirst, type Overload } from '../../model/results/overload';
-import type { Outlook } from '../../model/sizing/demand';
+import type { Outlook } from '../../model/sizing/work';
 import type { AfterLoss, Quorums, RepairObstacle } from '../conditions/breaches';
 import { labelsMayPreventOutage, levelOfPath, placementDoubt } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';

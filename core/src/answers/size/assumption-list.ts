@@ -14,6 +14,7 @@ import { levelWord } from '../../model/results/names';
 import { assumed } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
+import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import { unpricedMachines } from './machines';
 
 /** TiDB's documentation speaks of tens of millions of Regions, and of none beyond. */
@@ -22,6 +23,22 @@ const regionsPublished = 5e7;
 const shownDown = tr(
   'These nodes are down: {names}. The needed counts and the use are those of the cluster once they are back or replaced.',
 );
+
+const tiflashNotes = {
+  scans: tr(
+    'The CPU time of analytic queries is estimated from their rows, to a factor of 3.5. One measured `cpuTime` is worth more.',
+  ),
+  onS3: tr('A query is taken to cost the same on S3 as on local disks, once the caches are warm.'),
+  deadline: tr(
+    'Where a deadline (`within`) decides, the CPU use of TiFlash is that while those queries run, and not the mean.',
+  ),
+  noQueries: tr(
+    'The load of TiFlash’s queries is unknown, and does not count. Give it as `workload.analytics`.',
+  ),
+  writes: tr(
+    'A core of TiFlash is assumed to apply 2 MB of writes a second (0.9 to 6). No limit is published.',
+  ),
+};
 
 export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
   const { subject } = described.demand;
@@ -81,6 +98,12 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   const counted = shapes.tiflash.count > 0 && !isDisaggregated(cluster) && !hasTiFlashTables(plan);
   add(counted && measured.tiflashBytes === undefined, assumed.tiflashTables);
   add(measured.tiflashBytes !== undefined, assumed.tiflashCounted);
+  const isEstimated = plan?.workload.analytics.some(({ cpuTime }) => cpuTime === undefined) === true;
+  add(isEstimated, tiflashNotes.scans);
+  add((sheet.value('tiflash_deadline_cores')?.mid ?? 0) > 0, tiflashNotes.deadline);
+  add(isEstimated && isDisaggregated(cluster), tiflashNotes.onS3);
+  add(shapes.tiflash.count > 0 && hasTiFlashTables(plan) && !knowsTiflashCpu(plan), tiflashNotes.noQueries);
+  add((sheet.value('tiflash_write_cores')?.mid ?? 0) > 0, tiflashNotes.writes);
   if (physical) messages.push(...computeNotes(subject, sheet));
   add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
   add(profile === 'textbook', assumed.slip);

@@ -10,8 +10,9 @@ import { leastNodes } from '../../model/capacity/least-nodes';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
-import type { Demand, Outlook } from '../../model/sizing/demand';
+import type { Demand } from '../../model/sizing/demand';
 import { lazily } from '../../model/sizing/intervals';
+import type { Outlook } from '../../model/sizing/work';
 import { type Search, type Smallest, searchesOf } from './search';
 
 /** Months. */

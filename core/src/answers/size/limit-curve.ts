@@ -14,7 +14,7 @@ import {
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import type { Description } from '../../model/description/describe';
 import type { LimitCurve } from '../../model/results/size-result';
-import type { Outlook } from '../../model/sizing/demand';
+import type { Outlook } from '../../model/sizing/work';
 import { guessBehind } from '../objectives/capacity';
 import type { Counter } from './count-nodes';
 import { dateAfter, monthName } from './dates';

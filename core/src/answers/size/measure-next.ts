@@ -24,6 +24,7 @@ const settledBy: Readonly<Record<string, string>> = {
   'observed.storeUsed': 'storage_provisioned',
   'observed.tikvCpu': 'tikv_cores_needed',
   'observed.tidbCpu': 'tidb_cores_needed',
+  'workload.analytics[].cpuTime': 'scan_time_error',
   'workload.tables[].row': 'row_bytes',
   'workload.statements': 'rows_read',
   'formulas.scan_bytes': 'scan_bytes',

@@ -4,13 +4,17 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
-import type { Demand, Outlook } from '../../model/sizing/demand';
+import type { Demand } from '../../model/sizing/demand';
+import type { Outlook } from '../../model/sizing/work';
 import type { Counter } from './count-nodes';
 import { machinesMost } from './search';
 
 const messages = {
   resource: tr(
     'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan.',
+  ),
+  deadline: tr(
+    'No number of {component} nodes finishes the queries of `workload.analytics` in time. Even with {most} machines, the limit of Regionwise, `within` must be {factor} times as long.',
   ),
   replicas: tr(
     'The replicas need more than {most} machines with {component}, the limit of Regionwise. Check their number.',
@@ -30,6 +34,7 @@ export function outOfReach(
   const args = { component: componentNames[lack.component], most: printNumber(machinesMost) };
   if (outlook.end === 'high') return message(messages.high, args);
   if (!('resource' in lack)) return message(messages.replicas, args);
+  if (lack.isDeadline) return message(messages.deadline, { ...args, factor: printNumber(lack.use) });
   return message(messages.resource, {
     ...args,
     resource: message(resourceNames[lack.resource]),

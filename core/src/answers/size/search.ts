@@ -15,7 +15,8 @@ import {
 } from '../../model/capacity/judge';
 import { fillsUnknownDisks, onStatedDisks } from '../../model/capacity/stated-disks';
 import type { Component } from '../../model/results/size-result';
-import { type Demand, knowsLoad, type Outlook } from '../../model/sizing/demand';
+import { type Demand, knowsLoad } from '../../model/sizing/demand';
+import type { Outlook } from '../../model/sizing/work';
 import { type Counts, resized, type Site, sitesOf } from './sites';
 
 /** Machines of one component. No published cluster comes near it. */

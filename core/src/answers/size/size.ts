@@ -35,6 +35,7 @@ import { figureRows } from './figures/rows';
 import { spaceFigures } from './figures/space';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf, toGrowthLimit } from './growth';
+import { headroomOf } from './headroom';
 import { limitCurve } from './limit-curve';
 import { costOf } from './machines';
 import { measureNext } from './measure-next';
@@ -126,6 +127,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     memoryUse: observedMemory(described).map(({ at: _, seenBytes: __, isRisk: ___, ...use }) => use),
+    headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures,
     growth: growth.map((row) => toGrowthLimit(row, today)),

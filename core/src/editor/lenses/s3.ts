@@ -14,7 +14,7 @@ import type { LensContext, LensFigure } from './figure';
 const messages = {
   kind: tr('{count} {name}'),
   mark: tr(
-    'The mark is for their disks and memory. The count of Compute Nodes is checked only with `observed.tiflashCpu`.',
+    'The mark is for their disks and memory. The count of Compute Nodes is checked only with `workload.analytics` or `observed.tiflashCpu`.',
   ),
   bytes: tr('S3 {bytes}'),
   priced: tr('S3 {bytes}, {usd} USD/mo'),

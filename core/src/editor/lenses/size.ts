@@ -97,7 +97,7 @@ function figuresOf(
   const isShortOfDisks = order?.because === 'disk-space' && order.short !== null;
   return [
     count,
-    ...(component === 'tidb' ? cpuFigures(context, component) : []),
+    ...(component === 'tidb' || component === 'tiflash-compute' ? cpuFigures(context, component) : []),
     // One shortage gets one mark.
     ...diskFigures(context, nodes).map((disk) =>
       isShortOfDisks && disk.status === count.status ? { ...disk, status: undefined } : disk,

@@ -1,11 +1,14 @@
 /** The values that *What if* offers for a cluster, in words. */
 
+import { headroomOf } from '../../answers/size/headroom';
 import { type Language, message, render, tr, translate } from '../../base/messages/message';
+import { describeCluster } from '../../model/description/describe';
 import type { Draft } from './draft';
 import { type WhatIfKey, whatIfKeys } from './knob';
 import { knobOf } from './knobs';
 
 const unknown = tr('unknown');
+const takes = tr('The nodes take up to {most}');
 
 export interface WhatIfStep {
   readonly value: number;
@@ -25,12 +28,15 @@ export interface WhatIfControl {
   readonly steps: readonly WhatIfStep[];
   /** The index of the present value, or else of a usual one at which to begin. */
   readonly start: number;
+  /** The most that the present nodes take: its position among `steps`, from 0 to 1, and a sentence. Absent beyond the steps. */
+  readonly limit?: { readonly at: number; readonly text: string };
   /** Why the value cannot be changed here. */
   readonly refusal?: string;
 }
 
 /** One control for each value that the cluster has. */
 export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
+  const headroom = () => headroomOf(describeCluster(draft.cluster, draft.plan));
   const knobs = whatIfKeys.flatMap((key) => knobOf(draft, key) ?? []);
   return knobs.map(({ key, label, present, presentText, usual, print, refusal, ...knob }) => {
     const shown = render(
@@ -44,6 +50,9 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
       .concat(present === undefined || refusal !== undefined ? [] : { value: present, text: shown })
       .sort((a, b) => a.value - b.value);
     const start = steps.findIndex(({ value }) => value >= (present ?? usual ?? 0));
+    const most = key === 'data' || key === 'qps' ? headroom()[key]?.most.mid : undefined;
+    const at = most === undefined ? undefined : positionOf(most, steps);
+    const rounded = Number(most?.toPrecision(2));
     return {
       key,
       label: translate(label, language),
@@ -51,7 +60,18 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
       presentText: shown,
       steps,
       start: Math.max(0, start),
+      ...(at !== undefined && {
+        limit: { at, text: render(message(takes, { most: print(rounded) }), language) },
+      }),
       ...(refusal && { refusal: render(refusal, language) }),
     };
   });
+}
+
+/** Returns where a value lies on a slider with these steps, from 0 to 1. Undefined outside them. */
+function positionOf(value: number, steps: readonly WhatIfStep[]): number | undefined {
+  const next = steps.findIndex((step) => step.value >= value);
+  const [below, above] = [steps[next - 1], steps[next]];
+  if (below === undefined || above === undefined) return undefined;
+  return (next - (above.value - value) / (above.value - below.value)) / (steps.length - 1);
 }

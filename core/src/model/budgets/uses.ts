@@ -29,8 +29,10 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
         withHotRegion(withActualFill(usage, cluster, month), demand, month),
       ),
     );
-  const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit }, at): Use[] => {
+  const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, at): Use[] => {
     const month = fewest((tried) => (usagesIn(tried)[at]?.use ?? 0) > limit + 1e-9, horizon, horizon) ?? null;
+    // A deadline that is met says nothing about how busy the nodes are.
+    if (isDeadline && month === null) return [];
     return Number.isFinite(use) && use > 0 ? [{ scope, component, resource, use, limit, month }] : [];
   });
   return [

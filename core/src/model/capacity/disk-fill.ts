@@ -2,8 +2,9 @@
 
 import { fewest } from '../../base/collections/fewest';
 import type { Description } from '../description/describe';
-import type { Demand, Outlook } from '../sizing/demand';
+import type { Demand } from '../sizing/demand';
 import type { End } from '../sizing/growing';
+import type { Outlook } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { allUp } from './judge';
 import type { Situation } from './shares';

@@ -7,8 +7,9 @@ import type { Description } from '../description/describe';
 import type { Duration } from '../results/size-result';
 import { sources } from '../sizing/assumptions';
 import { billedMonthInputs } from '../sizing/billed-month';
-import type { Demand, Work } from '../sizing/demand';
+import type { Demand } from '../sizing/demand';
 import { value } from '../sizing/given';
+import type { Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { nodeParts } from './node-parts';
 

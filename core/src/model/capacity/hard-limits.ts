@@ -1,7 +1,7 @@
 /** The resources whose lack makes requests wait or fail. */
 
 import type { Component, Resource } from '../results/resource';
-import type { Work } from '../sizing/demand';
+import type { Work } from '../sizing/work';
 
 /** The limits of all other resources are advice. */
 export const hardLimits: readonly Resource[] = ['cpu', 'iops', 'disk-bandwidth', 'network', 'connections'];

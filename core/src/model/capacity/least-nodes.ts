@@ -5,7 +5,7 @@ import { isWithinZone } from '../../input/cluster/level-names';
 import type { Component } from '../results/size-result';
 import { isLoaded } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
-import { tiflashMeasures } from '../sizing/tiflash-queries';
+import { hasTiflashQueries } from '../sizing/tiflash/queries';
 
 /**
  * The components whose nodes are counted, each with the number that it needs whatever the load is. Where the data is
@@ -24,7 +24,7 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   );
   if (isDisaggregated(cluster)) {
     least.set('tiflash-write', tiflash);
-    const forLoad = tiflashMeasures.some(([key]) => plan?.observed[key]?.value.mid) ? 1 : 0;
+    const forLoad = hasTiflashQueries(plan) ? 1 : 0;
     least.set(
       'tiflash-compute',
       Math.max(forLoad, ...(plan?.computeNodes ?? []).map((hours) => hours.replicas)),

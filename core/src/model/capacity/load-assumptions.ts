@@ -4,6 +4,7 @@ import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../description/describe';
 import { roleOf, scopeName } from '../sizing/components';
+import { knowsTiflashCpu } from '../sizing/tiflash/queries';
 import { isHardLimit } from './hard-limits';
 import { usualLoad } from './serving-load';
 
@@ -20,6 +21,8 @@ const messages = {
 const roles = ['tidb', 'tikv', 'tiflash'] as const;
 
 function knowsCpu(cluster: Description, role: SizedRole): boolean {
+  // The writes alone are only a part of TiFlash's load.
+  if (role === 'tiflash' && !knowsTiflashCpu(cluster.demand.subject.plan)) return false;
   return usualLoad(cluster).some(
     ({ component, resource }) => resource === 'cpu' && roleOf(component) === role,
   );
@@ -48,7 +51,9 @@ export function cpuUnchecked(cluster: Description): SizedRole[] {
 /** Names those components. */
 export function uncheckedLoad(cluster: Description): Message[] {
   const open = cpuUnchecked(cluster);
-  const keys = open.map((role) => `observed.${role}Cpu`).join(', ');
+  const keys = open
+    .map((role) => (role === 'tiflash' ? 'workload.analytics' : `observed.${role}Cpu`))
+    .join(', ');
   return open.length === 0
     ? []
     : [message(messages.unknown, { scopes: open.map(scopeName).join(', '), keys })];

@@ -1,6 +1,7 @@
 /** The part of a work that each node gets with all nodes up, as the judge counts it. */
 
-import type { Demand, Work } from '../sizing/demand';
+import type { Demand } from '../sizing/demand';
+import type { Work } from '../sizing/work';
 import { coarsened } from './coarsen';
 import type { Fleet } from './fleet';
 import { allUp } from './judge';

@@ -9,7 +9,7 @@ import type { Node } from '../description/nodes';
 import type { Overload } from '../results/overload';
 import { busiestFirst } from '../results/overload';
 import { roleOf } from '../sizing/components';
-import type { Outlook, Work } from '../sizing/demand';
+import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { hardLimits, holdsUpQueries, isHardLimit } from './hard-limits';
@@ -41,7 +41,10 @@ const loadsToday = remembered((cluster: Description): Load[] => {
       }),
     );
   return loadsOf(
-    [...disks, ...demand.works.filter(({ resource }) => hardLimits.includes(resource))],
+    [
+      ...disks,
+      ...demand.works.filter(({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline),
+    ],
     fleetOf(cluster).groups,
     now,
   );

@@ -9,7 +9,7 @@ import { sum } from '../../base/collections/sum';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { roleOf } from '../sizing/components';
-import type { Outlook, Work } from '../sizing/demand';
+import type { Outlook, Work } from '../sizing/work';
 import { isAssumedValue } from './assumed-domains';
 import { type Group, nodeCount, pathOf } from './fleet';
 import type { Pool } from './pools';
@@ -31,6 +31,8 @@ export interface Usage {
   readonly isAssumed: boolean;
   /** The highest use that more nodes can lower. A machine that is full without any of the work needs other settings. */
   readonly scalable: number;
+  /** The use is that while queries with a deadline run, and not the mean. */
+  readonly isDeadline?: boolean;
 }
 
 /** A pool with the processes that draw on it. */
@@ -239,7 +241,8 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
     let fixed = pool.reserved + pool.foreign - apart + (pool.growing ?? 0) * (drawer.growth - 1);
     let variable = 0;
     for (const share of users) {
-      const drawn = drawers.find((other) => other.work.component === share.component)?.drawn(share) ?? 0;
+      const drawn =
+        (share.component === component ? drawer : lastingOf(drawers, share.component))?.drawn(share) ?? 0;
       const idle = pool.idle?.[share.index] ?? 0;
       if (isMemory && share.component !== component) apart += idle + drawn;
       else {
@@ -261,6 +264,10 @@ function peakOf(drawer: Drawer, drawers: readonly Drawer[]): Peak | undefined {
   return worst && { drawer, uses, use, worst, scalable };
 }
 
+function lastingOf(drawers: readonly Drawer[], component: Component): Drawer | undefined {
+  return drawers.find(({ work }) => work.component === component && !work.isDeadline);
+}
+
 function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: Peak): Usage {
   const { component, resource, limit } = work;
   const busiest = rows.filter((_, at) => (uses[at] ?? 0) > use * (1 - 1e-6));
@@ -273,6 +280,7 @@ function usageOf({ drawer: { work, rows, mean }, uses, use, worst, scalable }: P
     scalable: rounded(scalable),
     scope: scopeOf(component, worst, busiest, rows),
     isAssumed: worst.pool.capacity === undefined && work.isUsualAssumed === true,
+    ...(work.isDeadline && { isDeadline: true }),
   };
 }
 

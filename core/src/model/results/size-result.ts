@@ -31,6 +31,7 @@ export interface SizeResult extends Warned {
   readonly budgets: readonly Budget[];
   /** The same today. */
   readonly budgetsToday: readonly Budget[];
+  readonly headroom: Headroom;
   /** One for each role whose memory the plan has observed. */
   readonly memoryUse: readonly MemoryUse[];
   /** On the nodes that are there. Empty where the amount of data is unknown. */
@@ -54,6 +55,21 @@ export interface SizeGlance
   readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth'> & {
     readonly count: Pick<Interval, 'mid'>;
   })[];
+}
+
+/** What the nodes in service take today, with the failure that the plan must survive. */
+export interface Headroom {
+  /** Bytes of `workload.data` at today's QPS. Null where the disks are unknown. */
+  readonly data: HeadroomLimit | null;
+  /** `workload.qps` at today's data. Null where neither the cores nor their use are known. */
+  readonly qps: HeadroomLimit | null;
+}
+
+/** A total, which may be less than today's value, with the resource that sets it. */
+export interface HeadroomLimit {
+  readonly most: Interval;
+  readonly component: Component;
+  readonly resource: Resource;
 }
 
 /** A backup and a restore are of the data at the horizon. The import is the first load of today's data. */

@@ -2,9 +2,8 @@
 
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
 import type { CompanionRole, DiskSpeed, SizedRole } from '../../base/facts/hardware';
-import { exactly, type Interval } from '../../base/units/quantity';
+import { exactly } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { calibration } from '../../engines/formula/generated/calibration';
 import { drawn, type Sampling, usualSampling } from '../../engines/formula/sampling';
@@ -15,59 +14,20 @@ import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { restoreRateOf } from './backups/restore-rate';
 import { isLoaded } from './companions';
-import { instancesOf } from './components';
-import { coresOf } from './core-pools';
-import { type End, type Grower, type Growing, growingOf, grown } from './growing';
+import { type Growing, growingOf } from './growing';
 import { memoryLoadsByComponent } from './memory/loads';
 import type { Growth } from './months';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
-import { isDisaggregated, type Subject } from './subject';
-import { tiflashMeasures } from './tiflash-queries';
-
-/** A month from now, and which end of the ranges to take. */
-export interface Outlook {
-  readonly month: number;
-  readonly end: End;
-}
-
-/** The demand of one component for one resource. Units: cores, bytes, bytes or operations a second, or a count. */
-export interface Work {
-  readonly component: Component;
-  readonly resource: Resource;
-  /** Of all nodes together, in a cluster with so many TiKV stores. */
-  readonly amount: (outlook: Outlook, stores: number) => number;
-  /** What each node needs besides, such as its Raft log. */
-  readonly perNode?: Interval;
-  /** The part of the amount that goes where the copies are. The rest goes where the queries go. */
-  readonly copied: number;
-  /** The copies of a Region that the amount covers. */
-  readonly copies: number;
-  /** The share of a node's capacity that may be used. */
-  readonly limit: number;
-  /** The capacity of a node whose own is not given. Without it, such a node has no limit. */
-  readonly usual: number | undefined;
-  /** Only the nodes in this place get queries, while any of them serves. */
-  readonly place?: ReadonlyMap<string, string> | undefined;
-  /** The amount is that on nodes of the `usual` size. On a node of another size, its part is so many times larger. */
-  readonly costOn?: ((capacity: number) => number) | undefined;
-  /** The factor by which the queries have grown, and with them the `growing` part of a pool. */
-  readonly growth?: (month: number, end: End) => number;
-  /** `usual` is a guess about hardware, and the use depends on it. */
-  readonly isUsualAssumed?: boolean;
-}
+import type { Subject } from './subject';
+import { tiflashWorks } from './tiflash/works';
+import { diskSpace, type Source, type Work, work, workOfParts } from './work';
 
 export interface Demand extends FilledSheet {
   readonly subject: Subject;
   readonly growing: Growing;
   /** Only what is known. */
   readonly works: readonly Work[];
-}
-
-interface Source extends Pick<Demand, 'subject' | 'growing'> {
-  readonly sheet: Values;
-  /** The sheet whose middle or sample `sheet` is. */
-  readonly whole: Sheet;
 }
 
 /** The demand by the formulas of `profile`. Ranges are sampled only when they are read. */
@@ -123,26 +83,6 @@ function worksOf(source: Source, cpuSheet: Values): Work[] {
   ].filter(({ component }) => component !== 'tidb' || !subject.isTikvAlone);
 }
 
-/** By default a work follows the queries, and may take 80 %. Nothing where there is none or it is not known. */
-function work(
-  { growing, subject }: Source,
-  component: Component,
-  resource: Resource,
-  today: Interval | undefined,
-  {
-    grows = 'queries',
-    factor = 1,
-    ...rest
-  }: Partial<Work> & { readonly grows?: Grower; readonly factor?: number },
-): Work[] {
-  if (today === undefined || !(today.mid * factor > 0)) return [];
-  const amount = ({ month, end }: Outlook) => factor * grown(today, growing[grows], month, end);
-  const place = component === 'tidb' ? subject.application?.place : undefined;
-  return [
-    { component, resource, amount, place, copied: 0, copies: 1, limit: busyShare, usual: undefined, ...rest },
-  ];
-}
-
 function dataWorks(source: Source): Work[] {
   const {
     sheet,
@@ -180,12 +120,6 @@ function restoreWorks(source: Source): Work[] {
       amount: (outlook, stores) => Math.min(rate.most, one.amount(outlook, stores)),
     }),
   );
-}
-
-function diskSpace({ sheet, growing }: Source, disk: string) {
-  const limit = sheet.value('usable_share')?.mid ?? busyShare;
-  const usual = sheet.value(disk)?.mid;
-  return { grows: 'data', copied: 1, limit, usual, isUsualAssumed: true, growth: growing.queries } as const;
 }
 
 function cpuWorks(source: Source): Work[] {
@@ -293,36 +227,6 @@ function diskWork({ subject, sheet, whole }: Source, today: Work, formula: strin
   };
 }
 
-function tiflashWorks(source: Source): Work[] {
-  const {
-    sheet,
-    subject: { cluster, plan, tiflashCopies, observedOn },
-  } = source;
-  const component = isDisaggregated(cluster) ? 'tiflash-compute' : 'tiflash';
-  const nodes = instancesOf(observedOn?.cluster ?? cluster, component);
-  const cores = sheet.value('tiflash_node_cores')?.mid ?? 1;
-  const queries = tiflashMeasures.flatMap(([key, resource]) =>
-    work(
-      source,
-      component,
-      resource,
-      plan?.observed[key]?.value,
-      resource === 'cpu'
-        ? { usual: cores, factor: sum(coresOf(nodes).map((own) => own ?? cores)) }
-        : { usual: 1, factor: nodes.length },
-    ),
-  );
-  // With S3, no disk has to hold the data.
-  const stored = component === 'tiflash' ? sheet.value('tiflash_storage') : undefined;
-  return [
-    ...work(source, component, 'disk-space', stored, {
-      ...diskSpace(source, 'tiflash_node_disk'),
-      copies: tiflashCopies || 1,
-    }),
-    ...queries,
-  ];
-}
-
 function companionWorks(source: Source): Work[] {
   const { sheet, subject } = source;
   const cpu = (role: CompanionRole, cores: string, factor: number) => {
@@ -348,23 +252,11 @@ function memoryWorks(source: Source): Work[] {
   return [...memoryLoadsByComponent(subject)].map(([component, loads]): Work => {
     const parts = loads.flatMap(({ memory, factor, grows, copies }) => {
       const today = memory === undefined ? undefined : sheet.value(memory);
-      return work(source, component, 'memory', today, {
-        factor,
-        grows,
-        copied: copies === undefined ? 0 : 1,
-      });
+      const placed = { limit: 1, copied: copies === undefined ? 0 : 1, copies: copies ?? 1 };
+      return work(source, component, 'memory', today, { ...placed, factor, grows });
     });
-    const now = ({ amount }: Work) => amount({ month: 0, end: 'mid' }, subject.stores);
-    return {
-      component,
-      resource: 'memory',
-      amount: (outlook, stores) => parts.reduce((total, { amount }) => total + amount(outlook, stores), 0),
-      place: parts[0]?.place,
-      copied: sum(parts.map((part) => part.copied * now(part))) / (sum(parts.map(now)) || 1),
-      copies: loads[0].copies ?? 1,
-      limit: 1,
-      usual: undefined,
-    };
+    const idle = { component, amount: () => 0, limit: 1, copied: 0, copies: 1, usual: undefined };
+    return workOfParts(parts, subject)[0] ?? { ...idle, resource: 'memory' };
   });
 }
 

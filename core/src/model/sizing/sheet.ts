@@ -13,6 +13,7 @@ import { changefeedOverrides } from './companions';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured-formulas';
 import type { Subject } from './subject';
+import { analyticOverrides } from './tiflash/queries';
 
 export interface FilledSheet {
   readonly sheet: Sheet;
@@ -65,6 +66,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...stated,
     ...statedQueries(subject),
     ...changefeedOverrides(subject),
+    ...analyticOverrides(plan),
     ...unknown(subject),
   ];
   const first = new Map<string, Override>();

@@ -13,7 +13,7 @@ import { type Measured, measuredOf, measuredTiflash, withMoreCopies } from './me
 import { machineCaches } from './memory/block-cache';
 import { cacheBytes } from './memory/cache-bytes';
 import { usualStoreSettings } from './usual-settings';
-import { type WorkloadInputs, workloadInputs } from './workload';
+import { type RegionSizes, type WorkloadInputs, workloadInputs } from './workload';
 
 export interface Subject {
   readonly cluster: Cluster;
@@ -106,12 +106,27 @@ export function subjectOf(
       machineCaches(cluster).flatMap(({ caches }) => caches.map((cache) => cacheBytes(cache) ?? 0)),
     ),
     statesRegionSize: statedSplitBytes(cluster) !== undefined,
-    workload: workloadInputs(plan, measured, {
-      regionBytes,
-      regionKeys: regionKeys(cluster, regionBytes),
-      mergeBytes: mergeBytes(cluster),
-      copies: held,
-    }),
+    workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, held)),
+  };
+}
+
+/** Returns the same nodes with the workload of another plan and other measurements. The hardware of `plan` must be the same. */
+export function withWorkload(subject: Subject, plan: Plan | undefined, measured: Measured): Subject {
+  const { cluster, regionBytes, copies } = subject;
+  return {
+    ...subject,
+    plan,
+    measured,
+    workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, copies)),
+  };
+}
+
+function regionSizes(cluster: Cluster, regionBytes: number, copies: number): RegionSizes {
+  return {
+    regionBytes,
+    regionKeys: regionKeys(cluster, regionBytes),
+    mergeBytes: mergeBytes(cluster),
+    copies,
   };
 }
 

@@ -14,6 +14,7 @@ import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { durationRemark } from './durations';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
 import { budgetSection, componentName, useCell } from './size-budgets';
+import { headroomLine } from './size-headroom';
 import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
@@ -86,7 +87,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
     table: needsTable(result, language),
-    figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
+    figures: [headroomLine(result.headroom, language), ...Object.values(sizeLines(result, language))].filter(
+      (line) => line !== undefined,
+    ),
     notes,
     next: nextSteps(result, language),
     sections: [

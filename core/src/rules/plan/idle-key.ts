@@ -8,7 +8,7 @@ import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { askedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
-import { tiflashMeasures } from '../../model/sizing/tiflash-queries';
+import { hasTiflashQueries, tiflashMeasures } from '../../model/sizing/tiflash/queries';
 import type { RuleContext } from '../context';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
@@ -124,7 +124,8 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
   }
   for (const level of ['zone', 'region']) add(!hasLevel(level), 'network', level, reasons.level);
   for (const [key] of tiflashMeasures) add(!has('tiflash'), 'observed', key, reasons.noTiflash);
-  const isMeasured = tiflashMeasures.some(([key]) => observed[key] !== undefined);
+  add(!has('tiflash'), 'workload', 'analytics', reasons.noTiflash);
+  const isMeasured = hasTiflashQueries(plan);
   add(
     !isMeasured && workload.cdc === undefined && workload.qps === undefined && observed.qps === undefined,
     'workload',

@@ -1,7 +1,7 @@
 import { advisedShapes, testShapes } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { smallStoresOf } from '../../model/capacity/limit/small-stores';
+import { leastTiflash, smallStoresOf, smallTiflashOf } from '../../model/capacity/limit/small-stores';
 import type { Rule } from '../rule';
 
 const messages = {
@@ -16,9 +16,18 @@ const messages = {
 export const smallMachine: Rule = {
   code: 'resources/small-machine',
   severity: 'warning',
-  title: tr('A TiKV on too small a machine'),
+  title: tr('A store on too small a machine'),
   check: function* (cluster, context) {
     if ((context.plan?.objectives.survive?.unit ?? 'nothing') === 'nothing') return;
+    const [tiflash, ...others] = smallTiflashOf(cluster);
+    if (tiflash !== undefined) {
+      const least = { cores: leastTiflash.cpuCores, memory: printBytes(leastTiflash.memoryBytes) };
+      yield {
+        at: tiflash.head,
+        template: messages.tests,
+        args: { store: tiflash.id, count: others.length + 1, ...least },
+      };
+    }
     const small = smallStoresOf(cluster);
     const [first] = small;
     if (first === undefined) return;

@@ -39,10 +39,14 @@ export function controlPanel(controls: readonly WhatIfControl[], view: View): Ma
 }
 
 function slider(control: WhatIfControl, { id }: View): Markup {
-  const { key, label, steps, start, presentText, refusal } = control;
+  const { key, label, steps, start, presentText, refusal, limit } = control;
+  // The page allows no style attribute, so an SVG places the mark.
+  const mark =
+    limit &&
+    html`<svg class="limit" role="img" aria-label="${limit.text}"><title>${limit.text}</title><rect x="${(100 * limit.at).toFixed(1)}%" width="3" height="100%"/></svg>`;
   const refused = refusal && html` disabled aria-describedby="${id}-${key}-refusal"`;
   return html`<div class="slider" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
-<input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${refused}></div>`;
+<input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${refused}>${mark}</div>`;
 }
 
 function stepper(control: WhatIfControl, { id, language }: View): Markup {

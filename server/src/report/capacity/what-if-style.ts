@@ -18,6 +18,8 @@ export const whatIfStyle = `
 .reading s { color: var(--faint); font-weight: 400; text-decoration: none; }
 .moved .reading { color: color-mix(in srgb, var(--link) 88%, var(--fg)); }
 .slider { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0 6px; }
+.slider { position: relative; }
+.slider .limit { position: absolute; left: 6.5px; bottom: -2px; width: calc(100% - 16px); height: 8px; overflow: visible; fill: var(--red); }
 .slider .reading { justify-self: end; }
 .slider input { --at: calc(8px + (100% - 16px) * var(--to, 0)); --was: calc(8px + (100% - 16px) * var(--from, 0));
   grid-column: 1 / -1; width: 100%; height: 24px; margin: 0; appearance: none; cursor: pointer; touch-action: pan-y; border-radius: 12px;

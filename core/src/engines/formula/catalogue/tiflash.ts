@@ -1,6 +1,8 @@
-/** What TiFlash keeps on its first disk and in the caches of Compute Nodes. */
+/** The cores that TiFlash's queries and writes take, and what it keeps on its first disk and in the caches of Compute Nodes. */
 import { tr } from '../../../base/messages/message';
 import { derived, type Formula, type Input } from '../formula';
+
+const reports = 'TiDB’s TPC-H reports, pipeline-bench and ClickBench: the geometric mean';
 
 export const tiflashInputs: readonly Input[] = [
   {
@@ -17,12 +19,68 @@ export const tiflashInputs: readonly Input[] = [
 
 export const tiflash: readonly Formula[] = [
   {
+    name: 'simple_scan_time',
+    unit: 's',
+    expression: '0.16 s',
+    title: tr('CPU time of a simple query for a million rows'),
+    explanation: tr('A filter and sums, few groups and at most one small join.'),
+    source: reports,
+  },
+  {
+    name: 'typical_scan_time',
+    unit: 's',
+    expression: '0.6 s',
+    title: tr('CPU time of a typical query for a million rows'),
+    explanation: tr('Joins, many groups, or a search in text.'),
+    source: reports,
+  },
+  {
+    name: 'heavy_scan_time',
+    unit: 's',
+    expression: '1.6 s',
+    title: tr('CPU time of a heavy query for a million rows'),
+    explanation: tr('Several large tables that are hardly filtered, or millions of groups.'),
+    source: reports,
+  },
+  {
+    name: 'scan_time_error',
+    unit: 'factor',
+    expression: { low: '0.28', mid: '1', high: '3.5' },
+    title: tr('Error of the CPU time of analytic queries'),
+    explanation: tr('Whole reports differ by this much, so all queries of a plan share one error.'),
+    source: reports,
+  },
+  {
+    name: 'tiflash_query_cores',
+    unit: 'cores',
+    expression: '0 cores',
+    title: tr('Cores that analytic queries keep busy'),
+    explanation: tr('The mean over the busiest hour of workload.analytics.'),
+    source: derived,
+  },
+  {
+    name: 'tiflash_deadline_cores',
+    unit: 'cores',
+    expression: '0 cores',
+    title: tr('Cores to finish analytic queries in time'),
+    explanation: tr('The queries of workload.analytics that run at once share the cores.'),
+    source: derived,
+  },
+  {
     name: 'tiflash_core_writes',
     unit: 'B/s',
     expression: { low: '0.9 MB/s', mid: '2 MB/s', high: '6 MB/s' },
     title: tr('Writes that a core of TiFlash applies'),
     explanation: tr('No limit is published. Only the low end rests on a measurement.'),
     source: 'TiDB documentation: tiflash-performance-tuning-methods; the rest is an assumption of Regionwise',
+  },
+  {
+    name: 'tiflash_write_cores',
+    unit: 'cores',
+    expression: 'write_rate * tiflash_data / data / tiflash_core_writes * 1 cores',
+    title: tr('Cores that writes keep busy in TiFlash'),
+    explanation: tr('Each replica applies every write to its table.'),
+    source: derived,
   },
   {
     name: 'tiflash_replica_storage',

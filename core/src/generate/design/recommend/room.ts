@@ -3,7 +3,8 @@
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import type { Description } from '../../../model/description/describe';
-import type { Demand, Work } from '../../../model/sizing/demand';
+import type { Demand } from '../../../model/sizing/demand';
+import type { Work } from '../../../model/sizing/work';
 import { futuresFor } from '../futures';
 
 /** Changes the demand that nodes are counted for. */

@@ -1,6 +1,7 @@
 /** Keys of a plan that are each valid, but contradict one another. */
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
+import { find } from '../../../base/text/tree/walk';
 import { printShare } from '../../../base/units/print';
 import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
@@ -10,6 +11,9 @@ const messages = {
   budget: tr(
     'A budget needs prices, and this catalogue has none. Write `catalogue: aws`, or give each machine a price',
   ),
+  noCost: tr('This query has no cost. Add `rows`, the rows that it scans, or `cpuTime`'),
+  noRate: tr('This query adds no load. Add `perHour`, or a deadline as `within`'),
+  deadline: tr('No number of TiFlash nodes can promise less than a second. Write `within: 1 s` or more'),
   sum: tr('The statements add up to {sum}, not to 100 %'),
   reads: tr('reads is {reads}, but the statements read {sum}; leave one of them out'),
 };
@@ -51,4 +55,21 @@ export function checkStatements({ workload }: Plan, codes: Codes): Finding[] {
   if (reads?.at === undefined || Math.abs(reads.value.mid - reading) <= slack) return [];
   const args = { reads: printShare(reads.value.mid), sum: printShare(reading) };
   return [schemaError(codes.value, reads.at, messages.reads, args)];
+}
+
+/** More cores help one query less and less: twelve times as many made ClickBench 2.8 times as fast. */
+const deadlineLeastMs = 1000;
+
+/** Returns errors for analytic queries that give no load, or whose deadline no cluster can meet. */
+export function checkAnalytics({ workload }: Plan, codes: Codes): Finding[] {
+  return workload.analytics.flatMap(({ place, within }) => {
+    const at = place.pairs[0]?.key ?? place;
+    // A value that cannot be read has its own error, so only absent keys count here.
+    const lacks = (...keys: string[]) => keys.every((key) => find(place, key) === undefined);
+    if (lacks('rows', 'cpuTime')) return schemaError(codes.value, at, messages.noCost);
+    if (lacks('perHour', 'within')) return schemaError(codes.value, at, messages.noRate);
+    return within?.at && within.value.mid < deadlineLeastMs
+      ? schemaError(codes.value, within.at, messages.deadline)
+      : [];
+  });
 }

@@ -72,6 +72,19 @@ export interface Workload {
   /** Where the application runs. */
   readonly zone?: Sourced<string>;
   readonly tables: readonly Table[];
+  readonly analytics: readonly AnalyticQuery[];
+}
+
+/** One kind of query that runs in TiFlash. */
+export interface AnalyticQuery {
+  readonly place: MapNode;
+  readonly rows?: Planned<'count'>;
+  readonly costPerQuery?: Sourced<CostPerQuery>;
+  /** Of one query, on all cores together. It replaces `rows` and `costPerQuery`. */
+  readonly cpuTime?: Planned<'duration'>;
+  readonly perHour?: Planned<'count'>;
+  readonly atOnce?: Sourced<number>;
+  readonly within?: Planned<'duration'>;
 }
 
 /** Shares of statements; what is absent is zero. */

@@ -12,7 +12,7 @@ import type { Sourced } from '../../cluster/source';
 import { surviveLevel } from '../../cluster/survive-objective';
 import { type Codes, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
-import { checkContradictions, checkStatements } from './contradictions';
+import { checkAnalytics, checkContradictions, checkStatements } from './contradictions';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
 import { otherSizeKeys, otherSizes } from './other-sizes';
@@ -28,7 +28,7 @@ import type {
   Table,
   Workload,
 } from './plan';
-import { memoryRoles } from './plan';
+import { type AnalyticQuery, memoryRoles } from './plan';
 import { planCodes, Reader } from './reader';
 
 export interface PlanFile {
@@ -74,6 +74,7 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const findings = [
     ...validate(parsed.documents[0]?.root, planTree, planCodes, 'plan'),
     ...checkStatements(plan, planCodes),
+    ...checkAnalytics(plan, planCodes),
     ...checkCatalogue(root, planCodes),
     ...checkContradictions(plan, planCodes),
     ...checkFormulas(formulas),
@@ -107,6 +108,7 @@ function readWorkload(at: Reader): Workload {
     replicaRead: at.text('replicaRead'),
     zone: at.text('zone'),
     tables: at.items('tables', readTable),
+    analytics: at.items('analytics', readAnalyticQuery),
   });
 }
 
@@ -130,6 +132,18 @@ function readStatements(at: Reader): Statements | undefined {
     pointGet: at.quantity('pointGet', 'share'),
     rangeScan: at.quantity('rangeScan', 'share'),
     write: at.quantity('write', 'share'),
+  });
+}
+
+function readAnalyticQuery(at: Reader, place: MapNode): AnalyticQuery {
+  return present<AnalyticQuery>({
+    place,
+    rows: at.quantity('rows', 'count'),
+    costPerQuery: oneOf(costsPerQuery, at.text('costPerQuery')),
+    cpuTime: at.quantity('cpuTime', 'duration'),
+    perHour: at.quantity('perHour', 'count'),
+    atOnce: at.integer('atOnce'),
+    within: at.quantity('within', 'duration'),
   });
 }
 

@@ -2,7 +2,8 @@
 
 import { fewest } from '../../../base/collections/fewest';
 import type { Component } from '../../results/resource';
-import { type Demand, knowsLoad, type Outlook } from '../../sizing/demand';
+import { type Demand, knowsLoad } from '../../sizing/demand';
+import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
 
 /** How far a limit is looked for, in months. */

@@ -1,4 +1,4 @@
-/** TiKV on less than the machine that TiDB's documentation asks for. */
+/** TiKV and TiFlash on less than the machine that TiDB's documentation asks for. */
 
 import { advisedShapes, type NodeShape, testShapes } from '../../../base/facts/hardware';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
@@ -25,12 +25,30 @@ export function smallStoresOf(cluster: Cluster): SmallStore[] {
   return stores
     .flatMap((instance, at) => {
       const [cpuCores, memoryBytes] = [cores[at], memories[at]];
-      const isBelow = (least: Omit<NodeShape, 'diskBytes'>) =>
-        (cpuCores ?? least.cpuCores) < usableShare * least.cpuCores ||
-        (memoryBytes ?? least.memoryBytes) < usableShare * least.memoryBytes;
-      return isBelow(advisedShapes.physical.tikv)
-        ? { instance, cpuCores, memoryBytes, isBelowTests: isBelow(testShapes.tikv) }
+      return isBelow(cpuCores, memoryBytes, advisedShapes.physical.tikv)
+        ? { instance, cpuCores, memoryBytes, isBelowTests: isBelow(cpuCores, memoryBytes, testShapes.tikv) }
         : [];
     })
     .sort((a, b) => Number(b.isBelowTests) - Number(a.isBelowTests));
+}
+
+/** The smallest TiFlash of TiDB's capacity-planning text. Its page on hardware asks for 32 cores even in tests. */
+export const leastTiflash = advisedShapes.textbook.tiflash;
+
+/** Returns the TiFlash nodes that have less than `leastTiflash`. */
+export function smallTiflashOf(cluster: Cluster): Instance[] {
+  const nodes = cluster.instances.filter(({ role }) => role === 'tiflash');
+  const [cores, memories] = [coresOf(nodes), memoryOf(nodes)];
+  return nodes.filter((_, at) => isBelow(cores[at], memories[at], leastTiflash));
+}
+
+function isBelow(
+  cpuCores: number | undefined,
+  memoryBytes: number | undefined,
+  least: Omit<NodeShape, 'diskBytes'>,
+) {
+  return (
+    (cpuCores ?? least.cpuCores) < usableShare * least.cpuCores ||
+    (memoryBytes ?? least.memoryBytes) < usableShare * least.memoryBytes
+  );
 }

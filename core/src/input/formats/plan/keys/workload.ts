@@ -3,7 +3,7 @@
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { count, share, size } from './types';
+import { count, share, size, time } from './types';
 
 const load: readonly KeySpec[] = [
   {
@@ -253,4 +253,61 @@ const tables: readonly KeySpec[] = [
   },
 ];
 
-export const workload: readonly KeySpec[] = [...load, ...tables];
+const analytics: readonly KeySpec[] = [
+  {
+    path: 'workload.analytics',
+    type: { kind: 'list' },
+    description: tr(
+      'The queries that run in TiFlash, one entry for each kind. They give the count of its nodes.',
+    ),
+  },
+  { path: 'workload.analytics[]', type: { kind: 'map' }, description: tr('One kind of query.') },
+  {
+    path: 'workload.analytics[].rows',
+    type: count('1e15'),
+    description: tr(
+      'Rows that one query scans, in all its tables. Its CPU time is then known to a factor of 3.5.',
+    ),
+    example: '1e9',
+  },
+  {
+    path: 'workload.analytics[].costPerQuery',
+    type: { kind: 'word', words: costsPerQuery },
+    description: tr(
+      '`simple` is a filter with sums. `typical` has joins or many groups. `heavy` joins several large tables, or has millions of groups.',
+    ),
+    fallback: 'typical',
+    example: 'simple',
+  },
+  {
+    path: 'workload.analytics[].cpuTime',
+    type: time('10000 h'),
+    description: tr(
+      'In place of `rows`: the measured time of one query alone × the cores of all nodes that ran it.',
+    ),
+    example: '120 s',
+  },
+  {
+    path: 'workload.analytics[].perHour',
+    type: count('1e9'),
+    description: tr('Queries in the busiest hour. They grow with `qpsGrowth`.'),
+    example: '600',
+  },
+  {
+    path: 'workload.analytics[].atOnce',
+    type: { kind: 'integer', min: 1, max: 100_000 },
+    description: tr('How many of these queries must finish together in `within`.'),
+    fallback: '1',
+    example: '2',
+  },
+  {
+    path: 'workload.analytics[].within',
+    type: { ...time('1000 h'), interval: false },
+    description: tr(
+      'The time in which these queries must finish, also after the failure of `objectives.survive`.',
+    ),
+    example: '30 s',
+  },
+];
+
+export const workload: readonly KeySpec[] = [...load, ...tables, ...analytics];

@@ -1,0 +1,48 @@
+/** The same cluster with more or less data or QPS. Measurements scale along, and the listed tables keep their sizes. */
+
+import type { DimensionName } from '../../base/units/dimension';
+import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
+import type { Plan, Planned } from '../../input/formats/plan/plan';
+import { times } from './intervals';
+import type { Measured, Measurement } from './measured';
+import { type Subject, withWorkload } from './subject';
+
+/** Returns the subject with so many bytes of data, one copy before compression. */
+export function withData(subject: Subject, bytes: number): Subject {
+  const { plan, measured, workload } = subject;
+  const today = workload.given.get('data')?.value ?? exactly(bytes);
+  const factor = bytes / today.mid;
+  const { dataBytes, peers, regions, usedBytes } = measured;
+  const more = (one: Measurement) => ({ ...one, value: times(one.value, exactly(factor)) });
+  const scaled: Measured = {
+    ...measured,
+    ...(dataBytes !== undefined && { dataBytes: dataBytes * factor }),
+    ...(peers !== undefined && { peers: peers * factor }),
+    ...(regions && { regions: more(regions) }),
+    ...(usedBytes && { usedBytes: more(usedBytes) }),
+  };
+  const data = planned('bytes', times(today, exactly(factor)));
+  return withWorkload(subject, plan && { ...plan, workload: { ...plan.workload, data } }, scaled);
+}
+
+/** Returns the subject with so many queries a second. A measured use of the CPUs stays that of today's queries. */
+export function withQps(subject: Subject, plan: Plan, qps: number): Subject {
+  const { workload, observed } = plan;
+  const today = workload.qps ?? observed.qps;
+  const factor = qps / (today?.value.mid ?? qps);
+  const { ingest } = observed;
+  const scaled: Plan = {
+    ...plan,
+    workload: { ...workload, qps: planned('rate', exactly(qps)) },
+    observed: {
+      ...(today && { qps: today }),
+      ...observed,
+      ...(ingest && { ingest: planned('byteRate', times(ingest.value, exactly(factor))) }),
+    },
+  };
+  return withWorkload(subject, scaled, subject.measured);
+}
+
+function planned<D extends DimensionName>(dimension: D, value: Interval): Planned<D> {
+  return { value: { ...value, dimension } as Quantity<D>, origin: 'plan' };
+}

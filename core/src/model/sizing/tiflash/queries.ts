@@ -1,0 +1,65 @@
+/** The load of the queries that run in TiFlash, as a plan has measured or described it. */
+
+import type { Interval } from '../../../base/units/quantity';
+import type { Override } from '../../../engines/formula/sheet';
+import type { AnalyticQuery, Plan } from '../../../input/formats/plan/plan';
+import { sources } from '../assumptions';
+
+/** Each key of `observed` with the resource that it measures. */
+export const tiflashMeasures = [
+  ['tiflashCpu', 'cpu'],
+  ['tiflashDiskBandwidth', 'disk-bandwidth'],
+  ['tiflashNetwork', 'network'],
+] as const;
+
+/** Returns whether the plan says how much CPU the queries of TiFlash take. */
+export function knowsTiflashCpu(plan: Plan | undefined): boolean {
+  return plan?.observed.tiflashCpu !== undefined || (plan?.workload.analytics.length ?? 0) > 0;
+}
+
+/** Returns whether the plan gives any load of TiFlash's queries. */
+export function hasTiflashQueries(plan: Plan | undefined): boolean {
+  return (
+    (plan?.workload.analytics.length ?? 0) > 0 ||
+    tiflashMeasures.some(([key]) => plan?.observed[key]?.value.mid)
+  );
+}
+
+type End = keyof Interval;
+
+/** Returns the formulas for the cores that `workload.analytics` takes: in the mean, and to meet the tightest deadline. */
+export function analyticOverrides(plan: Plan | undefined): Override[] {
+  const queries = plan?.workload.analytics ?? [];
+  if (queries.length === 0) return [];
+  const busy = (end: End) =>
+    queries.flatMap((one) =>
+      one.perHour ? `${one.perHour.value[end]} * ${cpuTimeOf(one, end)} / (1 h)` : [],
+    );
+  const inTime = (end: End) =>
+    queries.flatMap((one) =>
+      one.within
+        ? `${one.atOnce?.value ?? 1} * ${cpuTimeOf(one, end)} / (${one.within.value.mid / 1000} s)`
+        : [],
+    );
+  return [
+    ...formula('tiflash_query_cores', busy, (terms) => `(${terms.join(' + ')})`),
+    ...formula('tiflash_deadline_cores', inTime, (terms) => `max(${terms.join(', ')}, 0)`),
+  ];
+}
+
+function formula(
+  name: string,
+  termsAt: (end: End) => string[],
+  join: (terms: string[]) => string,
+): Override[] {
+  if (termsAt('mid').length === 0) return [];
+  const at = (end: End) => `${join(termsAt(end))} * 1 cores`;
+  const [low, mid, high] = [at('low'), at('mid'), at('high')];
+  return [{ name, expression: low === high ? mid : { low, mid, high }, source: sources.plan }];
+}
+
+/** Returns the CPU time of one query as an expression. */
+function cpuTimeOf({ cpuTime, rows, costPerQuery }: AnalyticQuery, end: End): string {
+  if (cpuTime !== undefined) return `${cpuTime.value[end] / 1000} s`;
+  return `${(rows?.value[end] ?? 0) / 1e6} * ${costPerQuery?.value ?? 'typical'}_scan_time * scan_time_error`;
+}

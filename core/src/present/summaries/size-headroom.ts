@@ -1,0 +1,34 @@
+/** What a cluster takes, as one line of the terminal and of the report. */
+
+import { formatIn, type Language, message, type Template, tr } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { printBytes, printNumber } from '../../base/units/print';
+import { resourceNames } from '../../model/results/resource';
+import type { Headroom, HeadroomLimit } from '../../model/results/size-result';
+import { componentNames } from '../../model/sizing/components';
+import type { SummaryFigure } from '../summary';
+
+const messages = {
+  label: tr('Takes up to'),
+  data: tr('{most} of data ({name}’s {resource})'),
+  qps: tr('{most} QPS ({name}’s {resource})'),
+  about: tr('about {value}'),
+};
+
+/** Returns the most data and QPS, each with what limits it. Undefined where neither is known. */
+export function headroomLine({ data, qps }: Headroom, language: Language): SummaryFigure | undefined {
+  const format = formatIn(language);
+  const part = (limit: HeadroomLimit | null, template: Template, print: (value: number) => string) => {
+    if (limit === null) return [];
+    const { most, component, resource } = limit;
+    const value = print(Number(most.mid.toPrecision(2)));
+    const shown = most.high > 1.2 * most.low ? message(messages.about, { value }) : value;
+    return format(template, {
+      most: shown,
+      name: componentNames[component],
+      resource: message(resourceNames[resource]),
+    });
+  };
+  const parts = [part(data, messages.data, printBytes), part(qps, messages.qps, printNumber)].flat();
+  return parts.length === 0 ? undefined : { label: format(messages.label), text: joinList(parts, language) };
+}
