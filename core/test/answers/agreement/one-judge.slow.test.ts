@@ -17,6 +17,7 @@ const usual: Realistic = {
   cpu: { tidb: 0.2, tikv: 0.2 },
   tidb: [0, 1, 2],
   tiflash: [],
+  analyticCores: 0,
   tiproxy: [],
   objective: 'zone',
   pick: 0,

@@ -22,6 +22,8 @@ export interface Realistic {
   /** The zone of each node of a role, as an index. */
   readonly tidb: readonly number[];
   readonly tiflash: readonly number[];
+  /** The cores that analytic queries keep busy in TiFlash. With 0 the plan has none. */
+  readonly analyticCores: number;
   readonly tiproxy: readonly number[];
   readonly objective: 'host' | 'zone' | undefined;
   /** Chooses the failure that is simulated. */
@@ -63,6 +65,7 @@ export const realistic: fc.Arbitrary<Realistic> = fc.record({
   }),
   tidb: placed([0, 1, 2], [0, 1, 2], [0, 0, 1, 1, 2, 2], [0, 1], [0, 0]),
   tiflash: placed([], [], [], [0, 1], [0, 0], [0, 1, 2]),
+  analyticCores: fc.constantFrom(0, 10, 28, 45),
   tiproxy: placed([], [], [], [0, 1], [0, 0]),
   objective: fc.constantFrom(undefined, 'host', 'zone', 'zone'),
   pick: fc.nat(),
@@ -161,13 +164,19 @@ function hostsOf(stores: readonly Store[], others: readonly Place[]): string[] {
   ];
 }
 
-function planOf({ fill, cpu, objective, tiflash, tiproxy }: Realistic, places: readonly string[]): string {
+function planOf(
+  { fill, cpu, objective, tiflash, analyticCores, tiproxy }: Realistic,
+  places: readonly string[],
+): string {
+  const queries = analyticCores === 0 ? '' : `, analytics: [{ cpuTime: ${analyticCores} s, perHour: 3600 }]`;
   return [
     'version: v8.5.1',
     `observed: { regions: ${regions}, storeUsed: ${Math.round(fill * diskGib)} GiB, qps: 20000, tidbCpu: ${cpu.tidb * 100} %, tikvCpu: ${cpu.tikv * 100} % }`,
     ...(tiflash.length === 0
       ? []
-      : ['workload: { data: 3 TB, tables: [{ name: orders, rows: 1e9, row: 200 B, tiflash: 2 }] }']),
+      : [
+          `workload: { data: 3 TB, tables: [{ name: orders, rows: 1e9, row: 200 B, tiflash: 2 }]${queries} }`,
+        ]),
     ...(tiproxy.length === 0 ? [] : ['proxy: tiproxy']),
     ...(objective === undefined ? [] : [`objectives: { survive: ${objective} }`]),
     ...places,
