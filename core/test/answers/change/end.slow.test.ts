@@ -27,6 +27,7 @@ const usual: Realistic = {
   cpu: { tidb: 0.3, tikv: 0.3 },
   tidb: [0, 1, 2],
   tiflash: [],
+  analyticCores: 0,
   tiproxy: [],
   objective: 'zone',
   pick: 0,
