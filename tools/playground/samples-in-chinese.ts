@@ -18,5 +18,6 @@ export const inChinese: Readonly<Record<string, string>> = {
   kubernetes: '带 TiFlash 的 TidbCluster',
   'operator-v2': 'TiDB Operator v2 的各个 Group，分在两个文件里：三个可用区七个 TiKV，block cache 偏大',
   'worked-example': '容量规划：逐项算出示例中的每个数字',
-  disaggregated: '存算分离的 TiFlash，S3 密钥明文写在配置里',
+  disaggregated: '存算分离的 TiFlash：按查询计算 Compute Node 数量、S3 故障，以及明文写在配置里的密钥',
+  'disaggregated-kubernetes': '同样的负载部署在 Kubernetes 上，Compute Node 数量充足',
 };
