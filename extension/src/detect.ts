@@ -48,7 +48,7 @@ const ruleWords =
 /** The first rule of a file stands near its start; other JSON may have any length. */
 export const ruleHead = 16_384;
 
-const policyWords = /\bplacement\s+policy\b/i;
+const policyWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;
 
 export type Detected = 'empty' | 'tiup' | 'operator' | 'plan' | 'scenario' | 'rules' | 'policies' | 'none';
 
@@ -66,7 +66,7 @@ export function detectRules(text: string): Detected {
   return ruleWords.test(text.slice(0, ruleHead)) ? 'rules' : 'none';
 }
 
-/** Whether a SQL text speaks of placement policies. */
+/** Whether a SQL text speaks of placement policies or sets TiFlash replicas. */
 export function detectPolicies(text: string): Detected {
   return policyWords.test(text) ? 'policies' : 'none';
 }

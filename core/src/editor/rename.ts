@@ -5,7 +5,7 @@ import { type Message, message, tr } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
-import { type NameUse, nameWithin, sameName, toUse } from '../workspace/names';
+import { labelWordsOf, type NameUse, nameWithin, sameName, toUse } from '../workspace/names';
 import { sameFolder } from '../workspace/paths';
 import type { AnalysedFile, Workspace } from '../workspace/workspace';
 
@@ -33,12 +33,14 @@ export function renameRefusal(
   const fixed = all.find((use) => nameWithin(use) === undefined);
   if (fixed !== undefined) return message(messages.fixed, { name, ...placeOf(fixed, files) });
   if (here.kind !== 'label-key' && here.kind !== 'label-value') return undefined;
-  const taken = new Set(clusters.flatMap(({ placement }) => placement?.words ?? []));
+  const taken = new Set(clusters.flatMap(labelWordsOf).map(({ at }) => at));
   for (const file of files.filter(({ path }) => sameFolder(path, cluster.path))) {
     const words = file.read.rules?.words ?? file.read.sql?.words;
     if (words === undefined) continue;
     const { path } = file;
-    const isOpen = words.some((word) => !taken.has(word) && toUse(word).some((use) => sameName(use, here)));
+    const isOpen = words.some(
+      (word) => !taken.has(word.at) && toUse(word).some((use) => sameName(use, here)),
+    );
     if (isOpen) return message(messages.whose, { path, name });
     const places = words.map(({ at }) => absolute(at));
     if (hasErrors(file) && isElsewhere(name, file.parsed.text, places)) {

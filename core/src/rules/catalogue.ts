@@ -139,6 +139,7 @@ import { s3Version } from './tiflash/s3-version';
 import { serviceAddr } from './tiflash/service-addr';
 import { smallFirstDisk } from './tiflash/small-first-disk';
 import { tidbSwitch } from './tiflash/tidb-switch';
+import { tiflashUnknownLabel } from './tiflash/unknown-label';
 import { electionTimeout } from './tikv/election-timeout';
 import { logsOnDataDisk } from './tikv/logs-on-data-disk';
 import { numaNode } from './tikv/numa-node';
@@ -353,6 +354,7 @@ export const catalogue: readonly Rule[] = [
   stateLowSpace,
   diskTooSmall,
   replicasExceedNodes,
+  tiflashUnknownLabel,
   regionSplitSize,
   besideTiKV,
   memoryOnMachine,

@@ -2,11 +2,11 @@
 
 import { remembered } from '../base/collections/remembered';
 import { nearest } from '../base/findings/nearest';
-import { tr } from '../base/messages/message';
+import { type Template, tr } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
 import type { LabelConstraint } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
-import type { ConstraintPlaces, WrittenRule } from '../input/cluster/placement';
+import type { ConstraintPlaces, PlacedWord, WrittenRule } from '../input/cluster/placement';
 import type { RuleContext } from './context';
 import { choiceFix, listed } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
@@ -40,7 +40,11 @@ export function* unknownLabels(cluster: Cluster, context: RuleContext, kind: Set
         const places = written.constraints[index];
         if (places !== undefined) yield* checkConstraint(constraint, places, known, implied);
       }
-      yield* checkLevels(written, known);
+      const levels = written.locationLabels.map((at, index) => ({
+        at,
+        text: written.rule.locationLabels[index] ?? '',
+      }));
+      yield* unknownLevels(levels, context.ruleStores());
     }
   }
 }
@@ -147,16 +151,22 @@ function unknownValue(
   };
 }
 
-function* checkLevels({ rule, locationLabels }: WrittenRule, known: KnownLabels): Generator<Violation> {
-  for (const [index, key] of rule.locationLabels.entries()) {
-    const at = locationLabels[index];
-    if (at === undefined || known.has(key.toLowerCase())) continue;
-    const names = [...known.values()].map((label) => label.key);
+/** Reports the location labels that none of these stores has. */
+export function* unknownLevels(
+  levels: readonly PlacedWord[],
+  stores: readonly RuleStore[],
+  template: Template = messages.keyNowhere,
+): Generator<Violation> {
+  const known = knownLabels(stores);
+  for (const { text: key, at } of levels) {
+    if (known.has(key.toLowerCase())) continue;
+    // All stores of a rule have the same engine, so it keeps nothing apart.
+    const names = [...known.values()].map((label) => label.key).filter((name) => !name.startsWith('engine'));
     const near = nearest(key, names);
     yield {
       at,
       severity: 'warning',
-      template: messages.keyNowhere,
+      template,
       args: {
         key,
         effect: { template: messages.preference, args: {} },

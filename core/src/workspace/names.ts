@@ -9,6 +9,7 @@ import type { LabelWord } from '../input/cluster/placement';
 import { configMapsOf } from '../input/config/maps';
 import { findBelow } from '../input/formats/keys';
 import type { Plan } from '../input/formats/plan/plan';
+import { tiflashWords } from '../input/formats/sql/label-words';
 import type { Workspace } from './workspace';
 
 export type NameKind = 'host' | 'label-key' | 'label-value' | 'pd-member';
@@ -34,9 +35,14 @@ function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
     ...storeLabels(cluster),
     ...instanceNames(cluster),
     ...labelProperties(cluster),
-    ...(cluster.placement?.words ?? []).flatMap(toUse),
+    ...labelWordsOf(cluster).flatMap(toUse),
   ];
   return eachPlaceOnce(uses);
+}
+
+/** Returns the labels that the rules, policies and TiFlash replicas of a cluster name. */
+export function labelWordsOf({ placement, tiflashStatements = [] }: Cluster): LabelWord[] {
+  return [...(placement?.words ?? []), ...tiflashWords(tiflashStatements)];
 }
 
 /** The same with what extends the cluster: a scale-out file and its base are one cluster in the end. */

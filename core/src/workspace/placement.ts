@@ -4,6 +4,7 @@ import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
+import type { TiflashStatement } from '../input/cluster/tiflash-statements';
 import { bareKeyFindings } from '../input/formats/pd/rules/read';
 import { pdSetting } from '../model/description/settings/pd-config';
 import type { ReadFile } from './join';
@@ -18,9 +19,10 @@ export interface PlacedClusters {
   readonly findings: readonly Finding[];
 }
 
-/** Gives every cluster the rules and policies that are for it. */
+/** Gives every cluster the rules, policies and TiFlash replicas that are for it. */
 export function applyPlacement(clusters: readonly Cluster[], files: readonly ReadFile[]): PlacedClusters {
   const found = new Map<Cluster, Placement>();
+  const tiflash = new Map<Cluster, readonly TiflashStatement[]>();
   const findings: Finding[] = [];
   for (const { parsed, read } of files) {
     const { rules, sql } = read;
@@ -38,6 +40,8 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
       }
       continue;
     }
+    if (sql?.tiflash.length) tiflash.set(cluster, [...(tiflash.get(cluster) ?? []), ...sql.tiflash]);
+    if (sql?.hasPolicies === false) continue;
     const { ruleFiles, policies, attachments, words } = found.get(cluster) ?? {
       ruleFiles: [],
       policies: [],
@@ -52,8 +56,9 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
     });
   }
   const placed = clusters.map((cluster) => {
-    const placement = found.get(cluster);
-    return placement === undefined ? cluster : { ...cluster, placement };
+    const [placement, tiflashStatements] = [found.get(cluster), tiflash.get(cluster)];
+    if (placement === undefined && tiflashStatements === undefined) return cluster;
+    return { ...cluster, ...(placement && { placement }), ...(tiflashStatements && { tiflashStatements }) };
   });
   return { clusters: placed, findings };
 }

@@ -2,6 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { PolicyTarget } from '../../input/cluster/placement';
+import { replicaSetting } from '../../input/cluster/tiflash-statements';
 import { type Action, toBeNoted, withEntry } from './action';
 import { mysql, mysqlAsWritten } from './mysql';
 
@@ -88,14 +89,24 @@ export function attachPolicy(target: PolicyTarget, policy: string | undefined): 
   );
 }
 
-/** Without a table, it is for each that the user finds by the query before it. */
-export function setTiflashReplicas(table: string | undefined, count: number, old?: number): Action {
-  const back = () => (old === undefined ? undefined : setTiflashReplicas(table, old, count));
-  const text = (name: string) => `ALTER TABLE ${name} SET TIFLASH REPLICA ${count}`;
+/** Without a table, it is for each that the user finds by the query before it. `database.*` stands for a whole database. */
+export function setTiflashReplicas(
+  table: string | undefined,
+  count: number,
+  old?: number,
+  labels: readonly string[] = [],
+  oldLabels: readonly string[] = [],
+): Action {
+  const back = () =>
+    old === undefined ? undefined : setTiflashReplicas(table, old, count, oldLabels, labels);
+  const setting = replicaSetting(count, labels);
+  const database = /^(.+)\.\*$/.exec(table ?? '')?.[1];
+  const text = (name: string) =>
+    `ALTER ${database === undefined ? 'TABLE' : 'DATABASE'} ${name} SET TIFLASH REPLICA ${setting}`;
   const action = statement(
-    text(sqlName(table ?? '')),
+    text(sqlName(database ?? table ?? '')),
     `TIFLASH REPLICA ${table ?? ''}`.trim(),
-    `${count}`,
+    setting,
     back,
     table,
   );

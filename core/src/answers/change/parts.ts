@@ -11,15 +11,14 @@ import type { Description } from '../../model/description/describe';
 import { holdsRegions } from '../../model/description/stores';
 import { tableRange } from '../../model/description/table-range';
 import { tablesOf } from '../../model/description/tables';
+import type { TiflashSetting } from '../../model/description/tiflash/replicas';
 import { knownIsolation } from '../../model/description/unknown-labels';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { Side, Sides } from './sides';
 
-export interface Placed {
+export interface Placed extends TiflashSetting {
   /** On TiKV. */
   readonly rules: readonly Rule[];
-  /** Replicas in TiFlash. */
-  readonly tiflash: number;
 }
 
 export interface Part {
@@ -45,11 +44,22 @@ export function partsOf({ today, wanted }: Sides): Part[] {
   const ofTables = [...new Map([...was, ...is])].map(([key, { name, bytes }]) => {
     const now = placedAt(today.description, was.get(key)?.startKey);
     const tiflash = Math.min(was.get(key)?.tiflash ?? 0, tiflashNodes(today));
+    const [old, next] = [was.get(key), is.get(key)];
+    // What a statement has set stays, unless the wanted files say otherwise.
+    const isPlanned = wanted.hasOwnPlan && next?.isTiflashPlanned === true;
+    const stays = old?.tiflashLabels !== undefined && next?.tiflashLabels === undefined && !isPlanned;
     const then = {
-      ...placedAt(wanted.description, is.get(key)?.startKey),
-      tiflash: is.get(key)?.tiflash ?? tiflash,
+      ...placedAt(wanted.description, next?.startKey),
+      tiflash: stays ? tiflash : (next?.tiflash ?? tiflash),
+      tiflashLabels: next?.tiflashLabels ?? old?.tiflashLabels,
     };
-    return { tables: [name], key: '', bytes, now: { ...now, tiflash }, wanted: then };
+    return {
+      tables: [name],
+      key: '',
+      bytes,
+      now: { ...now, tiflash, tiflashLabels: old?.tiflashLabels },
+      wanted: then,
+    };
   });
   const tableKeys = new Set([...was.values(), ...is.values()].map(({ startKey }) => startKey));
   const keys = new Set(
@@ -65,7 +75,11 @@ export function partsOf({ today, wanted }: Sides): Part[] {
         key,
         bytes,
         now,
-        wanted: { ...placedAt(wanted.description, key), tiflash: now.tiflash },
+        wanted: {
+          ...placedAt(wanted.description, key),
+          tiflash: now.tiflash,
+          tiflashLabels: now.tiflashLabels,
+        },
       };
     });
   const all = [...ofRanges, ...ofTables];
@@ -91,7 +105,12 @@ export function partsOf({ today, wanted }: Sides): Part[] {
 
 function tablesIn({ cluster, plan }: Side) {
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
-  return new Map(tables.map((table) => [table.name.toLowerCase(), { ...table, ...tableRange(table.id) }]));
+  return new Map(
+    tables.map((table, at) => {
+      const isTiflashPlanned = plan?.workload.tables[at]?.tiflash !== undefined;
+      return [table.name.toLowerCase(), { ...table, ...tableRange(table.id), isTiflashPlanned }];
+    }),
+  );
 }
 
 function placedAt({ rules, classes }: Description, key = ''): Placed {
@@ -99,6 +118,7 @@ function placedAt({ rules, classes }: Description, key = ''): Placed {
   return {
     rules: applied.filter((rule) => !isForTiflash(rule)),
     tiflash: applied.find(isForTiflash)?.count ?? 0,
+    tiflashLabels: applied.find(isForTiflash)?.locationLabels,
   };
 }
 
@@ -107,7 +127,9 @@ export function withParts(cluster: Description, parts: readonly Part[]): Descrip
   const classes = parts.map(({ tables, share, now }, at): DataClass => {
     const range = tableRange(at + 1);
     const learners =
-      now.tiflash === 0 ? [] : [tiflashRule(tables[0] ?? 'tables', range, now.tiflash, cluster.levels)];
+      now.tiflash === 0
+        ? []
+        : [tiflashRule(tables[0] ?? 'tables', range, now.tiflash, now.tiflashLabels ?? cluster.levels)];
     return { names: tables, share, range, rules: [...now.rules, ...learners] };
   });
   const byKey = new Map(classes.map(({ range, rules }) => [range.startKey, rules]));

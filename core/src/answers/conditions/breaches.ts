@@ -22,7 +22,8 @@ export type LossCondition = (typeof lossConditions)[number];
 export interface AfterLoss {
   readonly quorums: Quorums;
   readonly service: Service;
-  readonly tiflash: 'serves' | 'fails' | 'unknown';
+  /** `if-apart`: it serves only by the labels that its replicas are assumed to have. */
+  readonly tiflash: 'serves' | 'if-apart' | 'fails' | 'unknown';
   readonly load: LoadAfter;
   /** What keeps PD from rebuilding copies for which the rules have a place. */
   readonly repair: RepairObstacle | undefined;

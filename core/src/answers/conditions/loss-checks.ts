@@ -128,7 +128,10 @@ function assumptionsOf(
     case 'tiproxy':
       return [];
     case 'tiflash':
-      return tiflashAssumptions(cluster);
+      return tiflashAssumptions(
+        cluster,
+        losses.map(({ after }) => after.tiflash),
+      );
     case 'load':
       return loadAssumption(
         cluster,

@@ -1,17 +1,22 @@
 /** Whether TiFlash still answers queries after a loss. */
 
+import { message, tr } from '../../base/messages/message';
+import type { Rule } from '../../engines/placement/model/rule';
 import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { holdsRegions } from '../../model/description/stores';
+import { usualReplicas } from '../../model/description/tiflash/spread';
 import { isBucket } from '../../model/results/bucket';
 import type { Assumption } from '../../model/results/verdict';
 import { assumedFacts } from './assumptions';
 import type { AfterLoss } from './breaches';
 
-/** TiDB's documentation recommends two replicas for a table that must stay available. */
-const usualReplicas = 2;
+/** The TiFlash replicas of some tables, and the labels that keep them apart. */
+type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
+
+const keptApart = tr('the TiFlash replicas are set with LOCATION LABELS');
 
 /** `nodes` are all TiFlash nodes at that moment. Those in `perhaps` have no known location, and may be lost too. */
 export function tiflashAfter(
@@ -24,51 +29,64 @@ export function tiflashAfter(
   if (nodes.length === 0) return 'serves';
   // A query fails at the first file that is not cached, and no file says what the caches hold.
   if (failed.some(isBucket)) return 'fails';
-  const stops = (isLost: (node: Node) => boolean) =>
-    stopsQueries(cluster, nodes, nodes.filter(isLost), fewestReplicas(cluster) ?? usualReplicas);
-  if (stops((node) => lost.has(node))) return 'fails';
-  return stops((node) => lost.has(node) || perhaps.has(node)) ? 'unknown' : 'serves';
+  const certain = nodes.filter((node) => lost.has(node));
+  const worst = nodes.filter((node) => lost.has(node) || perhaps.has(node));
+  const all = knownReplicas(cluster) ?? [{ count: usualReplicas, locationLabels: cluster.levels }];
+  if (all.some((replicas) => stopsQueries(nodes, certain, replicas))) return 'fails';
+  if (all.some((replicas) => stopsQueries(nodes, worst, replicas))) return 'unknown';
+  const count = cluster.unlabelledReplicas;
+  return count !== undefined && stopsQueries(nodes, worst, { count, locationLabels: [] })
+    ? 'if-apart'
+    : 'serves';
 }
 
-/** Returns the facts that `tiflashAfter` takes for granted. */
-export function tiflashAssumptions(cluster: Description): Assumption[] {
+/** Returns the facts that `tiflashAfter` takes for granted. `states` are its results for the losses. */
+export function tiflashAssumptions(
+  cluster: Description,
+  states: readonly AfterLoss['tiflash'][],
+): Assumption[] {
   return [
-    ...(fewestReplicas(cluster) === undefined
+    ...(knownReplicas(cluster) === undefined
       ? [{ sources: ['workload.tables[].tiflash', factSources.rules] }]
       : []),
+    ...(states.includes('if-apart') ? [{ sources: [factSources.rules], clause: message(keptApart) }] : []),
     ...assumedFacts(cluster, 'storeStates'),
   ];
 }
 
-/** Of the table with the fewest TiFlash replicas. Undefined where no rule and no table of the plan has any. */
-function fewestReplicas({ classes, demand }: Description): number | undefined {
-  const counts = [
-    ...classes.flatMap(({ rules }) => rules.filter(isForTiflash).map(({ count }) => count)),
-    ...(demand.subject.plan?.workload.tables ?? []).map(({ tiflash }) => tiflash?.value ?? 0),
-  ].filter((count) => count > 0);
-  return counts.length === 0 ? undefined : Math.min(...counts);
+/** Returns those of PD's rules, else those of the plan's tables. Undefined where neither has any. */
+function knownReplicas({ classes, demand, levels }: Description): readonly Replicas[] | undefined {
+  const ruled = classes.flatMap(({ rules }) => rules.filter(isForTiflash));
+  if (ruled.length > 0) return ruled;
+  const counts = new Set(demand.subject.plan?.workload.tables.flatMap(({ tiflash }) => tiflash?.value || []));
+  return counts.size === 0 ? undefined : [...counts].map((count) => ({ count, locationLabels: levels }));
 }
 
 /** A query needs one replica of each of its Regions, and a Compute Node where the data is in S3. */
-function stopsQueries(
-  cluster: Description,
-  nodes: readonly Node[],
-  failed: readonly Node[],
-  replicas: number,
-): boolean {
+function stopsQueries(nodes: readonly Node[], failed: readonly Node[], replicas: Replicas): boolean {
   const compute = nodes.filter((node) => !holdsRegions(node));
   if (compute.length > 0 && compute.every((node) => failed.includes(node))) return true;
   const stores = nodes.filter(holdsRegions);
   const lost = stores.filter((node) => failed.includes(node));
-  if (lost.length === 0 || lost.length < Math.min(replicas, stores.length)) return false;
-  return replicas < 2 || !cluster.levels.some((level) => keepsReplicaOutside(stores, lost, level));
+  if (lost.length === 0 || lost.length < Math.min(replicas.count, stores.length)) return false;
+  return !keepsReplicaOutside(stores, lost, replicas);
 }
 
-/** PD spreads replicas by the stores' own labels. So one is outside, if all lost stores share a value that another lacks. */
-function keepsReplicaOutside(stores: readonly Node[], lost: readonly Node[], level: string): boolean {
-  const isLabelled = ({ labels }: Node) =>
-    labels.some(({ key }) => key.toLowerCase() === level.toLowerCase());
-  const values = (nodes: readonly Node[]) =>
-    new Set(nodes.map((node) => domainOf(node, level)?.toLowerCase())).size;
-  return stores.every(isLabelled) && values(lost) === 1 && values(stores) > 1;
+/**
+ * PD spreads replicas over as many places as it can, by the rule's labels from the first to the last, and by the stores' own
+ * values. So a replica is left if the lost stores cover fewer places of some level than the replicas do.
+ */
+function keepsReplicaOutside(
+  stores: readonly Node[],
+  lost: readonly Node[],
+  { count, locationLabels }: Replicas,
+): boolean {
+  return locationLabels.some((level, depth) => {
+    const isLabelled = ({ labels }: Node) =>
+      labels.some(({ key }) => key.toLowerCase() === level.toLowerCase());
+    const path = locationLabels.slice(0, depth + 1);
+    const places = (nodes: readonly Node[]) =>
+      new Set(nodes.map((node) => path.map((key) => domainOf(node, key)?.toLowerCase()).join('/'))).size;
+    return stores.every(isLabelled) && places(lost) < Math.min(count, places(stores));
+  });
 }

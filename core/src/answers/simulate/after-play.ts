@@ -84,7 +84,7 @@ export function tiflashDuring(
 
 function tiflashIn(cluster: Description, periods: readonly Period[]): AfterLoss['tiflash'] {
   const states = periods.map((period) => tiflashDuring(cluster, period));
-  return states.find((state) => state === 'fails') ?? states.find((state) => state === 'unknown') ?? 'serves';
+  return (['fails', 'unknown', 'if-apart'] as const).find((state) => states.includes(state)) ?? 'serves';
 }
 
 /**

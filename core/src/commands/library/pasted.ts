@@ -220,7 +220,9 @@ function place(written: readonly InputFile[], { first, pasted, plan, others }: R
     } else if (path === 'topology.plan.yaml') {
       add(planPath(topology), text, sourceOf(hasSchema) ?? main, { keepsName: true });
     } else if (path === policiesPath) {
-      const source = pasted.find(({ file }) => /(?:CREATE|ALTER)\s+PLACEMENT/i.test(file.text))?.file;
+      const source = pasted.find(({ file }) =>
+        /(?:CREATE|ALTER)\s+PLACEMENT|SET\s+TIFLASH/i.test(file.text),
+      )?.file;
       add(topology.replace(/ya?ml$/, policiesPath), text, source ?? sourceOf(hasSchema) ?? main);
     } else if (kind !== undefined) {
       const at = pastedDumpPath(kind, topology, ownDumps);

@@ -1,13 +1,15 @@
-/** The placement policies of an imported schema, as a SQL file that the answers read beside the topology. */
+/** The placement policies and TiFlash replicas of an imported schema, as a SQL file that the answers read beside the topology. */
 
 import { filled, formatIn, type Language, tr } from '../../base/messages/message';
+import { replicaSetting } from '../../input/cluster/tiflash-statements';
 import type { ImportedDump } from '../../input/import/inventory';
 import type { Schema } from '../../input/import/schema/schema';
+import type { Replicated } from '../../input/import/schema/session';
 
 export const policiesPath = 'policies.sql';
 
 const messages = {
-  about: tr('Imported by Regionwise: the placement policies, and the tables that have them.'),
+  about: tr('Imported by Regionwise: the placement policies and the TiFlash replicas of the tables.'),
   undefined: tr('No file defines {name}. Add its statement here, from the output of: {command}'),
   what: tr('The definition of the placement policy {names}'),
   how: tr('Import the output of `{command}` too.'),
@@ -39,6 +41,11 @@ export function missingPolicies(schema: Schema, dumps: readonly ImportedDump[]) 
   return [{ what: filled(messages.what, args), how: filled(messages.how, args), command: args.command }];
 }
 
+function replicaStatement({ database, table, replicas: { count, labels } }: Replicated): string {
+  const name = [database, table].flatMap((part) => (part === undefined ? [] : quoted(part))).join('.');
+  return `ALTER ${table === undefined ? 'DATABASE' : 'TABLE'} ${name} SET TIFLASH REPLICA ${replicaSetting(count, labels)};`;
+}
+
 /** No file where the schema has no placement. */
 export function policiesFiles(schema: Schema, language: Language): { path: string; text: string }[] {
   const format = formatIn(language);
@@ -53,6 +60,7 @@ export function policiesFiles(schema: Schema, language: Language): { path: strin
       const part = partition === undefined ? '' : ` PARTITION ${quoted(partition)}`;
       return `ALTER TABLE ${target}${part} PLACEMENT POLICY=${policy === undefined ? 'DEFAULT' : quoted(policy)};`;
     }),
+    ...schema.replicated.map(replicaStatement),
   ];
   return lines.length === 0
     ? []

@@ -113,7 +113,7 @@ const largestFirst = remembered((tables: readonly ImportedTable[]): readonly Imp
 );
 
 function tableLine(table: ImportedTable): string {
-  const { name, rows, rowBytes, primary, clustered, indexes, partitions, countedBy } = table;
+  const { name, rows, rowBytes, primary, clustered, indexes, partitions, tiflash, countedBy } = table;
   const row = Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
   // Values stay within what the plan accepts. Defaults are left out.
   const values = {
@@ -124,6 +124,7 @@ function tableLine(table: ImportedTable): string {
     clustered: clustered === false && primary !== 'shard_row_id' ? false : undefined,
     indexes: indexes ? Math.min(indexes, 512) : undefined,
     partitions: partitions ? Math.min(partitions, 8192) : undefined,
+    tiflash: tiflash ? Math.min(tiflash, 32) : undefined,
   };
   const pairs = Object.entries(values).flatMap(([key, value]) =>
     value === undefined ? [] : `${key}: ${value}`,

@@ -7,6 +7,7 @@ import type { RunningState, RunningStore } from './running';
 import type { Shown } from './shown';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
+import type { TiflashStatement } from './tiflash-statements';
 
 /** What a file is, by its content. */
 export type DocumentKind =
@@ -181,6 +182,8 @@ export interface Cluster {
   readonly tenants?: ReadonlyMap<string, Tenants>;
   /** Placement rules and policies that were found beside it. */
   readonly placement?: Placement;
+  /** What SQL files beside it say of TiFlash replicas, in the order of the files. */
+  readonly tiflashStatements?: readonly TiflashStatement[];
   /** What dumps say of it while it runs. */
   readonly running?: Running;
   /** What other output has shown of it, by the comments of an import or by files beside it. */

@@ -4,6 +4,7 @@ import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../cluster/cluster';
+import { setsReplicas, sqlTableName } from '../cluster/tiflash-statements';
 import { requestedPods } from './operator/pods';
 
 const messages = {
@@ -21,7 +22,8 @@ export interface ExceededLimit {
 }
 
 /** Every count of Pods or of replicas in a cluster, its rules and its policies that is above its limit. */
-export function exceededLimits({ replication, placement, kubernetes, place }: Cluster): ExceededLimit[] {
+export function exceededLimits(cluster: Cluster): ExceededLimit[] {
+  const { replication, placement, tiflashStatements = [], kubernetes, place } = cluster;
   const exceeded: ExceededLimit[] = [];
   const check = (kind: keyof typeof messages, name: string, count: number, at: Place) => {
     const limit = limits[kind];
@@ -34,6 +36,8 @@ export function exceededLimits({ replication, placement, kubernetes, place }: Cl
     const count = rules.reduce((sum, { rule }) => sum + rule.count, 0);
     check('copies', name, count, at);
   }
+  for (const { name, count, countAt } of tiflashStatements.filter(setsReplicas))
+    check('copies', sqlTableName(name), count, countAt);
   for (const { name, pods, spec, countAt } of kubernetes?.podSets ?? []) {
     const replicas = find(pods, 'replicas') ?? find(spec, 'replicas');
     check('pods', name, requestedPods(asScalar(replicas?.value)), countAt);

@@ -27,5 +27,5 @@ const ourWords =
 const jsonWords =
   /(?:group_id|label_constraints|location_labels|is_witness|\boverride|_servers)["']?\s*:|TidbCluster/i;
 
-/** Policies and what they are attached to; nothing else of SQL is ours. */
-const sqlWords = /\bplacement\s+policy\b/i;
+/** Policies, what they are attached to, and TiFlash replicas; nothing else of SQL is ours. */
+const sqlWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;

@@ -90,6 +90,8 @@ export interface ImportedTable {
   readonly primary?: string;
   readonly clustered?: boolean;
   readonly partitions?: number;
+  /** Its TiFlash replicas, if it has any. */
+  readonly tiflash?: number;
   /** The name of its placement policy. */
   readonly policy?: string;
   /** Who counted the bytes: InnoDB counts pages, and TiDB's statistics count values. */

@@ -2,6 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { isWithinZone } from '../../input/cluster/level-names';
+import { mostStatedReplicas } from '../description/tiflash/replicas';
 import type { Component } from '../results/size-result';
 import { isLoaded } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
@@ -21,6 +22,7 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   const tiflash = Math.max(
     1 + spare,
     ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),
+    mostStatedReplicas(cluster, plan),
   );
   if (isDisaggregated(cluster)) {
     least.set('tiflash-write', tiflash);

@@ -29,6 +29,9 @@ export interface ClassesAt {
   readonly areSharesAssumed: boolean;
 }
 
+/** About one Region, which is the least that a table has. */
+const smallTableBytes = 96 * 2 ** 20;
+
 interface Building {
   readonly names: Set<string>;
   readonly rules: readonly Rule[];
@@ -68,7 +71,9 @@ export function classesOf(
       share: shares?.[at] ?? 1 / classes.length,
     }));
   const byTables = sharesOf(classes, tables, 0);
-  const shares = byTables && sharesOf(classes, tables, dataBytesOf(withShares(byTables)));
+  const dataBytes = byTables === undefined ? 0 : dataBytesOf(withShares(byTables));
+  const isSized = classes.length === 1 || dataBytes > 0 || tables.some(({ bytes }) => bytes !== undefined);
+  const shares = isSized ? sharesOf(classes, tables, dataBytes) : undefined;
   return { classes: withShares(shares), areSharesAssumed: shares === undefined };
 }
 
@@ -82,10 +87,12 @@ function sharesOf(
   const classOf = new Map(classes.flatMap(({ startKeys }, at) => startKeys.map((key) => [key, at])));
   const bytes = classes.map(() => 0);
   for (const table of tables) {
-    if (table.bytes === undefined) return undefined;
+    // Only a statement names it. Its rule counts, but no disk is judged by a guess of its size.
+    const own = table.isUnlisted && table.policy === undefined ? smallTableBytes : table.bytes;
+    if (own === undefined) return undefined;
     // A table without rules of its own lies in the main class.
     const at = classOf.get(tableRange(table.id).startKey) ?? 0;
-    bytes[at] = (bytes[at] ?? 0) + table.bytes;
+    bytes[at] = (bytes[at] ?? 0) + own;
   }
   const listed = sum(bytes);
   // The data that the tables leave over is in the main class.

@@ -46,7 +46,9 @@ import { type Schedulers, schedulersOf } from './settings/schedulers';
 import { snapshotBytesPerSecond } from './settings/snapshots';
 import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
 import { type DescribedStore, labelledStores, storesOf } from './stores';
-import { tablesOf } from './tables';
+import { tablesOf, unlistedAssumption } from './tables';
+import { withStatedReplicas } from './tiflash/replicas';
+import { spreadAssumption, unlabelledReplicas } from './tiflash/spread';
 import { knownIsolation, unknownLabels, unknownLabelsMessage } from './unknown-labels';
 import { versionRangeMessages } from './version-range';
 
@@ -92,6 +94,8 @@ export interface Description {
   readonly classes: readonly DataClass[];
   /** Nothing tells how much data each class has: they are taken to have equal parts. */
   readonly areSharesAssumed: boolean;
+  /** The fewest TiFlash replicas of a table that is only assumed to be spread by `levels`. */
+  readonly unlabelledReplicas: number | undefined;
   readonly data: Data;
   /** What the plan's workload asks of each component. */
   readonly demand: Demand;
@@ -115,7 +119,7 @@ export interface Description {
   readonly refusedRules: readonly Message[];
   /** Those of them that are about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
-  /** Those of them that every answer lists: a version that is not known, and the assumed zones of Pods. */
+  /** Those of them that every answer lists: a version that is not known, the assumed zones of Pods, and the labels and sizes of TiFlash replicas. */
   readonly commonAssumptions: readonly Message[];
 }
 
@@ -163,7 +167,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
   const copies = copiesOf(classes, tikvCount);
   const subject = subjectOf(
     withMonitorPods(cluster),
-    plan,
+    withStatedReplicas(cluster, plan),
     {
       wanted: copiesOf(classes),
       held: copies,
@@ -199,9 +203,12 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     rules: rules === undefined ? noRules : ruleView(rules.list),
   });
   const unknownFacts = unknownFactMessages(cluster, standings);
+  const unlabelled = unlabelledReplicas(cluster, tables);
   const commonAssumptions = [
     ...versionRangeMessages(version),
     ...(podsInTurn(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
+    ...unlistedAssumption(tables),
+    ...spreadAssumption(unlabelled, nodes, config.replication.locationLabels),
   ];
   const isolation = cluster.replication.isolationLevel.value;
   return {
@@ -231,6 +238,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     rules,
     classes,
     areSharesAssumed,
+    unlabelledReplicas: unlabelled,
     data,
     demand,
     hardware: hardwareOf(cluster, plan),

@@ -44,4 +44,10 @@ export const messages = {
   ),
   policies: tr('Each policy is assumed to be attached to one table: {names}.'),
   tiflash: tr('TiFlash replicas are assumed to be set for the tables of the plan: {names}.'),
+  tiflashSpread: tr(
+    'TiFlash replicas are assumed to be set with LOCATION LABELS. Without that clause, all replicas of a Region can be in one {level}, whatever PD’s location-labels say. Put the `SET TIFLASH REPLICA` statements in a SQL file beside the topology.',
+  ),
+  tiflashUnlisted: tr(
+    'Tables that have TiFlash replicas in SQL and are not in the plan: {count}, such as {name}. Their room in TiFlash is not checked. List them under `workload.tables`.',
+  ),
 } as const;

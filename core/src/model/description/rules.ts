@@ -168,10 +168,11 @@ class Builder {
     return true;
   }
 
+  /** TiDB's rule has only the labels of its statement. Without a statement, PD's labels are assumed. */
   loadTiflash(tables: readonly TableAtHand[]): void {
     if (tables.length === 0) return;
-    const labels = this.config.replication.locationLabels;
-    const steps = tables.map(({ id, tiflash }): BatchStep => {
+    const steps = tables.map(({ id, tiflash, tiflashLabels }): BatchStep => {
+      const labels = tiflashLabels ?? this.config.replication.locationLabels;
       return { action: 'add', rule: tiflashRule(`table-${id}-r`, tableRange(id), tiflash, labels) };
     });
     const changes: readonly RuleChange[] = [
@@ -179,7 +180,8 @@ class Builder {
       { do: 'batch', steps },
     ];
     this.load(changes, 'TiFlash');
-    this.assume(messages.tiflash, { names: tables.map(({ name }) => name).join(', ') });
+    const names = tables.flatMap(({ name, tiflashLabels }) => (tiflashLabels === undefined ? name : []));
+    if (names.length > 0) this.assume(messages.tiflash, { names: names.join(', ') });
   }
 
   assume(template: Template, args: Arguments): void {

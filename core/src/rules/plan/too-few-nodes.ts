@@ -8,12 +8,15 @@ import { guessesOf, orderTrouble } from '../../answers/size/outcome';
 import { wholeSteps } from '../../answers/size/verdict/order-headline';
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';
+import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
+import { setsReplicas } from '../../input/cluster/tiflash-statements';
 import type { Plan } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import { onStatedDisks } from '../../model/capacity/stated-disks';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { statementsInForce } from '../../model/description/tiflash/replicas';
 import { partName } from '../../model/results/names';
 import type { Component } from '../../model/results/resource';
 import { roleOf } from '../../model/sizing/components';
@@ -29,6 +32,9 @@ import { moreNodesFix } from './more-nodes';
 
 const messages = {
   order: tr('{order}. `regionwise size` shows the figures.'),
+  unlabelled: tr(
+    'If {failure} fails, {why}. Set the replicas with LOCATION LABELS "{level}" to keep them apart.',
+  ),
   loss: tr('If {failure} fails, {why}. Add a node, or put one elsewhere.'),
 };
 
@@ -76,8 +82,11 @@ export const tooFewNodes: Rule = {
         fixes: fix === undefined ? [] : [fix],
       };
     }
-    if (asksForSpares(plan) && [...replicasExceedNodes.check(cluster, context)].length === 0)
-      yield* lostRoles(cluster, described, due);
+    if (
+      asksForSpares(described.demand.subject.plan ?? plan) &&
+      [...replicasExceedNodes.check(cluster, context)].length === 0
+    )
+      yield* lostRoles(cluster, plan, described, due);
   },
 };
 
@@ -110,6 +119,7 @@ function isDue({ component, present, short, because }: Order, isReported: IsRepo
 /** Returns a finding for TiFlash and for TiProxy, where a loss that must be survived leaves none that serves. */
 function* lostRoles(
   cluster: Cluster,
+  plan: Plan,
   described: Description,
   ordered: readonly Order[],
 ): Generator<Violation> {
@@ -119,21 +129,41 @@ function* lostRoles(
       ordered.some(({ component }) => roleOf(component) === role)
     )
       continue;
-    const [found] = wantedLosses(described, 'formulas')
-      .toReversed()
-      .flatMap(({ losses }) => losses)
-      .flatMap(({ domains: [{ path }], after }) =>
-        breachesOf(described, after).flatMap(({ what, status, why }) =>
-          what === role && status !== 'unknown' ? { path, why } : [],
-        ),
-      );
+    const found = lossOf(described, role);
     if (found === undefined) continue;
-    yield {
-      at: countPlace(cluster, role),
-      template: messages.loss,
-      args: { failure: partName(found.path, { withLevel: true }), why: found.why },
-    };
+    const args = { failure: partName(found.path, { withLevel: true }), why: found.why };
+    const { level } = found;
+    const at = role === 'tiflash' ? statementToLabel(cluster, plan, level) : undefined;
+    yield at === undefined
+      ? { at: countPlace(cluster, role), template: messages.loss, args }
+      : { at, template: messages.unlabelled, args: { ...args, level } };
   }
+}
+
+/** Returns the first loss that must be survived, and that leaves the role without service. */
+function lossOf(described: Description, role: 'tiflash' | 'tiproxy') {
+  return wantedLosses(described, 'formulas')
+    .toReversed()
+    .flatMap(({ level: { level }, losses }) =>
+      losses.flatMap(({ domains: [{ path }], after }) =>
+        breachesOf(described, after).flatMap(({ what, status, why }) =>
+          what === role && status !== 'unknown' ? { level, path, why } : [],
+        ),
+      ),
+    )[0];
+}
+
+/** Returns the first `SET TIFLASH REPLICA` that does not spread by the level, if TiFlash survives once all of them do. */
+function statementToLabel(cluster: Cluster, plan: Plan, level: string): Place | undefined {
+  const lacking = statementsInForce(cluster, plan).filter(
+    ({ count, labels }) => count > 1 && labels[0]?.text.toLowerCase() !== level.toLowerCase(),
+  );
+  const at = lacking[0]?.countAt;
+  if (at === undefined) return undefined;
+  const tiflashStatements = (cluster.tiflashStatements ?? []).map((one) =>
+    setsReplicas(one) && lacking.includes(one) ? { ...one, labels: [{ text: level, at }] } : one,
+  );
+  return lossOf(describeCluster({ ...cluster, tiflashStatements }, plan), 'tiflash') ? undefined : at;
 }
 
 function asksForSpares(plan: Plan): boolean {

@@ -1,6 +1,7 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import type { Table } from '../../input/formats/plan/plan';
+import { withStatedReplicas } from '../../model/description/tiflash/replicas';
 import type { Rule } from '../rule';
 
 /** More replicated tables than this are beyond what TiDB’s documentation advises. */
@@ -10,8 +11,11 @@ export const manyTables: Rule = {
   code: 'tiflash/many-tables',
   severity: 'information',
   title: tr('TiFlash replicas of more than a thousand tables'),
-  check: function* (_, context) {
-    const tables = context.plan?.workload.tables.filter(({ tiflash }) => (tiflash?.value ?? 0) > 0) ?? [];
+  check: function* (cluster, context) {
+    const tables =
+      withStatedReplicas(cluster, context.plan)?.workload.tables.filter(
+        ({ tiflash }) => (tiflash?.value ?? 0) > 0,
+      ) ?? [];
     const count = sum(tables.map(rulesOf));
     const [most] = [...tables].sort((one, other) => rulesOf(other) - rulesOf(one));
     const at = most?.partitions?.at ?? most?.tiflash?.at;

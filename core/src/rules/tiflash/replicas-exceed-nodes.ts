@@ -1,4 +1,6 @@
 import { tr } from '../../base/messages/message';
+import { sqlTableName } from '../../input/cluster/tiflash-statements';
+import { statedReplicas, statementsInForce } from '../../model/description/tiflash/replicas';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -9,8 +11,19 @@ export const replicasExceedNodes: Rule = {
   title: tr('More TiFlash replicas than TiFlash nodes'),
   check: function* (cluster, { plan, ofRole }) {
     const nodes = ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode !== 'compute').length;
-    for (const { name, tiflash } of plan?.workload.tables ?? []) {
-      if (tiflash?.at === undefined || tiflash.value <= nodes) continue;
+    for (const { name, count, countAt } of statementsInForce(cluster, plan)) {
+      if (count <= nodes) continue;
+      yield {
+        at: countAt,
+        template: tr(
+          '{table} gets {wanted} TiFlash replicas, but {nodes} TiFlash nodes can hold one. Lower the number, or add nodes. Compute Nodes hold no replicas.',
+        ),
+        args: { wanted: count, table: sqlTableName(name), nodes },
+      };
+    }
+    const { planned } = statedReplicas(cluster, plan);
+    for (const [index, { name, tiflash }] of (plan?.workload.tables ?? []).entries()) {
+      if (planned[index] !== undefined || tiflash?.at === undefined || tiflash.value <= nodes) continue;
       yield {
         at: nodes === 0 ? sectionKey(cluster, 'tikv') : sectionKey(cluster, 'tiflash'),
         template: tr(

@@ -89,12 +89,17 @@ function setReplicas(
   most: number,
   isNeeded: boolean,
 ): void {
-  const changed = book.parts.filter((part) => countOf(part) !== part.now.tiflash);
+  // A statement replaces the labels too. New labels wait for the new nodes.
+  const labelsOf = ({ now, wanted }: Part) => (kind === raising ? wanted : now).tiflashLabels;
+  const isRelabelled = (part: Part) =>
+    countOf(part) > 1 && `${labelsOf(part)}` !== `${part.now.tiflashLabels}`;
+  const changed = book.parts.filter((part) => countOf(part) !== part.now.tiflash || isRelabelled(part));
   if (changed.length === 0 && !isNeeded) return;
-  const named = changed.flatMap((part) =>
-    part.tables.map((table) => setTiflashReplicas(table, countOf(part), part.now.tiflash)),
+  const named = tablesToSet(book.parts, changed).map(([table, part]) =>
+    setTiflashReplicas(table, countOf(part), part.now.tiflash, labelsOf(part), part.now.tiflashLabels),
   );
-  for (const part of changed) part.now = { ...part.now, tiflash: countOf(part) };
+  for (const part of changed)
+    part.now = { ...part.now, tiflash: countOf(part), tiflashLabels: labelsOf(part) };
   const query = book.sql(kind === lowering ? `${replicas} WHERE replica_count > ${most}` : replicas);
   const isCovered = changed.length === 0 && book.parts.some(({ now }) => now.tiflash > 0);
   // Without TiFlash no table had a replica, and the new nodes can leave again only when none has.
@@ -111,4 +116,18 @@ function setReplicas(
         .filter(({ name }) => changed.some(({ tables }) => tables.includes(name?.value ?? '')))
         .map(({ place }) => place) ?? [],
   });
+}
+
+/** ALTER DATABASE overwrites the setting of each of its tables. So it comes first, and those that files name are set again. */
+function tablesToSet(parts: readonly Part[], changed: readonly Part[]): (readonly [string, Part])[] {
+  const all = parts.flatMap((part) => part.tables.map((table) => [table, part] as const));
+  const databases = all.filter(([table, part]) => table.endsWith('.*') && changed.includes(part));
+  const isOverwritten = (table: string) =>
+    databases.some(([name]) => table.toLowerCase().startsWith(name.slice(0, -1).toLowerCase()));
+  return [
+    ...databases,
+    ...all.filter(
+      ([table, part]) => !table.endsWith('.*') && (changed.includes(part) || isOverwritten(table)),
+    ),
+  ];
 }

@@ -1,5 +1,6 @@
 /** The keys and values of labels in the options of policies, statement by statement, whatever becomes of the policies. */
 import type { LabelWord } from '../../cluster/placement';
+import { setsReplicas, type TiflashStatement } from '../../cluster/tiflash-statements';
 import { readConstraint } from './constraint';
 import { type Piece, readConstraintText, split } from './constraint-list';
 import type { Literal } from './literal';
@@ -15,6 +16,11 @@ export function labelWords(statements: readonly PolicyStatement[]): LabelWord[] 
       return option.endsWith('CONSTRAINTS') ? listed(value).flatMap(wordsOf) : [];
     }),
   );
+}
+
+/** Returns the keys in LOCATION LABELS. */
+export function tiflashWords(statements: readonly TiflashStatement[]): LabelWord[] {
+  return statements.filter(setsReplicas).flatMap(({ labels }) => labels.map(keyIn));
 }
 
 /** TiDB takes regions by the label of that name, and by no other. */

@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
-import type { Block } from '../../../base/text/tree/node';
+import type { Block, Place } from '../../../base/text/tree/node';
 import { visible } from '../../../base/text/tree/visible';
 import { messages, policyFinding } from './messages';
 import type { PolicyStatement } from './statements';
@@ -108,15 +108,16 @@ function closingQuote(text: string, from: number, quote: string): number | undef
   return undefined;
 }
 
-/** What is told of them: those of statements on policies alone. A wide space behind another sign is one to TiDB, too. */
+/** What is told of them: those of statements on policies and TiFlash replicas alone. A wide space behind another sign is one to TiDB, too. */
 export function lookAlikeFindings(
   written: Block,
   read: Block,
   replaced: readonly number[],
   statements: readonly PolicyStatement[],
+  clauses: readonly Place[],
 ): readonly Finding[] {
   const { text } = written;
-  const spans = statements.map(({ head, name, options, strays }) => ({
+  const ofPolicies = statements.map(({ head, name, options, strays }) => ({
     from: head.from,
     to: Math.max(
       head.to,
@@ -124,6 +125,7 @@ export function lookAlikeFindings(
       options.at(-1)?.whole.to ?? 0,
     ),
   }));
+  const spans = [...ofPolicies, ...clauses];
   return replaced.flatMap((from) => {
     if (!spans.some((span) => span.from <= from && from <= span.to)) return [];
     const found = text[from] ?? '';

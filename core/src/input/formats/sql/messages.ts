@@ -75,6 +75,12 @@ export const messages = {
   before: tr('{name} as it was.'),
   unknownPolicy: tr('This file does not create a policy {name}. Did you mean {near}?'),
   fullWidth: tr('The character “{found}” only looks like “{wanted}”, and TiDB refuses the statement.'),
+  tiflashCount: tr(
+    'TIFLASH REPLICA needs a whole number without quotes, such as 2. TiDB refuses the statement.',
+  ),
+  tiflashLabels: tr(
+    'Write the labels as LOCATION LABELS "zone", "host", each in quotes. TiDB refuses the statement.',
+  ),
   writeSign: tr('Replace it by “{wanted}”'),
   rename: tr('Write {near}'),
   takeOut: tr('Take {text} out'),

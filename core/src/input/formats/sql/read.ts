@@ -1,6 +1,6 @@
 /**
  * Reads the statements on placement of a SQL file. What is wrong is a finding; what TiDB would take becomes policies
- * with the rules that TiDB makes of them. All other statements are none of ours.
+ * with the rules that TiDB makes of them, and the settings of TiFlash replicas. All other statements are none of ours.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -14,16 +14,19 @@ import type {
   PlacementPolicy,
   WrittenRule,
 } from '../../cluster/placement';
+import type { TiflashStatement } from '../../cluster/tiflash-statements';
 import { byConstraints, statesConstraints } from './by-constraints';
 import { byRegions } from './by-regions';
 import { readConstraintText } from './constraint-list';
 import { type Draft, tidy } from './draft';
-import { labelWords } from './label-words';
+import { labelWords, tiflashWords } from './label-words';
 import { asAscii, lookAlikeFindings } from './look-alikes';
 import { messages, policyFinding, writeFix } from './messages';
 import { type OptionName, optionNames } from './options';
 import { type PolicySettings, readSettings } from './settings';
 import { type PolicyStatement, placementStatements, type Word } from './statements';
+import { readTiflash } from './tiflash';
+import { tokensOf } from './tokens';
 
 export interface SqlFile {
   readonly path: string;
@@ -31,6 +34,9 @@ export interface SqlFile {
   readonly policies: readonly PlacementPolicy[];
   readonly attachments: readonly Attachment[];
   readonly words: readonly LabelWord[];
+  readonly tiflash: readonly TiflashStatement[];
+  /** It has statements on policies, and not only on TiFlash replicas. */
+  readonly hasPolicies: boolean;
 }
 
 export interface ReadSql {
@@ -43,20 +49,31 @@ export interface ReadSql {
 /** Never throws, whatever the text. */
 export function readSql(written: Block): ReadSql {
   const { block, replaced } = asAscii(written);
-  const { policies: statements, attachments } = placementStatements(block);
+  const tokens = [...tokensOf(block.text)];
+  const { policies: statements, attachments } = placementStatements(block, tokens);
+  const tiflash = readTiflash(block, tokens);
+  const hasPolicies = statements.length > 0 || attachments.length > 0;
   const read = readPolicies(statements);
   const policies = read.policies.map((policy) => ({ ...policy, tables: tablesOf(policy, attachments) }));
   const names = [...statements].flatMap(({ kind, name }) =>
     kind === 'create' && name !== undefined ? [name.text] : [],
   );
   return {
-    file: { path: block.path, policies, attachments, words: labelWords(statements) },
+    file: {
+      path: block.path,
+      policies,
+      attachments,
+      words: [...labelWords(statements), ...tiflashWords(tiflash.statements)],
+      tiflash: tiflash.statements,
+      hasPolicies,
+    },
     findings: [
-      ...lookAlikeFindings(written, block, replaced, statements),
+      ...lookAlikeFindings(written, block, replaced, statements, tiflash.clauses),
       ...read.findings,
+      ...tiflash.findings,
       ...attachments.flatMap(({ policy }) => (policy === undefined ? [] : checkAttachment(policy, names))),
     ],
-    isOurs: statements.length > 0 || attachments.length > 0,
+    isOurs: hasPolicies || tiflash.clauses.length > 0,
   };
 }
 

@@ -3,7 +3,8 @@
 import type { Block, Place } from '../../../base/text/tree/node';
 import type { Attachment, PolicyTarget } from '../../cluster/placement';
 import { type Literal, readLiteral } from './literal';
-import { type Token, tokensOf } from './tokens';
+import { TokenReader } from './token-reader';
+import type { Token } from './tokens';
 
 export interface Word {
   readonly text: string;
@@ -37,22 +38,15 @@ export interface PlacementStatements {
 }
 
 /** Finds the statements by their words, wherever they stand: what is around them is none of ours. */
-export function placementStatements(block: Block): PlacementStatements {
-  const reader = new StatementReader(block, [...tokensOf(block.text)]);
-  return reader.read();
+export function placementStatements(block: Block, tokens: readonly Token[]): PlacementStatements {
+  return new StatementReader(block, tokens).read();
 }
 
 const targetKinds = ['TABLE', 'DATABASE', 'RANGE'] as const;
 
-class StatementReader {
-  private at = 0;
+class StatementReader extends TokenReader {
   /** What the statement at hand makes or changes. */
   private target: PolicyTarget | undefined;
-
-  constructor(
-    private readonly block: Block,
-    private readonly tokens: readonly Token[],
-  ) {}
 
   read(): PlacementStatements {
     const policies: PolicyStatement[] = [];
@@ -168,38 +162,6 @@ class StatementReader {
           ...(parts.some((part) => part?.includes('.')) ? { parts: parts.map(String) } : {}),
         };
     this.at = this.target === undefined ? start : this.at - 1;
-  }
-
-  private identifier(): Word | undefined {
-    const token = this.tokens[this.at];
-    if (token?.kind !== 'word' && token?.kind !== 'name') return undefined;
-    this.at++;
-    return this.word(token);
-  }
-
-  private word(token: Token): Word {
-    const at = this.place(token.from, token.to);
-    const quoted = token.kind === 'name' || token.kind === 'string';
-    return { text: quoted ? readLiteral(this.block, token.from, token.to).text : this.text(token), at };
-  }
-
-  private upper(ahead: number): string {
-    const token = this.tokens[this.at + ahead];
-    // No word that is looked for is longer; a generated file has words of megabytes.
-    return token?.kind === 'word' && token.to - token.from < 16 ? this.text(token).toUpperCase() : '';
-  }
-
-  private symbol(ahead: number): string {
-    const token = this.tokens[this.at + ahead];
-    return token?.kind === 'symbol' ? this.text(token) : '';
-  }
-
-  private text({ from, to }: Token): string {
-    return this.block.text.slice(from, to);
-  }
-
-  private place(from: number, to: number): Place {
-    return { block: this.block, from, to };
   }
 }
 

@@ -2,7 +2,7 @@
 
 import type { ImportedTable } from '../inventory';
 import type { Definition } from './definition';
-import type { TableName } from './script';
+import type { TableName, TiflashReplicas } from './script';
 
 export interface Entry {
   name: TableName;
@@ -13,6 +13,8 @@ export interface Entry {
   sizes?: ImportedTable | undefined;
   /** The sizes came before the definition, and no ALTER has followed them. */
   sizesFirst?: boolean;
+  /** No definition shows them, so they outlast a second account of the table. */
+  tiflash?: TiflashReplicas | undefined;
 }
 
 /** `database.table`, or the table alone. */

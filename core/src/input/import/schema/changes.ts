@@ -1,7 +1,7 @@
 /** Reads what one statement does to tables, databases and placement policies. */
 
 import { message } from '../../../base/messages/message';
-import { indexClause, policyIn, readAlterations, readItem, readOptions } from './clauses';
+import { indexClause, policyIn, readAlterations, readItem, readOptions, tiflashIn } from './clauses';
 import { type Column, packed } from './columns';
 import { messages } from './messages';
 import type { Change, Clause, IfExists, TableName } from './script';
@@ -81,12 +81,14 @@ export function changesOf(
       return [{ kind: 'dropDatabase', database: cursor.name(), isOptional }];
     case 'CREATE DATABASE':
     case 'ALTER DATABASE': {
-      const target = /^(?:PLACEMENT|DEFAULT)$/.test(cursor.word()) ? (database ?? '') : cursor.name();
+      const target = /^(?:PLACEMENT|DEFAULT|SET)$/.test(cursor.word()) ? (database ?? '') : cursor.name();
       const placed = policyIn(cursor.rest());
       const changes: Change[] = [];
       if (modifiers.has('REPLACE'))
         changes.push({ kind: 'dropDatabase', database: target, isOptional: true });
       if (verb === 'CREATE') changes.push({ kind: 'createDatabase', database: target });
+      const replicas = tiflashIn(cursor.rest());
+      if (replicas) changes.push({ kind: 'replicateDatabase', database: target || undefined, replicas });
       return placed === undefined ? changes : [...changes, { kind: 'placeDatabase', target, ...placed }];
     }
     case 'ALTER RANGE': {

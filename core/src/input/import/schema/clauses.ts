@@ -1,7 +1,7 @@
 /** Reads the items of CREATE TABLE and the clauses of ALTER TABLE. Source: the manuals of MySQL 8.4, MariaDB and TiDB. */
 
 import type { Pattern } from './columns';
-import type { Clause, Index, Partition } from './script';
+import type { Clause, Index, Partition, TiflashReplicas } from './script';
 import { Cursor, nameOf, splitAtCommas, type Term } from './terms';
 
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
@@ -146,6 +146,18 @@ export function policyIn(terms: readonly Term[]): { readonly policy: string | un
   return { policy: /^(?:default|)$/i.test(policy) ? undefined : policy };
 }
 
+/** Returns what `SET TIFLASH REPLICA` among the terms says. Undefined without it, and where TiDB would refuse it. */
+export function tiflashIn(terms: readonly Term[]): TiflashReplicas | undefined {
+  const at = indexOfPair('SET', 'TIFLASH', terms);
+  const count = at < 0 ? undefined : numberAfter('REPLICA', terms.slice(at));
+  if (count === undefined) return undefined;
+  const rest = terms.slice(at + 4);
+  if (rest[0]?.word !== 'LOCATION') return { count, labels: [] };
+  const end = rest.findIndex(({ word, text }, index) => index > 1 && word !== ',' && !/^["']/.test(text));
+  const labels = rest.slice(2, end < 0 ? undefined : end).filter(({ word }) => word !== ',');
+  return rest[1]?.word === 'LABELS' && labels.length > 0 ? { count, labels: labels.map(nameOf) } : undefined;
+}
+
 function indexOfPair(first: string, second: string, terms: readonly Term[]): number {
   return terms.findIndex(({ word }, at) => word === first && terms[at + 1]?.word === second);
 }
@@ -165,6 +177,14 @@ export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; re
     const cursor = new Cursor(item);
     if (listClause.test(`${cursor.word()} ${cursor.word(1)}`)) {
       clauses.push(readListClause(new Cursor(items.slice(at).flat())));
+      break;
+    }
+    if (cursor.word() === 'SET' && cursor.word(1) === 'TIFLASH' && cursor.word(2) === 'REPLICA') {
+      const replicas = tiflashIn(items.slice(at).flat());
+      clauses.push([
+        replicas ? { kind: 'tiflash', replicas } : { kind: 'unknown', text: 'SET TIFLASH REPLICA' },
+      ]);
+      // Its labels are a list with commas, and TiDB takes no other change beside it.
       break;
     }
     if (cursor.word() === 'RENAME' && !/^(?:COLUMN|INDEX|KEY)$/.test(cursor.word(1))) {

@@ -68,7 +68,7 @@ export function shortened(start: string): string {
 /** A file with placement alone is no schema: it is read beside a topology. */
 function isOfSchema(change: Change): boolean {
   if (change.kind === 'alterTable')
-    return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'unknown');
+    return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'tiflash' && kind !== 'unknown');
   return /^(?:create|drop|rename)/.test(change.kind);
 }
 

@@ -47,7 +47,7 @@ export function alter(definition: Definition, clauses: readonly Clause[]): Messa
     else if (clause.kind === 'shardBits') definition.shardBits = clause.bits;
     else if (clause.kind === 'setPartitions') definition.partitions = clause.partitions;
     else if (clause.kind === 'policy' && clause.partition === undefined) definition.policy = clause.policy;
-    else changePartitions(definition, clause, refuse);
+    else if (clause.kind !== 'tiflash') changePartitions(definition, clause, refuse);
   }
   return reasons;
 }

@@ -8,7 +8,7 @@ import { keysOf } from './definition';
 import { messages } from './messages';
 import { dumplingDatabase, inRunningOrder, isMigration, isUndoing } from './order';
 import type { Statement, TableName } from './script';
-import { type Placed, type Server, Session } from './session';
+import { type Placed, type Replicated, type Server, Session } from './session';
 
 export interface SchemaFile {
   readonly path: string;
@@ -20,6 +20,8 @@ export interface Schema {
   readonly policies: readonly { readonly name: string; readonly options: string }[];
   /** The tables and partitions that have a policy. */
   readonly placed: readonly Placed[];
+  /** The tables whose TiFlash replicas a statement sets, also to none. */
+  readonly replicated: readonly Replicated[];
   /** The policy of `global` or `meta`. */
   readonly ranges: readonly { readonly range: string; readonly policy: string }[];
   readonly warnings: readonly Message[];
@@ -42,6 +44,7 @@ export function schemaOf(given: readonly SchemaFile[]): Schema {
     databases: new Map(),
     ranges: new Map(),
     placed: [],
+    replicated: [],
   };
   const warnings: Message[] = [];
   const failed: { where: string; statement: Statement; reason: Message }[] = [];
@@ -70,10 +73,17 @@ export function schemaOf(given: readonly SchemaFile[]): Schema {
   if (undoing.length > 0)
     warnings.push(message(messages.undoing, { names: some(undoing.map(({ path }) => path)) }));
   const entries = [...server.tables.entries];
+  const undefinedTables = replicateLater(server);
   return {
     tables: entries.map(tableOf),
     policies: [...server.policies.values()],
     placed: [...entries.flatMap(placedOf), ...server.placed],
+    replicated: [
+      ...undefinedTables,
+      ...entries.flatMap(({ name, tiflash }) =>
+        tiflash === undefined ? [] : { ...name, replicas: tiflash },
+      ),
+    ],
     ranges: [...server.ranges].flatMap(([range, policy]) => (policy === undefined ? [] : { range, policy })),
     warnings: [
       ...failed.slice(0, statementsNamedMost).map(({ where, statement, reason }) =>
@@ -89,6 +99,20 @@ export function schemaOf(given: readonly SchemaFile[]): Schema {
       ...warnings,
     ],
   };
+}
+
+/** Applies the settings for tables that only a later file lists, as if it had come first. Returns the others. */
+function replicateLater({ tables, replicated }: Server): Replicated[] {
+  const open = new Set([...tables.entries].filter(({ tiflash }) => tiflash === undefined));
+  return replicated.filter(({ database, table, replicas }) => {
+    // A CREATE TABLE after ALTER DATABASE makes a new table, but a row of sizes shows one that exists.
+    const isListed = ({ name, definition }: Entry) =>
+      definition === undefined && name.database?.toLowerCase() === database?.toLowerCase();
+    const found =
+      table === undefined ? [...open].filter(isListed) : [tables.find({ database, table }) ?? []].flat();
+    for (const entry of found) if (open.has(entry)) entry.tiflash = replicas;
+    return found.length === 0;
+  });
 }
 
 function isCompound({ changes }: Statement): boolean {
@@ -120,11 +144,11 @@ function nameOfSizes({ name }: ImportedTable): TableName {
 }
 
 function tableOf(entry: Entry): ImportedTable {
-  const { definition, sizes, sizesFirst } = entry;
+  const { definition, sizes, sizesFirst, tiflash } = entry;
   const keys = definition && keysOf(definition);
   const name = fullName(entry.name);
   const [first, second] = sizesFirst ? [sizes, keys] : [keys, sizes];
-  return Object.assign({ name }, second, first, { name });
+  return Object.assign({ name }, second, first, { name }, tiflash?.count ? { tiflash: tiflash.count } : {});
 }
 
 function placedOf({ name, definition, sizes, sizesFirst }: Entry): Placed[] {

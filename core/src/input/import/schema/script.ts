@@ -24,6 +24,12 @@ export interface Partition {
   readonly policy?: string | undefined;
 }
 
+/** `SET TIFLASH REPLICA count LOCATION LABELS …`. */
+export interface TiflashReplicas {
+  readonly count: number;
+  readonly labels: readonly string[];
+}
+
 /** An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` stands for IF EXISTS and IF NOT EXISTS. */
 export type Clause =
   | {
@@ -60,6 +66,7 @@ export type Clause =
   | { readonly kind: 'shardBits'; readonly bits: number }
   /** An undefined policy is DEFAULT. */
   | { readonly kind: 'policy'; readonly policy: string | undefined; readonly partition?: string }
+  | { readonly kind: 'tiflash'; readonly replicas: TiflashReplicas }
   | { readonly kind: 'unknown'; readonly text: string };
 
 /** What CREATE does if the object exists. */
@@ -104,6 +111,12 @@ export type Change =
       readonly kind: 'placeDatabase' | 'placeRange';
       readonly target: string;
       readonly policy: string | undefined;
+    }
+  /** Sets the TiFlash replicas of the tables that a database has now. */
+  | {
+      readonly kind: 'replicateDatabase';
+      readonly database: string | undefined;
+      readonly replicas: TiflashReplicas;
     }
   /** Without options, it drops the policy. */
   | {

@@ -5,7 +5,7 @@ import type { ImportedTable } from '../inventory';
 import { Catalogue, type Entry, fullName } from './catalogue';
 import { alter, bareDefinition, type Definition, keysOf } from './definition';
 import { messages } from './messages';
-import type { Change, TableName } from './script';
+import type { Change, TableName, TiflashReplicas } from './script';
 import { isSystemSchema } from './system-schemas';
 
 /** A table or a partition with its policy, which is undefined for DEFAULT. */
@@ -13,6 +13,13 @@ export interface Placed {
   readonly name: TableName;
   readonly partition?: string | undefined;
   readonly policy: string | undefined;
+}
+
+/** A table with its TiFlash replicas. Without `table`, all tables of the database. */
+export interface Replicated {
+  readonly database: string | undefined;
+  readonly table?: string;
+  readonly replicas: TiflashReplicas;
 }
 
 /** What outlasts a file. The keys of the maps are in lower case. */
@@ -25,6 +32,7 @@ export interface Server {
   readonly ranges: Map<string, string | undefined>;
   /** Of tables that no file defines. */
   readonly placed: Placed[];
+  readonly replicated: Replicated[];
 }
 
 export interface FileAtHand {
@@ -82,6 +90,9 @@ export class Session {
         break;
       case 'placeDatabase':
         databases.set(change.target.toLowerCase(), change.policy);
+        break;
+      case 'replicateDatabase':
+        this.replicateDatabase(change);
         break;
       case 'placeRange':
         ranges.set(change.target, change.policy);
@@ -148,6 +159,7 @@ export class Session {
       else if (ifExists === 'refuse')
         return isAlike(entry.definition, known) ? [] : [message(messages.hasTable, { name: fullName(name) })];
     }
+    if (change.like) entry.tiflash = this.existing(change.like)?.tiflash;
     entry.definition = known;
     entry.origin = origin;
     return reasons;
@@ -155,6 +167,13 @@ export class Session {
 
   private alter({ name, clauses, isOptional }: Of<'alterTable'>): readonly Message[] {
     const entry = this.existing(name);
+    const replicas = clauses.find((clause) => clause.kind === 'tiflash')?.replicas;
+    if (replicas !== undefined) {
+      if (entry !== undefined) entry.tiflash = replicas;
+      else if (this.server.tables.isAmbiguous(this.qualified(name))) return [this.notFound(name)];
+      else this.server.replicated.push({ ...this.qualified(name), replicas });
+      if (clauses.length === 1) return [];
+    }
     const placed = clauses.find((clause) => clause.kind === 'policy');
     if (entry?.sizes !== undefined && placed !== undefined && placed.partition === undefined) {
       const { policy: _, ...sizes } = entry.sizes;
@@ -174,6 +193,19 @@ export class Session {
       policy: placed.policy,
     });
     return [];
+  }
+
+  /** A table whose database no file names is taken to be in this one, unless the files have other databases. */
+  private replicateDatabase({ database = this.file.database, replicas }: Of<'replicateDatabase'>): void {
+    const { tables, replicated } = this.server;
+    const isOwn = (other: string | undefined) => other?.toLowerCase() === database?.toLowerCase();
+    const entries = [...tables.entries];
+    const isOnlyOne = entries.every(({ name }) => name.database === undefined || isOwn(name.database));
+    const reached = isOnlyOne ? entries : entries.filter(({ name }) => isOwn(name.database));
+    for (const entry of reached) entry.tiflash = replicas;
+    for (const [at, one] of replicated.entries())
+      if (isOwn(one.database)) replicated[at] = { ...one, replicas };
+    if (reached.length === 0) replicated.push({ database, replicas });
   }
 
   private rename({ name, to, isOptional }: Of<'renameTable'>): readonly Message[] {

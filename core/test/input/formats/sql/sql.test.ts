@@ -66,6 +66,8 @@ const words = fc.constantFrom(
     '{{',
     'DELIMITER //',
     'SET DEFAULT',
+    'ALTER TABLE t SET TIFLASH REPLICA',
+    'LOCATION LABELS',
     '"{+a=b:1}"',
   ],
 );

@@ -1,0 +1,152 @@
+/** The TiFlash replicas that the statements of SQL files leave each table with. They outrank the plan's. */
+
+import { cached } from '../../../base/collections/maps';
+import { tiflashGroup } from '../../../engines/placement/rules/default-rules';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { fromFile } from '../../../input/cluster/source';
+import {
+  type SetReplicas,
+  type SqlTableName,
+  sqlTableName,
+  type TiflashStatement,
+} from '../../../input/cluster/tiflash-statements';
+import type { Plan } from '../../../input/formats/plan/plan';
+
+export interface TiflashSetting {
+  /** Replicas in TiFlash. */
+  readonly tiflash: number;
+  /** The labels that keep them apart. Absent where no statement sets the replicas. */
+  readonly tiflashLabels?: readonly string[] | undefined;
+}
+
+export interface StatedReplicas {
+  /** For each table of the plan, the statement that counts. */
+  readonly planned: readonly (SetReplicas | undefined)[];
+  /** The tables that the plan does not list. `database.*` stands for a database of which no table is known. */
+  readonly others: readonly { readonly name: string; readonly set: SetReplicas }[];
+}
+
+interface KnownTable {
+  name: SqlTableName;
+  set?: SetReplicas | undefined;
+  /** Undefined until a statement names it: the plan may list a table that the file creates later. */
+  exists?: boolean;
+}
+
+const keyOf = (name: string | undefined) => name?.toLowerCase();
+
+/**
+ * Applies the statements in order. The last one for a table counts, ALTER DATABASE reaches only the tables that exist then, and
+ * CREATE TABLE … LIKE copies the setting. Source: TiDB documentation, create-tiflash-replicas.
+ */
+export function statedReplicas({ tiflashStatements = [] }: Cluster, plan: Plan | undefined): StatedReplicas {
+  if (tiflashStatements.length === 0) return { planned: [], others: [] };
+  const tables = new KnownTables(tiflashStatements);
+  const planned = (plan?.workload.tables ?? []).map(({ name }) => {
+    const [, database, table = ''] = /^(?:([^.]*)\.)?(.*)$/s.exec(name?.value ?? '') ?? [];
+    return tables.add({ database, table });
+  });
+  for (const statement of tiflashStatements) tables.apply(statement);
+  return {
+    planned: planned.map(({ set }) => set),
+    others: tables.all
+      .slice(planned.length)
+      .flatMap(({ name, set }) => (set === undefined ? [] : { name: sqlTableName(name), set })),
+  };
+}
+
+export function tiflashSettingOf({ count, labels }: SetReplicas): TiflashSetting {
+  return { tiflash: count, tiflashLabels: labels.map(({ text }) => text) };
+}
+
+class KnownTables {
+  readonly all: KnownTable[] = [];
+  private readonly byName = new Map<string | undefined, KnownTable[]>();
+  /** ALTER DATABASE then also reaches the tables whose database no file names. */
+  private readonly isOneDatabase: boolean;
+
+  constructor(statements: readonly TiflashStatement[]) {
+    this.isOneDatabase = new Set(statements.flatMap(({ name }) => keyOf(name.database) ?? [])).size <= 1;
+  }
+
+  add(name: SqlTableName): KnownTable {
+    const table = { name };
+    this.all.push(table);
+    cached(this.byName, keyOf(name.table), () => []).push(table);
+    return table;
+  }
+
+  apply(statement: TiflashStatement): void {
+    if (statement.kind === 'database') {
+      const reached = this.all.filter(
+        (one) => one.exists !== false && this.isIn(one, statement.name.database),
+      );
+      for (const table of reached.length > 0 ? reached : [this.add(statement.name)]) table.set = statement;
+      return;
+    }
+    const table = this.find(statement.name) ?? this.add(statement.name);
+    if (table.name.database === undefined) table.name = statement.name;
+    if (statement.kind === 'table') table.set = statement;
+    else if (statement.kind !== 'create') table.set = undefined;
+    else if (!(statement.isOptional && table.exists))
+      table.set = statement.like && this.find(statement.like)?.set;
+    table.exists = statement.kind !== 'drop';
+  }
+
+  private isIn({ name }: KnownTable, database: string | undefined): boolean {
+    if (name.database === undefined || database === undefined) return this.isOneDatabase;
+    return keyOf(name.database) === keyOf(database);
+  }
+
+  /** Returns the table of that name and database, else one of that name where either side lacks the database. */
+  private find({ database, table }: SqlTableName): KnownTable | undefined {
+    const named = this.byName.get(keyOf(table)) ?? [];
+    return (
+      named.find(({ name }) => keyOf(name.database) === keyOf(database)) ??
+      named.find(({ name }) => name.database === undefined || database === undefined)
+    );
+  }
+}
+
+/** Returns the counts of the TiFlash rules in a dump, or undefined without a dump of the rules. */
+export function dumpedCounts({ placement }: Cluster): readonly number[] | undefined {
+  const dumps = placement?.ruleFiles.filter(({ isDump }) => isDump) ?? [];
+  if (dumps.length === 0) return undefined;
+  return dumps.flatMap(({ rules }) =>
+    rules.flatMap(({ rule }) => (rule.groupId === tiflashGroup.id ? rule.count : [])),
+  );
+}
+
+/**
+ * Returns the plan with the counts of the statements, for sizing. A dump of the rules outranks them, but does not name its
+ * tables. So beside a dump, a statement counts only if some rule there has its count.
+ */
+export function withStatedReplicas(cluster: Cluster, plan: Plan | undefined): Plan | undefined {
+  const { planned } = statedReplicas(cluster, plan);
+  if (plan === undefined || planned.every((set) => set === undefined)) return plan;
+  const dumped = dumpedCounts(cluster);
+  const tables = plan.workload.tables.map((table, at) => {
+    const set = planned[at];
+    if (set === undefined || dumped?.includes(set.count) === false) return table;
+    return { ...table, tiflash: fromFile(set.count, set.countAt) };
+  });
+  return { ...plan, workload: { ...plan.workload, tables } };
+}
+
+/** Returns the statements that count in the end. One for a database also counts for the tables that no file names. */
+export function statementsInForce(cluster: Cluster, plan: Plan | undefined): SetReplicas[] {
+  const { planned, others } = statedReplicas(cluster, plan);
+  const ofDatabases = new Map(
+    cluster.tiflashStatements?.flatMap((one) =>
+      one.kind === 'database' ? [[keyOf(one.name.database), one] as const] : [],
+    ),
+  );
+  const all = new Set([...planned, ...others.map(({ set }) => set), ...ofDatabases.values()]);
+  return [...all].flatMap((set) => (set === undefined || set.count === 0 ? [] : set));
+}
+
+/** Returns the most replicas that a dump of the rules, or else a statement, gives any table. The plan need not list it. */
+export function mostStatedReplicas(cluster: Cluster, plan: Plan | undefined): number {
+  const counts = dumpedCounts(cluster) ?? statementsInForce(cluster, plan).map(({ count }) => count);
+  return counts.reduce((most, count) => Math.max(most, count), 0);
+}
