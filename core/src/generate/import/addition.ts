@@ -207,9 +207,10 @@ function mergeDocuments(
   return added.reduce((all, one) => `${all.trimEnd()}\n---\n${one.replace(/^(?:(?:#.*|---)\n)*/, '')}`, text);
 }
 
-/** Policies have one statement a line. */
+/** Policies have one statement a line. Of those that set a table's TiFlash replicas, only the last one holds. */
 function withNewLines(edited: string, text: string): string {
-  const known = new Set(edited.split(/\r?\n/));
+  const last = new Map(edited.split(/\r?\n/).map((line) => [line.split(' SET TIFLASH REPLICA ')[0], line]));
+  const known = new Set(last.values());
   const added = text.split('\n').filter((line) => line !== '' && !known.has(line));
   return added.length === 0 ? edited : `${edited.trimEnd()}\n${added.join('\n')}\n`;
 }

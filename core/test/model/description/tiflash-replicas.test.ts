@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { wholeFiles } from '#core/commands/library/pasted';
+import { addToImport } from '#core/generate/import/addition';
 import { importFiles } from '#core/generate/import/import';
 import { leastNodes } from '#core/model/capacity/least-nodes';
 import { describeCluster } from '#core/model/description/describe';
@@ -93,6 +94,20 @@ describe('the TiFlash replicas that SQL sets', () => {
       [100, 0],
     );
     assert.ok(assumptions.some(({ template }) => template === messages.tiflashUnlisted));
+  });
+
+  it('follows each later import, also back to an earlier count', () => {
+    const schema = (count: number) => [sql(`CREATE TABLE a (x int); ALTER TABLE a <set> ${count};`)];
+    const first = importFiles(schema(2), { language: 'en' });
+    assert.ok(first.ok);
+    const files = new Map(wholeFiles(first.result).map((file) => [file.path, file]));
+    for (const count of [1, 2]) {
+      const folder = { topology: topology.path, files: [...files.values()] };
+      const added = addToImport(folder, schema(count), { language: 'en' });
+      assert.ok(added.ok);
+      for (const file of wholeFiles(added.result)) files.set(file.path, file);
+      assert.equal(replicasIn(...files.values()), `a ${count}`);
+    }
   });
 
   it('sizes TiFlash as if the plan had the count', () => {
