@@ -52,8 +52,9 @@ export function roomAfter(
   outlook = today,
 ): RepairRoom | undefined {
   const stores = cluster.stores.filter(({ node }) => componentOf(node) === component);
-  const growth = growthOf(cluster.demand, component, outlook);
-  const copyBytes = copyBytesOf(cluster, component) * growth;
+  const bytesToday = copyBytesOf(cluster, component);
+  const added = addedBytesOf(cluster.demand, component, outlook, bytesToday);
+  const copyBytes = bytesToday + added;
   if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
   const { lowSpaceRatio } = cluster.view.config.schedule;
   const { groups, rules } = fleetWithOtherBytes(cluster);
@@ -80,7 +81,7 @@ export function roomAfter(
     total((one) => bytesOn(one, held(one))) / (total((one) => diskOf(one.group, one.process)) || 1);
   const meanFillBefore = Math.min(1, mean(heldBefore));
   const means = {
-    hasDataOfToday: growth === 1,
+    hasDataOfToday: added === 0,
     meanFillBefore,
     meanFill: Math.max(
       meanFillBefore,
@@ -109,9 +110,15 @@ function copyBytesOf({ data }: Description, component: StoreComponent): number {
   return data.regions * (component === 'tikv' ? data.copyBytes : (data.tiflashCopyBytes ?? 0));
 }
 
-/** Returns the factor by which the data of `outlook` exceeds today's middle estimate. */
-function growthOf({ works, subject }: Demand, component: StoreComponent, outlook: Outlook): number {
+/** Returns how much larger a copy is in `outlook`. Its `bytesToday` include the stores' Raft logs, which do not grow. */
+function addedBytesOf(
+  { works, subject }: Demand,
+  component: StoreComponent,
+  outlook: Outlook,
+  bytesToday: number,
+): number {
   const work = works.find((one) => one.component === component && one.resource === 'disk-space');
-  if (work === undefined || outlook === today) return 1;
-  return work.amount(outlook, subject.stores) / work.amount(today, subject.stores);
+  if (work === undefined || outlook === today) return 0;
+  const stored = work.amount(today, subject.stores);
+  return (work.amount(outlook, subject.stores) / stored - 1) * Math.min(bytesToday, stored / work.copies);
 }
