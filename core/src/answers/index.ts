@@ -6,4 +6,6 @@ export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { judgingObjectives, type ObjectiveJudgement } from './objectives/objectives';
 export { simulatingScript } from './simulate/simulate';
 export { monthName } from './size/dates';
+export type { SafeCount } from './size/lasting';
+export { sizeFigures } from './size/size';
 export { survivalOutcome, surviving } from './survive/survive';

@@ -15,7 +15,7 @@ export { figureParagraphs, memoryHover } from './hover/sizing';
 export { storeDoubts } from './hover/store-doubts';
 export { type Derivation, derivationOf } from './hover/survival-derivation';
 export { costLens } from './lenses/cost';
-export { type SizeRow, sizeLenses } from './lenses/size';
+export { lensSafeCounts, type SizeRow, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';
 export { outcomeLines } from './outcomes/outcome-lines';
 export { scenarioMarks } from './outcomes/scenario-marks';

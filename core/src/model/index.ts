@@ -12,7 +12,6 @@ export { type Budget, type BudgetPart, budgetMark } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type { CollectResult } from './results/collect-result';
 export {
-  type BillLine,
   type Design,
   type DesignResult,
   type ObjectiveCost,

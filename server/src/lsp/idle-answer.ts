@@ -1,5 +1,6 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import type { OpenDocument } from './documents/document';
+import { CancellationTokenSource } from './protocol-values';
 import { languageOf, type Session } from './session';
 import type { AnswerOf, AskedOf } from './work/works';
 
@@ -7,7 +8,7 @@ import type { AnswerOf, AskedOf } from './work/works';
 const pauseMs = 150;
 
 /** What editors ask for by themselves. */
-type Unasked = 'verdict' | 'survival' | 'plan' | 'costs';
+type Unasked = 'verdict' | 'survival' | 'plan' | 'costs' | 'safeCounts';
 
 /** A request without its path and language. */
 type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;
@@ -36,6 +37,25 @@ export async function answerAtRest<W extends Unasked>(
     }
     if (token.isCancellationRequested) return undefined;
   }
+}
+
+/** Asks when the text rests, and has the client ask for the lenses again if the answer is new. Before it, there was `none`. */
+export function refreshLensesWith<W extends 'costs' | 'safeCounts'>(
+  session: Session,
+  document: OpenDocument,
+  work: W,
+  none: AnswerOf<W>,
+): void {
+  const own = {} as Own<W>;
+  const shown = JSON.stringify(lastAnswer(document, work, own) ?? none);
+  answerAtRest(session, document, work, own, new CancellationTokenSource().token)
+    .then(async (found) => {
+      if (found === undefined || JSON.stringify(found) === shown || !session.documents.has(document)) return;
+      delete document.current?.lenses;
+      if (session.client.refreshesCodeLenses)
+        await session.connection.sendRequest('workspace/codeLens/refresh');
+    })
+    .catch((fault: unknown) => session.log.report(work, fault));
 }
 
 /** What was said last, whatever has changed since. */

@@ -94,6 +94,7 @@ export const workTexts = {
   change: tr('the change plan'),
   design: tr('the search for designs'),
   costs: tr('the costs of the objectives'),
+  safeCounts: tr('the safe counts of nodes'),
   difference: tr('the comparison with the deployed version'),
 };
 

@@ -14,6 +14,7 @@ import { firstAdditions } from './additions';
 import { countersOf, usualHorizon as horizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { figureRows } from './figures/rows';
+import { withLasting } from './lasting';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount, ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
@@ -46,7 +47,7 @@ export function glanceAtSize(
   const context = figureContextOf(described, language);
   const [own, second] = [demand.sheet.with(hotDataInputs(described)), fillSheet(demand.subject, other).sheet];
   const result: Unrendered<SizeGlance> = {
-    outcome,
+    outcome: withLasting(outcome, described, orders, horizon),
     profile,
     uses,
     needs: orders.map(({ component, present, count: { mid } }) => ({

@@ -1,15 +1,11 @@
-/** The nodes that the files list: their counts and their cost today. `size` prices those that are needed at its horizon instead. */
+/** What `size` finds of the nodes that the files list, for the lenses. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
-import { exactly } from '../../base/units/quantity';
-import type { Sheet } from '../../engines/formula/sheet';
 import { usesOf } from '../../model/budgets/uses';
 import type { Description } from '../../model/description/describe';
-import { billedMonthInputs } from '../../model/sizing/billed-month';
 import { hasWorkload } from '../../model/sizing/subject';
 import { countersOf, usualHorizon } from './count-nodes';
-import { machineInputs } from './machines';
 import { ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
@@ -34,22 +30,4 @@ export function noSpareStore({ demand: { subject } }: Description): Message | un
   return count > 1 && count <= replicas
     ? message(tr('{count} TiKV cannot rebuild a lost store'), { count })
     : undefined;
-}
-
-/** USD a month for machines, S3 and traffic. Undefined where a machine has no price. */
-export function listedCost(described: Description): number | undefined {
-  if (!described.demand.subject.plan?.prices.nodes.size || countsOf(described).problem !== undefined)
-    return undefined;
-  return pricedSheet(described).value('total_cost')?.mid;
-}
-
-/** The formulas with the machines that the files list, and with today's traffic and data in S3. */
-export function pricedSheet(described: Description): Sheet {
-  const { subject, sheet } = described.demand;
-  const listed = countsOf(described).orders.map((order) => ({
-    ...order,
-    count: exactly(order.present),
-    add: [],
-  }));
-  return sheet.with([...machineInputs(subject, listed), ...billedMonthInputs(described.demand, 0)]);
 }

@@ -1,14 +1,15 @@
-/** The machines under the nodes that are needed: shared ones count once, and cost what they run. */
+/** The machines under the nodes that are listed or needed: shared ones count once, and cost what they run. */
 
 import { groupBy } from '../../base/collections/maps';
-import { isCompanion } from '../../base/facts/hardware';
+import { rememberedPair } from '../../base/collections/remembered';
+import { companionRoles, isCompanion } from '../../base/facts/hardware';
 import { exactly } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Component, NodeMachine } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
-import { componentOf, roleOf } from '../../model/sizing/components';
+import { componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import type { Subject } from '../../model/sizing/subject';
 import type { Order } from './order';
 
@@ -20,11 +21,7 @@ interface Machines extends NodeMachine {
 
 /** What all machines together have, and their price where the plan has one for each. */
 export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[]): [string, GivenValue][] {
-  const machines = [
-    ...present(cluster.instances, needs),
-    ...missing(needs),
-    ...otherMachines(cluster.instances),
-  ];
+  const machines = [...neededMachines(needs, cluster.instances), ...otherMachines(cluster.instances)];
   const sum = (of: (one: Machines) => number) =>
     machines.reduce((total, one) => total + one.count * of(one), 0);
   const given = (value: number, what: string): GivenValue => ({
@@ -32,8 +29,8 @@ export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[
     source: sources.machines,
     from: what === '' ? [] : ['tikv', 'tidb', 'pd', 'tiflash'].map((role) => `${role}_${what}`),
   });
-  const prices = machines.map((one) => priceOf(one, plan, needs));
-  const isPriced = prices.length > 0 && prices.every((price) => price !== undefined);
+  const price =
+    machines.length === 0 ? undefined : totalPrice(machines, hourlyPrices(plan, computeNodesOf(needs)));
   return [
     [
       'machine_cores',
@@ -56,42 +53,93 @@ export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[
         'disk',
       ),
     ],
-    ...(isPriced
-      ? [
-          [
-            'machine_price',
-            given(
-              prices.reduce((total, price) => total + price, 0),
-              '',
-            ),
-          ] as [string, GivenValue],
-        ]
-      : []),
+    ...(price === undefined ? [] : [['machine_price', given(price, '')] as [string, GivenValue]]),
   ];
 }
 
 export const hoursOfMonth = 730;
 
-/** USD a month for the machines of a component. A shared one counts for its most expensive. Null without prices. */
+/** Returns USD a month for the machines that a component needs. Null without prices. */
 export function costOf(
   component: Component,
   { cluster, plan }: Subject,
   needs: readonly Order[],
 ): number | null {
-  const alone = (one: Component) => priceOf({ count: 1, runs: [one] }, plan, needs) ?? 0;
-  const payer = ({ runs }: Machines) =>
-    needs
-      .map((need) => need.component)
-      .filter((one) => runs.includes(one))
-      .sort((a, b) => alone(b) - alone(a))[0];
-  const prices = [...present(cluster.instances, needs), ...missing(needs)]
-    .filter((machines) => payer(machines) === component)
-    .map((machines) => priceOf(machines, plan, needs));
   const isPriced = plan?.prices.nodes.has('node') || plan?.prices.nodes.has(roleOf(component));
-  if (!plan?.prices.nodes.size || prices.includes(undefined) || (isCompanion(component) && !isPriced))
-    return null;
-  return prices.reduce<number>((total, price = 0) => total + price * hoursOfMonth, 0);
+  if (!plan?.prices.nodes.size || (isCompanion(component) && !isPriced)) return null;
+  const machines = neededMachines(needs, cluster.instances);
+  const costs = costsOf(
+    machines,
+    needs.map((need) => need.component),
+    hourlyPrices(plan, computeNodesOf(needs)),
+  );
+  return costs.has(component) ? (costs.get(component) ?? null) : 0;
 }
+
+/** What one machine of a component costs an hour on average. `other` runs nothing that is sized. Undefined without a price. */
+type HourlyPrice = (payer: Payer) => number | undefined;
+
+type Payer = Component | 'other';
+
+/** Returns USD a month for the machines that the files list, by the component that pays. Undefined where one has no price. */
+export function listedCosts(
+  { cluster, plan }: Subject,
+  prices?: HourlyPrice,
+): Map<Payer, number> | undefined {
+  if (prices === undefined && !plan?.prices.nodes.size) return undefined;
+  const machines = [...groupBy(cluster.instances, machineOf).values()].map((nodes) => ({
+    count: 1,
+    runs: ownersOf(nodes).flatMap((node) => componentOf(node) ?? []),
+  }));
+  const listed = payers.filter((component) => instancesOf(cluster, component).length > 0);
+  const costs = costsOf(
+    machines,
+    listed,
+    prices ?? hourlyPrices(plan, instancesOf(cluster, 'tiflash-compute').length),
+  );
+  if ([...costs.values()].includes(undefined)) return undefined;
+  // A companion on a machine of the database has no line of its own.
+  const lines: Payer[] = listed.filter((one) => costs.has(one) || !isCompanion(one));
+  return new Map(
+    [...lines, ...(costs.get('other') ? (['other'] as const) : [])].map((one) => [one, costs.get(one) ?? 0]),
+  );
+}
+
+/** In the order of a bill. */
+const payers: readonly Component[] = [
+  'tikv',
+  'tidb',
+  'pd',
+  'tiflash',
+  'tiflash-write',
+  'tiflash-compute',
+  ...companionRoles,
+];
+
+/** A shared machine counts for its most expensive component, and of equal ones for the first in `order`. */
+function costsOf(
+  machines: readonly Pick<Machines, 'count' | 'runs'>[],
+  order: readonly Component[],
+  prices: HourlyPrice,
+): Map<Payer, number | undefined> {
+  const dearest = order.toSorted((a, b) => (prices(b) ?? 0) - (prices(a) ?? 0));
+  const byPayer = groupBy(
+    machines,
+    ({ runs }): Payer => dearest.find((one) => runs.includes(one)) ?? 'other',
+  );
+  return new Map(
+    [...byPayer].map(([payer, own]) => {
+      const hourly = totalPrice(own, prices);
+      return [payer, hourly && hourly * hoursOfMonth];
+    }),
+  );
+}
+
+/** The totals and the cost of each component ask for the same. */
+const neededMachines = rememberedPair((needs: readonly Order[], instances: readonly Instance[]) => [
+  ...present(instances, needs),
+  ...missing(needs),
+]);
 
 /** Nodes stay where others are needed anyway; what is spare is left out. */
 function present(instances: readonly Instance[], needs: readonly Order[]): Machines[] {
@@ -119,7 +167,7 @@ function present(instances: readonly Instance[], needs: readonly Order[]): Machi
 }
 
 /** The nodes that a machine is bought for. Companions on a machine of the database are its guests. */
-export function ownersOf<One extends Pick<Instance, 'role' | 'tiflashMode'>>(nodes: readonly One[]): One[] {
+function ownersOf<One extends Pick<Instance, 'role' | 'tiflashMode'>>(nodes: readonly One[]): One[] {
   const counted = nodes.filter((node) => componentOf(node) !== undefined);
   const ofDatabase = counted.filter(({ role }) => !isCompanion(role));
   return ofDatabase.length > 0 ? ofDatabase : counted;
@@ -183,30 +231,37 @@ export function unpricedMachines({ cluster, plan }: Subject): number {
   ).length;
 }
 
-/** Of all that are alike, USD an hour on average over the day. */
-function priceOf(
-  { count, runs }: Pick<Machines, 'count' | 'runs'>,
-  plan: Plan | undefined,
-  needs: readonly Order[],
+/** Returns the price of these machines for an hour. One that runs several components costs as the dearest of theirs. */
+function totalPrice(
+  machines: readonly Pick<Machines, 'count' | 'runs'>[],
+  prices: HourlyPrice,
 ): number | undefined {
-  if (runs.length === 0) return count * (plan?.prices.nodes.get('node')?.value.mid ?? 0);
-  const prices = runs.map((component) => {
-    const price = plan?.prices.nodes.get(roleOf(component)) ?? plan?.prices.nodes.get('node');
-    if (price === undefined) return isCompanion(component) ? 0 : undefined;
-    return price.value.mid * (component === 'tiflash-compute' ? dutyOf(plan, needs) : 1);
-  });
-  // A machine that runs several components is the dearest of theirs.
-  return prices.every((price) => price !== undefined) ? count * Math.max(0, ...prices) : undefined;
+  let total = 0;
+  for (const { count, runs } of machines) {
+    const own = runs.length === 0 ? [prices('other')] : runs.map(prices);
+    if (!own.every((price) => price !== undefined)) return undefined;
+    total += count * Math.max(...own);
+  }
+  return total;
+}
+
+/** Returns the plan's prices for a cluster with so many Compute Nodes. Those run only for the hours of the schedule. */
+function hourlyPrices(plan: Plan | undefined, computeNodes: number): HourlyPrice {
+  const duty = plan?.computeNodes.length && computeNodes > 0 ? scheduledNodes(plan) / computeNodes : 1;
+  return (payer) => {
+    const price =
+      (payer === 'other' ? undefined : plan?.prices.nodes.get(roleOf(payer))) ??
+      plan?.prices.nodes.get('node');
+    if (price === undefined) return payer === 'other' || isCompanion(payer) ? 0 : undefined;
+    return price.value.mid * (payer === 'tiflash-compute' ? duty : 1);
+  };
+}
+
+function computeNodesOf(needs: readonly Order[]): number {
+  return needs.find(({ component }) => component === 'tiflash-compute')?.count.mid ?? 0;
 }
 
 const hoursOfDay = 24;
-
-/** The part of the day for which a Compute Node runs, the mean over all that are needed. */
-function dutyOf(plan: Plan | undefined, needs: readonly Order[]): number {
-  const nodes = needs.find(({ component }) => component === 'tiflash-compute')?.count.mid ?? 0;
-  if (plan === undefined || plan.computeNodes.length === 0 || nodes === 0) return 1;
-  return scheduledNodes(plan) / nodes;
-}
 
 /** The Compute Nodes that the plan's schedule runs, the mean over the day. */
 export function scheduledNodes({ computeNodes }: Plan): number {

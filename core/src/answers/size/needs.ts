@@ -203,7 +203,7 @@ export function needOf(
   counters: readonly Counter[],
   horizon: number,
   today?: string,
-): Omit<Unrendered<Need>, 'costPerMonth'> {
+): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount'> {
   const countIn = monthlyCount(order, counters);
   // The load only grows, so the months between two with equal counts have that count too.
   const between = (from: number, to: number): number[] => {

@@ -16,7 +16,7 @@ import { dateAfter, monthName } from './dates';
 import { replacement } from './verdict/out-of-service';
 
 /** A need without what only the answer of `size` shows. */
-export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth'>;
+export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount'>;
 
 const messages = {
   more: tr('Order {more} more {name} with {machine} each, for a total of {total}.'),

@@ -9,6 +9,7 @@ import {
   judgeCapacity,
   type judgedUsages,
   lacksNodes,
+  lacksRoom,
   needsNodes,
   type Shortfall,
   type TooFew,
@@ -94,8 +95,7 @@ export class Search {
    * Adds machines to the sites that have the fewest until the judge accepts, then takes back all that it can. A component
    * that gets none gives up its spare ones. Machines are never moved.
    */
-  smallest(demand: Demand, outlook: Outlook): Smallest {
-    const accepts = this.acceptsIn(demand, outlook);
+  smallest(demand: Demand, outlook: Outlook, accepts = this.acceptsIn(demand, outlook)): Smallest {
     const guess = (sites: readonly Site[]) => firstGuess(sites, onStatedDisks(demand), outlook);
     let counts = this.today;
     if (!accepts(counts)) {
@@ -124,6 +124,32 @@ export class Search {
         counts = this.trimmed(counts, sites, () => least, accepts, guess(sites));
     }
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
+  }
+
+  /** Returns the smallest fleet that is enough for `demand`, and for all of its `futures` but `misses`. */
+  safest(demand: Demand, outlook: Outlook, futures: readonly Demand[], misses: number): Smallest {
+    const usual = this.smallest(demand, outlook);
+    const isShort = (counts: Counts, future: Demand) =>
+      lacksRoom(this.fleetWith(counts), future, outlook, this.components);
+    const parts = futures.map((future) => this.partOf(future));
+    const doubtful = parts.filter((future) => isShort(usual.counts, future));
+    if (doubtful.length <= misses) return usual;
+    // More machines are never worse, so each judgement also settles larger or smaller fleets.
+    const known = doubtful.map((future) => ({ future, short: [usual.counts], enough: [] as Counts[] }));
+    const isMissed = (counts: Counts, { future, short, enough }: (typeof known)[number]) => {
+      if (short.some((other) => covers(other, counts))) return true;
+      if (enough.some((other) => covers(counts, other))) return false;
+      const lacks = isShort(counts, future);
+      (lacks ? short : enough).push(counts);
+      return lacks;
+    };
+    const acceptsUsual = this.acceptsIn(demand, outlook);
+    return this.smallest(demand, outlook, (counts) => {
+      let missed = 0;
+      if (!covers(counts, usual.counts) && (covers(usual.counts, counts) || !acceptsUsual(counts)))
+        return false;
+      return !known.some((one) => isMissed(counts, one) && ++missed > misses);
+    });
   }
 
   /** The load only grows. A fleet that is enough in one month is enough before it, and one that is not stays too small. */
@@ -209,6 +235,12 @@ export class Search {
   private fleetWith(counts: Counts): Fleet {
     return cached(this.tried, [...counts.values()].join(), () => resized(this.base, counts));
   }
+}
+
+/** Returns whether `a` has at least the machines of `b` in each site. */
+function covers(a: Counts, b: Counts): boolean {
+  for (const [site, count] of b) if ((a.get(site) ?? 0) < count) return false;
+  return true;
 }
 
 /** Sites with equal disks grow alike. */

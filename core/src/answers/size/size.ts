@@ -23,6 +23,7 @@ import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
 import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
+import { billOf, totalOf } from './bill';
 import { bottleneckOf } from './bottleneck';
 import { usualHorizon } from './count-nodes';
 import { countedSheet } from './counted-sheet';
@@ -36,6 +37,7 @@ import { spaceFigures } from './figures/space';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf, toGrowthLimit } from './growth';
 import { headroomOf } from './headroom';
+import { lastsOf, safeCountsOf, withLasting } from './lasting';
 import { limitCurve } from './limit-curve';
 import { costOf } from './machines';
 import { measureNext } from './measure-next';
@@ -57,9 +59,9 @@ export interface SizeOptions {
   readonly today?: string | undefined;
 }
 
-/** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. Refuses where no count is enough. */
-export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
-  const { language, today, horizon = usualHorizon } = options;
+/** Works out the figures with their assumptions. Refuses where no count is enough. */
+function figuring(described: Description, options: SizeOptions) {
+  const { language, horizon = usualHorizon } = options;
   const { demand } = described;
   const { subject } = demand;
   const { cluster, plan } = subject;
@@ -67,13 +69,9 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   const other = profiles.find((name) => name !== profile) ?? profile;
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
-  if (problem !== undefined) return { ok: false, problem };
+  if (problem !== undefined) return { ok: false, problem } as const;
   const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
   const second = countedSheet(described, demandOf(subject, other), horizon);
-  const needs = orders.map((order) => ({
-    ...needOf(order, counters, horizon, today),
-    costPerMonth: costOf(order.component, subject, orders),
-  }));
   const context = figureContextOf(described, language);
   const caches = machineCaches(cluster);
   const own = [
@@ -91,6 +89,34 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...(capped === undefined ? [] : [capped]),
   ];
   const growth = growthOf(described);
+  return { ok: true, profile, counters, orders, sheet, context, figures, assumptions, growth } as const;
+}
+
+export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
+
+/** Returns only these parts of `sizeCluster`, for a hover. It judges no failure and no future. */
+export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
+  const found = figuring(described, options);
+  if (!found.ok) return found;
+  const growth = found.growth.map((row) => toGrowthLimit(row, options.today));
+  const result = { figures: found.figures, growth, assumptions: withoutRepeats(found.assumptions) };
+  return { ok: true, result: rendered<SizeFigures>(result, options.language) };
+}
+
+/** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. Refuses where no count is enough. */
+export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
+  const found = figuring(described, options);
+  if (!found.ok) return found;
+  const { profile, counters, orders, sheet, context, figures, assumptions, growth } = found;
+  const { language, today, horizon = usualHorizon } = options;
+  const { subject } = described.demand;
+  const { cluster } = subject;
+  const safeCounts = safeCountsOf(described, orders, horizon);
+  const needs = orders.map((order, at) => ({
+    ...needOf(order, counters, horizon, today),
+    safeCount: safeCounts[at]?.safe ?? order.count.mid,
+    costPerMonth: costOf(order.component, subject, orders),
+  }));
   const latency = judgeLatency(described);
   const additions = additionsOf(needs, today);
   const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, undefined, additions);
@@ -100,9 +126,10 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, speedMonths(needs, horizon)),
   ];
+  const bill = billOf(described, horizon);
   const result: Unrendered<SizeResult> = {
     schema: 'regionwise/size/1',
-    outcome,
+    outcome: withLasting(outcome, described, orders, horizon),
     cluster: cluster.name,
     path: cluster.path,
     profile,
@@ -116,6 +143,9 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
           today,
         }),
     needs,
+    lasts: lastsOf(described, orders, horizon),
+    bill,
+    costPerMonth: bill.length === 0 ? null : totalOf(bill),
     additions,
     measureNext: measureNext(described, needs, { counters, profile, horizon }),
     bottleneck: bottleneckOf(uses, needs, today),

@@ -1,7 +1,8 @@
 /** What a cluster survives, how long it is enough and what it costs, as `survive`, `size` and the lens say it. */
 
+import { monthlyPrice } from '../../answers/size/bill';
 import { glanceAtSize } from '../../answers/size/glance';
-import { listedCost, noSpareStore } from '../../answers/size/listed';
+import { noSpareStore } from '../../answers/size/listed';
 import { survivalOutcome } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -24,7 +25,7 @@ export interface Capacity {
   readonly size: SizeGlance | null;
   /** Why `size` refuses. */
   readonly sizeProblem?: string;
-  /** USD a month for the nodes that the files list. Null where a machine has no price. */
+  /** The total of the bill, as `size` has it. Null where a machine has no price. */
   readonly costUsd: number | null;
 }
 
@@ -63,6 +64,6 @@ export function* capacityOf(described: Description, options: ProspectOptions): S
   return {
     size: size.ok ? size.result : null,
     ...(!size.ok && { sizeProblem: render(size.problem, options.language) }),
-    costUsd: listedCost(described) ?? null,
+    costUsd: monthlyPrice(described) ?? null,
   };
 }

@@ -1,6 +1,6 @@
 /** The lens with the cost of the nodes that the files list. */
 
-import { listedCost } from '../../answers/size/listed';
+import { monthlyPrice } from '../../answers/size/bill';
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -12,10 +12,10 @@ const messages = {
   short: tr('{usd} USD/mo'),
 };
 
-/** Machines, S3 and traffic in a month, in ever fewer words. Undefined where a machine has no price. */
+/** Returns the total of the bill in ever fewer words. Undefined where a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string[] | undefined {
   if (!plan?.prices.nodes.size) return undefined;
-  const usd = listedCost(describeCluster(cluster, plan));
+  const usd = monthlyPrice(describeCluster(cluster, plan));
   if (usd === undefined) return undefined;
   const format = formatIn(language);
   return [messages.cost, messages.short].map((words) => format(words, { usd: printNumber(usd) }));

@@ -4,8 +4,9 @@ import { dateAfter, monthName } from '../../answers/size/dates';
 import { countsOf, noSpareStore } from '../../answers/size/listed';
 import { needSentence, type Order } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
-import { message, render, tr } from '../../base/messages/message';
+import { type Message, message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { recommendedShare } from '../../model/results/design-result';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
@@ -20,6 +21,8 @@ const messages = {
   needs: tr('Needs {count}, has {present}'),
   noSpare: tr('{needs}: cannot rebuild a store'),
   waits: tr('{sentence}. Its Regions stay one copy short until it is back.'),
+  safe: tr('{count} ({safe} to be safe)'),
+  safeMeans: tr('{safe} are enough in {share} of the sampled futures.'),
   guessed: tr('May need {count}, has {present}'),
   later: tr('Needs {count} by {when}, has {present}'),
   inAll: tr('{needs} in all'),
@@ -58,7 +61,7 @@ export function countFigure(
     };
   }
   const { outOfService } = order;
-  const listed = orderFigure(context, order);
+  const listed = withSafeCount(context, order);
   const figure = outOfService === undefined ? listed : servingFigure(context, order, outOfService, listed);
   if (here === order.present || order.larger !== null) return figure;
   // Several sections share the component.
@@ -66,13 +69,29 @@ export function countFigure(
   return { ...figure, titles: [...inAll, ...figure.titles.slice(-1)] };
 }
 
-function orderFigure(context: LensContext, order: Order): LensFigure {
+/** Names the safe count too, where it is known for this middle count and the line has room. */
+function withSafeCount(context: LensContext, order: Order): LensFigure {
+  const { safeCounts = [], format } = context;
+  const { component, count } = order;
+  const plain = orderFigure(context, order, count.mid);
+  const safe = safeCounts.find((one) => one.component === component && one.mid === count.mid)?.safe;
+  if (safe === undefined) return plain;
+  const { titles } = orderFigure(context, order, format(messages.safe, { count: count.mid, safe }));
+  const meaning = format(messages.safeMeans, { safe, share: printShare(recommendedShare) });
+  return {
+    ...plain,
+    titles: [...new Set([...titles, ...plain.titles.slice(-1)])],
+    explain: () => [...(plain.explain?.() ?? []), meaning],
+  };
+}
+
+function orderFigure(context: LensContext, order: Order, count: number | string): LensFigure {
   const { described, format, language } = context;
-  const { component, present, count, because, short, larger } = order;
+  const { component, present, because, short, larger } = order;
   if (short === null && larger !== null)
     return { status: 'failed', titles: [format(messages.larger, larger), format(messages.cores, larger)] };
   const { guesses, uses } = countsOf(described);
-  const args = { count: count.mid, present };
+  const args = { count, present };
   const explain = () => [render(needSentence(order, context.today), language)];
   // A shortage stands whatever else is guessed. "Enough" does not.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
@@ -87,7 +106,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure {
   const plain = format(messages.needs, args);
   if (short !== null) {
     const status: OutcomeStatus = short.month === 0 ? 'failed' : 'warning';
-    return { status, titles: shortTitles(context, order, short.month), explain };
+    return { status, titles: shortTitles(context, args, short.month), explain };
   }
   // Memory and disk space have lenses of their own.
   const limit = uses.find(
@@ -131,8 +150,11 @@ function servingFigure(
   };
 }
 
-function shortTitles({ format, language, today }: LensContext, order: Order, month: number): string[] {
-  const args = { count: order.count.mid, present: order.present };
+function shortTitles(
+  { format, language, today }: LensContext,
+  args: Message['args'],
+  month: number,
+): string[] {
   const plain = format(messages.needs, args);
   // Three letters of an English month are enough.
   const when = render(monthName({ month, date: dateAfter(today, month) }), language).replace(

@@ -1,5 +1,6 @@
 /** One lens above a section, and what it is made from. */
 
+import type { SafeCount } from '../../answers/size/lasting';
 import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
@@ -10,6 +11,8 @@ export interface LensContext {
   readonly format: Format;
   /** `2027-06-30`. Without it, months are counted. */
   readonly today: string | undefined;
+  /** They take longer than a lens may, so they come later. */
+  readonly safeCounts?: readonly SafeCount[];
 }
 
 export interface LensFigure {

@@ -1,11 +1,11 @@
 /** The lenses of TiFlash with its data in S3: its two kinds of nodes, the bucket and the caches. */
 
-import { pricedSheet } from '../../answers/size/listed';
 import { tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare, roundFamily } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { instanceSettings } from '../../input/config/instance-settings';
+import { backupSheet } from '../../model/capacity/durations';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import { familiesOf } from '../../model/sizing/families';
 import { worstBudget } from './budgets';
@@ -57,7 +57,7 @@ function bucketFigure({ described, format }: LensContext, nodes: readonly Instan
     return { titles: [format(messages.noBytes)], explain: () => [format(messages.noTables)] };
   const { cluster, plan } = described.demand.subject;
   const bytes = printBytes(budget.neededBytes.mid, familiesOf(cluster, plan).data, 'rough');
-  const usd = plan?.prices.s3 && pricedSheet(described).value('object_cost')?.mid;
+  const usd = plan?.prices.s3 && backupSheet(described, 0).value('object_cost')?.mid;
   const words = usd === undefined ? messages.bytes : messages.priced;
   return {
     titles: [format(words, { bytes, usd: printNumber(Math.ceil(usd ?? 0)) })],

@@ -1,5 +1,7 @@
 /** The lenses above each section of a topology: its count, its disk and its memory, in that order. */
 
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { type SafeCount, safeCountsOf } from '../../answers/size/lasting';
 import { countsOf } from '../../answers/size/listed';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language } from '../../base/messages/message';
@@ -32,15 +34,29 @@ export function sizeLenses(
   plan: Plan | undefined,
   language: Language,
   today?: string,
+  safeCounts: readonly SafeCount[] = [],
 ): SizeRow[] {
   const hasHardware = ({ resources }: Instance) =>
     (resources.diskBytes ?? resources.memoryBytes) !== undefined;
   if (plan === undefined && cluster.running === undefined && !cluster.instances.some(hasHardware)) return [];
-  const context = { described: describeCluster(cluster, plan), language, format: formatIn(language), today };
+  const context = {
+    described: describeCluster(cluster, plan),
+    language,
+    format: formatIn(language),
+    today,
+    safeCounts,
+  };
   const sized = withMonitorPods(cluster);
   return sized.sections
     .filter(({ role }) => roles.includes(role))
     .flatMap((section) => rowsOf(context, section, nodesIn(sized, section)));
+}
+
+/** Returns the safe counts for `sizeLenses`, where they differ from the middle ones. It judges all futures. */
+export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): SafeCount[] {
+  const described = describeCluster(cluster, plan);
+  const all = safeCountsOf(described, countsOf(described).orders, usualHorizon);
+  return all.filter(({ mid, safe }) => safe > mid);
 }
 
 /** The nodes that a section describes. Stores that only a dump knows count for the first section of their role. */

@@ -1,9 +1,9 @@
 /** What a value of a plan comes to in the cluster at hand: `1.5 TB in all copies`. */
 
+import type { SizeFigures } from '../../answers/size/size';
 import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { SizeResult } from '../../model/results/size-result';
 
 /** A figure of `size`, and what it says of the value. */
 type Part = readonly [figure: string, said: Template];
@@ -18,7 +18,7 @@ const tidbCount: Part = ['tidb.count', tr('needs {text} TiDB')];
 const tidbUse: Part = ['tidb.use', tr('{text} of what the TiDB servers carry')];
 const tikvUse: Part = ['tikv.cpuUse', tr('{text} of TiKV’s cores used')];
 const timestamps: Part = ['pd.timestamps', tr('{text} timestamps from PD')];
-const cost: Part = ['total.cost', tr('{text} for all nodes')];
+const cost: Part = ['total.cost', tr('{text} with the nodes that are needed')];
 
 /** By key as the rows of a plan have it; a section speaks for the keys below it that are not here. */
 const parts: Readonly<Record<string, readonly Part[]>> = {
@@ -57,7 +57,7 @@ const messages = {
 export function planHere(
   { key, name }: { readonly key: string; readonly name: string },
   cluster: Cluster,
-  size: SizeResult,
+  size: SizeFigures,
   language: Language,
 ): string[] {
   const format = (template: Template, what = '') => render(message(template, { what }), language);

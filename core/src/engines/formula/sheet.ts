@@ -1,4 +1,5 @@
 /** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
+import { cached } from '../../base/collections/maps';
 import { type Language, render, type Template, tr, verbatim } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, operators, sampleOf } from './columns';
@@ -92,12 +93,19 @@ export class Sheet {
   samples(count: number): Values[] {
     const { formulas, inputs, given, overrides, sampling } = this;
     const sampled = new Sheet(formulas, inputs, given, overrides, { ...sampling, samples: count - 1 });
+    const columns = new Map<string, { middle: Value; column: Column; factor: number } | null>();
+    const read = (name: string) => {
+      const middle = this.value(name);
+      if (middle === undefined) return null;
+      return { middle, column: sampled.column(name, 'samples'), factor: unitOf(middle.unit).factor };
+    };
     return Array.from({ length: count }, (_, index) => ({
       value: (name) => {
-        const middle = this.value(name);
-        if (middle === undefined) return undefined;
-        const own = sampleOf(sampled.column(name, 'samples'), index) / unitOf(middle.unit).factor;
-        return { ...exactly(Number.isFinite(own) ? own : middle.mid), unit: middle.unit };
+        const known = cached(columns, name, read);
+        if (known === null) return undefined;
+        const own = sampleOf(known.column, index) / known.factor;
+        const mid = Number.isFinite(own) ? own : known.middle.mid;
+        return { low: mid, mid, high: mid, unit: known.middle.unit };
       },
     }));
   }

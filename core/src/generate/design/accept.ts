@@ -18,20 +18,24 @@ import { mapProgress, type Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
 import type { SurviveLevel } from '../../input/cluster/survive-objective';
+import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import type { Design } from '../../model/results/design-result';
 import type { SizeResult } from '../../model/results/size-result';
+import { roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import type { InputFile } from '../../workspace/files';
 import type { Accepted, Rejection } from './attempt';
-import type { Role } from './catalogue';
+import { type Role, roles } from './catalogue';
 import { beyondPd } from './pd-limit';
 import { survivalOf, type Wish } from './wish';
 
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
   /** The role for which another machine may help. */
   readonly role?: Role;
+  /** The machine of `role` needs at least so much for all that runs on it. */
+  readonly memoryBytes?: number;
   /** More stores of the same machine would help. */
   readonly needsStores?: boolean;
   /** What `size` orders. */
@@ -101,7 +105,9 @@ export function* accept(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );
   // `survive` gives the better reason for a cluster that does not survive, but it takes longer.
-  if (finding?.code.startsWith('resources/')) return refusalOf(finding);
+  const full = fullMachine(cluster, horizon);
+  if (finding?.code.startsWith('resources/')) return { ...refusalOf(finding), ...full };
+  if (full !== undefined) return { cause: 'machine', reason: ordered, ...full };
   const missed = wish.isTrial ? undefined : yield* missedSurvival(cluster);
   if (missed !== undefined) return missed;
   // `check` and `size` only bound the time of a recovery, so the simulation gives the better reason.
@@ -133,6 +139,13 @@ function refusalOf({ code, message: problem }: Finding): Refused {
   if (code === 'resources/regions-per-store') return { cause: 'other', reason, needsStores: true };
   if (code.startsWith('resources/')) return { cause: 'machine', reason, role: 'tikv' };
   return { cause: 'other', reason };
+}
+
+/** Returns whose machine lacks memory, and how much it needs. The search counts each role alone, without guests such as monitoring. */
+function fullMachine(cluster: Description, month: number): Pick<Refused, 'role' | 'memoryBytes'> | undefined {
+  const full = memoryBudgetsOf(cluster, month).find(({ status }) => status === 'failed');
+  const role = roles.find((one) => full?.components.map(roleOf).includes(one));
+  return full && role && { role, memoryBytes: full.neededBytes.mid };
 }
 
 function* missedSurvival(cluster: Description): Steps<Refused | undefined> {

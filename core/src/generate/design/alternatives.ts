@@ -35,9 +35,12 @@ function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]>
   // A spare place heals with the isolation too, and fewer places than copies do not allow it.
   if (level === 'host' || places.length !== replicas) return [];
   const same = { ...wish, machines: [nodes.tikv.machine] };
-  const choice = yield* new MachineSearch(same, { ...candidate, isIsolatedByHost: true }, 'tikv', 1).cheapest(
-    [],
-  );
+  const choice = yield* new MachineSearch(
+    same,
+    { ...candidate, isIsolatedByHost: true },
+    'tikv',
+    1,
+  ).cheapest();
   // With a machine for each copy, PD has nowhere to make another.
   if (choice === undefined || choice.count === replicas) return [];
   const reason = message(messages.twoCopies, { level, count: choice.count, own: nodes.tikv.count });
@@ -46,7 +49,7 @@ function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]>
 
 function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
   if (mayShare(wish, 'pd')) return [];
-  const shared = yield* new MachineSearch(wish, { ...candidate, isPdShared: true }, 'tidb', 1).cheapest([]);
+  const shared = yield* new MachineSearch(wish, { ...candidate, isPdShared: true }, 'tidb', 1).cheapest();
   if (shared === undefined) return [];
   const { tidb, pd } = candidate.nodes;
   const saved =

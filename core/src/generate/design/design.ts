@@ -2,6 +2,7 @@
 
 import { speedNotes } from '../../answers/conditions/disk-speed';
 import { usualHorizon } from '../../answers/size/count-nodes';
+import { futureCount, holdsOf, runsOutOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
@@ -19,15 +20,14 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
 import type { Attempt, Found, Search } from './attempt';
-import { billAssumptions } from './bill/assumptions';
-import { cents } from './bill/bill';
+import { billAssumptions, trafficNotes } from './bill/assumptions';
 import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
 import { computeCacheOf } from './bill/compute-cache';
 import { purchasesOf } from './bill/purchases';
 import { costPoints, relativeCosts } from './catalogue';
-import { futureCount, holdsOf, runsOutOf, shortagesOf } from './futures';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { guessesOf } from './guesses/guesses';
+import { withSavings } from './guesses/savings';
 import { insteadOf, soundInstead } from './instead';
 import { leaderNotes } from './leaders';
 import { designNewCluster, newClusterProblem } from './new-cluster';
@@ -36,6 +36,7 @@ import { designOutcome, doubtsOf, isAboutLoad, risksOf, sentenceOf } from './out
 import { catalogueNotes, priceSourcesOf } from './price-notes';
 import { flawsOf, unwantedFlaws, wantedGrade } from './recommend/grades';
 import { isSound, lasting, nearestDesign, soundDesign } from './recommend/recommend';
+import { smallLayouts } from './small-layouts';
 import { changed, type DesignOptions, levelOf, readWish, sizeFlags, type Wish } from './wish';
 
 const messages = {
@@ -46,7 +47,7 @@ const messages = {
   nothing: tr('No design meets the plan'),
   because: tr('No design meets the plan. {what}: {reason}.'),
   futures: tr(
-    'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design is the cheapest that reaches {share}.',
+    'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design reaches at least {share}.',
   ),
 };
 
@@ -143,11 +144,12 @@ function* answer(task: Task): Steps<Designed> {
   const attempt = yield* search(wish);
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
-  const { onlyCheapest, from } = wish.options;
+  const { onlyCheapest, from, language, horizon = usualHorizon } = wish.options;
   yield 0.3;
   const sound = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
   const best = sound.found ?? (yield* nearestDesign(wish, cheapest, search));
-  const first = yield* resultOf(task, cheapest, best);
+  const weighed = onlyCheapest ? [] : yield* guessesOf(best, horizon, language);
+  const first = { ...(yield* resultOf(task, cheapest, best)), guesses: weighed.map(({ guess }) => guess) };
   const files = [...new Set([cheapest, best])].map((one) => one.files);
   if (!onlyCheapest) yield new Preview(first);
   yield 0.6;
@@ -161,14 +163,15 @@ function* answer(task: Task): Steps<Designed> {
   if (safer) yield new Preview({ ...first, designs });
   yield 0.85;
   const instead = isSound(wish, best) ? [] : yield* waysToSound(task, cheapest, sound);
-  const offers = yield* closeReadsOffer(wish, cheapest, search);
-  const text = (one: Message) => render(one, wish.options.language);
+  const offers = [...(yield* smallLayouts(wish, best)), ...(yield* closeReadsOffer(wish, cheapest, search))];
+  const text = (one: Message) => render(one, language);
   return {
     result: {
       ...first,
       designs,
       // A doubt stays the first note.
       notes: first.notes.toSpliced(first.outcome.status === 'ok' ? 0 : 1, 0, ...offers.map(text)),
+      guesses: yield* withSavings(wish, cheapest, best, weighed),
       objectiveCosts: yield* objectiveCosts(wish, cheapest, search),
       rejected,
       instead: instead.map(text),
@@ -183,8 +186,10 @@ function waysToSound({ wish, search }: Task, cheapest: Found, attempt: Attempt):
     const [flaw] = tried.found ? unwantedFlaws(own, tried.found) : [];
     return flaw ? { rejected: [{ cause: 'machine', what: flaw.reason, reason: flaw.reason }] } : tried;
   };
+  // The least budget that would do is that of a design which trades TiDB servers for stores.
+  const tradesTidb = attempt.rejected[0]?.cause === 'budget';
   return soundInstead(wish, strict(wish, attempt), function* (own) {
-    return strict(own, yield* soundDesign(own, cheapest, search));
+    return strict(own, yield* soundDesign({ ...own, tradesTidb }, cheapest, search));
   });
 }
 
@@ -252,6 +257,7 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
         [
           ...doubts,
           ...(design.costUnit === 'relative' ? [message(relativeCosts)] : []),
+          ...trafficNotes(wish, found, horizon),
           ...speedNotes(cluster, horizon),
           ...found.notes,
           ...leaderNotes(design, cluster),
@@ -261,7 +267,7 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
         ].map(text),
       ),
     ],
-    guesses: onlyCheapest ? [] : yield* guessesOf(found, horizon, language),
+    guesses: [],
     assumptions: [
       ...billAssumptions(found).map(text),
       ...new Set(sizeAssumptions(cluster, horizon).map(text)),
@@ -288,6 +294,5 @@ function* designOf(name: Design['name'], { wish, search }: Task, found: Found): 
     purchases: yield* purchasesOf(wish, found, search),
     ...computeCacheOf(cluster, horizon),
     durations: durationsOf(cluster, horizon),
-    nodes: design.nodes.map((one) => ({ ...one, costPerMonth: cents(one.costPerMonth) })),
   };
 }

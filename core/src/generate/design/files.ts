@@ -28,10 +28,9 @@ import { levelOf, type Wish } from './wish';
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
 
 /** The topology and its plan, and the policy for the bucket of TiFlash on S3. */
-export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
+export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish, candidate)): InputFile[] {
   const { language, platform = 'tiup', name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
-  const layout = layoutOf(wish, candidate);
   const { machines, zones } = layout;
   const purpose = {
     survive: level !== 'host' && level === levelOf(wish) ? level : 'machine',
@@ -66,8 +65,7 @@ export function filesOf(wish: Wish, candidate: Candidate): InputFile[] {
       sites: isTiUP || machines[0]?.region === undefined ? undefined : flowText(sites),
       'prices.node': undefined,
       ...Object.fromEntries(choices.map(({ role, machine }) => [`prices.${role}`, priceText(machine)])),
-      // A TidbMonitor is no node of the cluster.
-      ...((!isTiUP || !nodes.monitoring) && { 'prices.monitoring': undefined }),
+      ...(!nodes.monitoring && { 'prices.monitoring': undefined }),
       ...(candidate.tiflash && !isOnS3(layout) && !keepsBackups(wish.plan) && { 'prices.s3': undefined }),
     }),
     ...(isTiUP

@@ -1,7 +1,7 @@
 /** Today's cluster with the nodes that `size` orders for a wish. Its files keep their comments and their order. */
 
 import { addNodes } from '../../answers/size/add-nodes';
-import { ownersOf } from '../../answers/size/machines';
+import { hoursOfMonth, listedCosts } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -32,7 +32,7 @@ import { openWorkspace } from '../../workspace/workspace';
 import { gracefulSeconds } from '../new/layout';
 import { accept } from './accept';
 import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
-import { billOf, serviceLines } from './bill/bill';
+import { priced } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
 import { fileNames, hardwareText, priceText } from './files';
 import { planLines } from './plan-lines';
@@ -155,7 +155,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     ({ component, short: lack }) =>
       machines.get(component)?.price === undefined && (!isCompanion(component) || lack !== null),
   )?.component;
-  const nodes = nodesOf(verdict, before, machines, unpriced === undefined);
+  const nodes = nodesOf(verdict, before, machines);
   for (const machine of new Set(machines.values())) {
     const own = nodes.filter(({ component }) => machines.get(component) === machine);
     const count = sum(own.map((one) => one.count));
@@ -170,14 +170,12 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   if (zone !== undefined) return reject('other', message(messages.site, { zone }));
   if (unpriced !== undefined && wish.plan.objectives.budget !== undefined)
     return reject('other', message(messages.noPrice, { role: componentNames[unpriced] }));
-  const costs = billOf(nodes, unpriced ? [] : serviceLines(verdict.cluster, wish));
+  const costs = priced(wish, verdict.cluster, nodes, unpriced === undefined);
   const over = overBudget(wish, costs.costPerMonth);
   if (over !== undefined) return reject('budget', over);
   const design = {
     replicas: verdict.cluster.demand.subject.replicas,
     ...costs,
-    costUnit: unpriced === undefined ? 'USD' : 'relative',
-    nodes,
     survives: levelOf(wish),
     limit: verdict.size.bottleneck,
     simulated: verdict.simulated,
@@ -247,25 +245,18 @@ function machineLike(
   );
 }
 
-/** A machine that runs several components counts for the one whose machines cost the most. */
+/** Returns the nodes with their costs in points. */
 function nodesOf(
   { cluster, size }: Accepted,
   before: Description,
   machines: ReadonlyMap<Need['component'], CatalogueMachine>,
-  isPriced: boolean,
 ): DesignNodes[] {
-  const costFor = (component: Need['component']) => {
-    const machine = machines.get(component);
-    if (machine === undefined || (isPriced && machine.price === undefined)) return 0;
+  const points = listedCosts(cluster.demand.subject, (payer) => {
+    const machine = payer === 'other' ? undefined : machines.get(payer);
+    if (machine === undefined) return 0;
     const { price: _, ...unpriced } = machine;
-    return costOf(isPriced ? machine : unpriced);
-  };
-  const payers = [...groupBy(cluster.nodes, ({ machine }) => machine).values()].map(
-    (own) =>
-      ownersOf(own)
-        .flatMap((node) => componentOf(node) ?? [])
-        .sort((a, b) => costFor(b) - costFor(a))[0],
-  );
+    return costOf(unpriced) / hoursOfMonth;
+  });
   const zoneKey = cluster.levels.find(isZone) ?? 'zone';
   return size.needs.map(({ component, present, each }) => {
     const zones = cluster.nodes.flatMap(
@@ -280,7 +271,7 @@ function nodesOf(
       byZone: Object.fromEntries(
         [...groupBy(zones, (zone) => zone)].map(([zone, own]) => [zone, own.length]),
       ),
-      costPerMonth: payers.filter((payer) => payer === component).length * costFor(component),
+      costPerMonth: points?.get(component) ?? 0,
     };
   });
 }

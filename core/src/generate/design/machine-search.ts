@@ -1,13 +1,15 @@
 /** The cheapest machine for one role. The counts come from the search of `size`. */
 
 import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { shortfallsOf } from '../../answers/size/futures';
 import { cached } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { judgeCapacity, needsNodes, type Shortfall } from '../../model/capacity/judge';
+import type { Fleet } from '../../model/capacity/fleet';
+import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
@@ -20,7 +22,6 @@ import { type Choice, candidateOf } from './candidate';
 import { costOf, covers, genericCatalogue, type Hardware, mayRun, type Role } from './catalogue';
 import { countForDisks } from './companions/scratch-disks';
 import { describeCandidate } from './files';
-import { shortfallsOf } from './futures';
 import { beyondPd } from './pd-limit';
 import { graded } from './recommend/grades';
 import type { Reserve } from './recommend/room';
@@ -47,8 +48,8 @@ interface Trial {
 }
 
 interface Counted extends Omit<Trial, 'hardware'> {
-  /** What so many machines lack under another reserve. */
-  readonly lacks?: (reserve: Reserve) => Shortfall[];
+  /** How far so many machines are beyond a limit under another reserve, as a factor. 0 where they are enough. */
+  readonly excess?: (reserve: Reserve) => number;
   /** What the disks of all stores must have together, on any machines. */
   readonly storeBytes?: number;
 }
@@ -86,11 +87,13 @@ export class MachineSearch {
   constructor(
     private readonly wish: Wish,
     private readonly arrangement: Arrangement,
-    private readonly role: Role,
+    readonly role: Role,
     private readonly cpuShare: number,
   ) {
+    // Each built-in machine for TiDB has room for PD too.
+    const needsConsent = this.runsPd && wish.plan.catalogue.length > 0;
     const allowed = wish.machines.filter(
-      (machine) => mayRun(machine, role) && (!this.runsPd || mayRun(machine, 'pd')),
+      (machine) => mayRun(machine, role) && (!needsConsent || mayRun(machine, 'pd')),
     );
     this.machines = graded(wish, arrangement, role, allowed);
     const bound = { count: leastCount(arrangement, role) };
@@ -101,13 +104,27 @@ export class MachineSearch {
     });
   }
 
+  /** Returns what the counts of `cheapest` are for. */
+  get reserve(): Reserve {
+    return this.wish.reserve ?? middle;
+  }
+
+  /** Returns what the fewest machines of the cheapest kind cost. */
+  get leastCost(): number {
+    return leastCount(this.arrangement, this.role) * Math.min(...this.kinds.map(({ cost }) => cost));
+  }
+
   private get runsPd(): boolean {
     return this.role === (this.arrangement.isPdShared ? 'tidb' : 'pd');
   }
 
+  private get ignoresDisks(): boolean {
+    return this.role === 'tidb' || this.role === 'pd';
+  }
+
   /** Undefined where no machine but the `banned` ones will do for less than `below`. */
   *cheapest(
-    banned: readonly CatalogueMachine[],
+    banned: ReadonlySet<CatalogueMachine> = new Set(),
     below = Number.POSITIVE_INFINITY,
   ): Steps<Choice | undefined> {
     for (;;) {
@@ -118,7 +135,7 @@ export class MachineSearch {
           bound: { count },
           cost,
         } = kind;
-        if (banned.includes(machine) || count > (machine.available ?? Number.MAX_SAFE_INTEGER)) continue;
+        if (banned.has(machine) || count > (machine.available ?? Number.MAX_SAFE_INTEGER)) continue;
         if (
           best === undefined ||
           (count * cost - best.bound.count * best.cost || count - best.bound.count) < 0
@@ -131,17 +148,28 @@ export class MachineSearch {
         ? undefined
         : this.toTry(machine).find((one) => !this.trials.has(keyOf(one)));
       if (untried === undefined) return { machine, count: bound.count };
-      const { storeBytes = 0, ...counted } = this.count(untried, this.wish.reserve);
+      const { storeBytes = 0, ...counted } = this.count(untried, this.reserve);
       this.record({ hardware: untried, ...counted });
       this.boundByDisks(storeBytes);
       yield;
     }
   }
 
-  /** How many of a machine a reserve takes, and what they lack under another. Infinite where no number is enough. */
-  sized(machine: CatalogueMachine, reserve: Reserve): Required<Pick<Counted, 'count' | 'lacks'>> {
-    const { count, lacks = () => [] } = this.count(this.hardwareOf(machine), reserve);
-    return { count, lacks };
+  /** Returns how many of a machine a reserve takes, and their excess under another. Infinite where no number is enough. */
+  sized(machine: CatalogueMachine, reserve: Reserve): Required<Pick<Counted, 'count' | 'excess'>> {
+    const { count, excess = () => 0 } = this.count(this.hardwareOf(machine), reserve);
+    return { count, excess };
+  }
+
+  /** Returns the machine, and the others that offer nothing more to a role whose disks decide no count. */
+  coveredBy(machine: CatalogueMachine): CatalogueMachine[] {
+    if (!this.ignoresDisks || machine.available !== undefined) return [machine];
+    return this.machines.filter(
+      (one) =>
+        one.cpuCores === machine.cpuCores &&
+        one.memoryBytes === machine.memoryBytes &&
+        costOf(one) >= costOf(machine),
+    );
   }
 
   /** Takes note that the whole cluster needs more of a machine than its role alone did, or cannot use it. */
@@ -149,6 +177,13 @@ export class MachineSearch {
     const hardware = this.hardwareOf(machine);
     // A store may be refused for being too large, which says nothing of smaller ones.
     this.record({ hardware, count, reason, isAlone: this.role !== 'pd' });
+  }
+
+  /** Takes note that a machine with less memory is too small for all that runs on it. */
+  requireMemory(bytes: number, reason: Message): void {
+    for (const { hardware } of this.kinds)
+      if (hardware.memoryBytes < bytes)
+        this.record({ hardware, count: Number.POSITIVE_INFINITY, reason, isAlone: true });
   }
 
   /** Why each machine but the chosen one was passed over. */
@@ -214,22 +249,34 @@ export class MachineSearch {
   }
 
   /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
-  private count(hardware: Hardware, reserve: Reserve | undefined): Counted {
+  private count(hardware: Hardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare } = this;
-    const least = leastCount(arrangement, role);
     // No model sizes Write and Compute Nodes, so the documentation's least disk decides.
     if (role === 'tiflash' && arrangement.tiflash?.computeNodes)
-      return hardware.diskBytes >= writeNodeDiskBytes ? { count: least } : tooSmall('disk-space');
-    const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(hardware)}`;
-    const cluster = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, hardware));
-    const forDisks = countForDisks(wish, cluster, role, hardware.diskBytes);
+      return hardware.diskBytes >= writeNodeDiskBytes
+        ? { count: leastCount(arrangement, role) }
+        : tooSmall('disk-space');
+    const { cpuCores, memoryBytes } = hardware;
+    const own = this.ignoresDisks ? { cpuCores, memoryBytes, diskBytes: seedDiskBytes } : hardware;
+    const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(own)}`;
+    const seed = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, own));
+    const forDisks = countForDisks(wish, seed, role, hardware.diskBytes);
     if (!Number.isFinite(forDisks)) return tooSmall('disk-space');
-    const works = (reserve?.(cluster.demand) ?? cluster.demand).works.map((work) =>
+    const counted = cached(countsOn(seed, reserve), `${cpuShare} ${wish.options.horizon}`, () =>
+      this.countOn(seed, own, reserve),
+    );
+    return forDisks > counted.count ? { ...counted, count: forDisks } : counted;
+  }
+
+  private countOn(cluster: Description, hardware: Hardware, reserve: Reserve): Counted {
+    const { wish, arrangement, role, cpuShare, runsPd } = this;
+    const least = leastCount(arrangement, role);
+    const works = reserve(cluster.demand).works.map((work) =>
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
     const demand = { ...cluster.demand, works };
     const outlook = { month: wish.options.horizon ?? usualHorizon, end: 'mid' } as const;
-    const beyond = this.runsPd ? beyondPd(demand, outlook.month) : undefined;
+    const beyond = runsPd ? beyondPd(demand, outlook.month) : undefined;
     if (beyond !== undefined) return { count: Number.POSITIVE_INFINITY, reason: beyond, cause: 'load' };
     const counter = countersOf(cluster, demand).find(({ component }) => component === role);
     const smallest = counter?.smallest(outlook);
@@ -237,11 +284,11 @@ export class MachineSearch {
     const fleet = smallest?.fleet ?? placedFleetOf(cluster);
     const own = (all: Demand): Demand => ({
       ...all,
-      works: all.works.filter(({ component }) => component === role || (component === 'pd' && this.runsPd)),
+      works: all.works.filter(({ component }) => component === role || (component === 'pd' && runsPd)),
     });
     const lack = judgeCapacity(fleet, own(demand), outlook).shortfalls.find((one) =>
       one.component === 'pd'
-        ? this.runsPd && ['cpu', 'memory'].includes(one.resource)
+        ? runsPd && ['cpu', 'memory'].includes(one.resource)
         : one.component === role && !needsNodes(one),
     );
     if (lack !== undefined) return tooSmall(lack.resource);
@@ -249,16 +296,31 @@ export class MachineSearch {
     const machines =
       evenCount(wish, zones, role, smallest) ??
       Math.ceil((counter?.count(outlook) ?? 0) / nodesOn(wish, role, hardware));
-    const lacks = (other: Reserve) => shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
+    const excess = (other: Reserve) =>
+      cached(excessesOf(fleet, `${outlook.month}`), other, () => {
+        const [worst] = shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
+        return worst === undefined ? 0 : worst.use / worst.limit;
+      });
     const disks =
       role === 'tikv' ? own(demand).works.find(({ resource }) => resource === 'disk-space') : undefined;
     return {
-      count: inEveryZone(wish, zones, role, Math.max(least, forDisks, machines)),
-      lacks,
+      count: inEveryZone(wish, zones, role, Math.max(least, machines)),
+      excess,
       ...(disks && { storeBytes: (boundShare * disks.amount(outlook, least)) / disks.limit }),
     };
   }
 }
+
+const middle: Reserve = (demand) => demand;
+
+/** Any size will do where the disks decide no count. Machines that differ only in their disks then share a seed. */
+const seedDiskBytes = 1e12;
+
+/** By the share of the CPUs and the horizon. */
+const countsOn = rememberedPair((_seed: Description, _reserve: Reserve) => new Map<string, Counted>());
+
+/** A fleet belongs to one seed, and so to one role. */
+const excessesOf = remembered((_: Fleet) => new Map<Reserve, number>());
 
 function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'> {
   const reason = message(messages.small, { resource: message(resourceNames[resource]) });

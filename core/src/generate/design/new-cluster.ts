@@ -13,7 +13,7 @@ import { share } from '../new/layout';
 import { accept, type Refused } from './accept';
 import { arrangementsOf, domainsOf, spreadLevel, versionOf } from './arrangements';
 import { type Accepted, type Attempt, costMessage, type Found, overBudget, type Rejection } from './attempt';
-import { billOf } from './bill/bill';
+import { priced } from './bill/bill';
 import type { Candidate } from './candidate';
 import { choicesOf, groupsOf } from './candidate';
 import type { Hardware } from './catalogue';
@@ -140,7 +140,7 @@ export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]
 /** Tells the search what the whole cluster has shown. False where another machine or count would not help. */
 function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
   const { nodes, places, isPdShared } = candidate;
-  const { role, needsStores, short = [], reason } = refused;
+  const { role, memoryBytes, needsStores, short = [], reason } = refused;
   const counts = new Map<Role, number>();
   for (const { component, count } of short)
     if (component !== 'pd' && component !== 'tiflash-write' && component !== 'tiflash-compute')
@@ -154,6 +154,7 @@ function correct(wish: Wish, proposer: Proposer, { candidate }: Proposal, refuse
   for (const { role: own, machine } of choicesOf(candidate)) {
     const count = counts.get(own);
     if (count !== undefined) proposer.searchOf(own).correct(machine, count, reason);
+    if (own === role && memoryBytes !== undefined) proposer.searchOf(own).requireMemory(memoryBytes, reason);
   }
   return counts.size > 0;
 }
@@ -176,7 +177,7 @@ function podNote({ nodes }: Candidate): Message {
   return message(messages.pods, { cores: cpuCores, memory: printBytes(memoryBytes, 'binary') });
 }
 
-function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accepted): Found {
+function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): Found {
   const { places, replicas, tiflash } = candidate;
   const hasPods = wish.options.platform === 'kubernetes';
   const zones = [...groupBy([...places.entries()], ([, { zone }]) => zone)];
@@ -225,9 +226,7 @@ function foundOf(wish: Wish, { candidate, services }: Proposal, accepted: Accept
     ],
     design: {
       replicas,
-      ...billOf(nodes, services),
-      costUnit: hasPrices(wish) ? 'USD' : 'relative',
-      nodes,
+      ...priced(wish, accepted.cluster, nodes, hasPrices(wish)),
       survives: levelOf(wish),
       limit: accepted.size.bottleneck,
       simulated: accepted.simulated,

@@ -1,5 +1,6 @@
 /** What each objective costs: the cheapest design against the cheapest without it. */
 
+import { costIn } from '../../answers/size/bill';
 import { sum } from '../../base/collections/sum';
 import { formatIn, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -9,7 +10,6 @@ import type { ObjectiveCost } from '../../model/results/design-result';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import type { Found, Search } from './attempt';
-import { costIn } from './bill/bill';
 import { changed, levelOf, type Wish } from './wish';
 
 const messages = {

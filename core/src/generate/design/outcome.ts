@@ -1,6 +1,7 @@
 /** The verdict on the recommended design, and what a design risks. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
+import { holdsOf, shortagesOf } from '../../answers/size/futures';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
@@ -14,7 +15,6 @@ import { resourceNames } from '../../model/results/resource';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { costMessage, type Found } from './attempt';
-import { holdsOf, shortagesOf } from './futures';
 import { largerRegions } from './pd-limit';
 import { flawsOf, unwantedFlaws } from './recommend/grades';
 import type { Wish } from './wish';
@@ -22,6 +22,7 @@ import type { Wish } from './wish';
 const messages = {
   nodes: tr('{count} {name}'),
   survives: tr('{nodes} survive the loss of any one {level}'),
+  survivesShort: tr('{nodes} survive a {level}'),
   carries: tr('{nodes} carry the workload'),
   add: tr('Add {nodes} to meet the plan'),
   enough: tr('Today’s nodes meet the plan'),
@@ -74,19 +75,17 @@ export function doubtsOf({ size: { outcome }, cluster, findings }: Found): Messa
 /** The design and its cost in a sentence. */
 export function sentenceOf(wish: Wish, { design }: Found): Message {
   const cost = costMessage(design.costPerMonth, design.costUnit);
-  return message(messages.summary, { headline: headlineOf(design, wish), cost });
+  return message(messages.summary, { headline: headlinesOf(design, wish)[0], cost });
 }
 
 /** The conditions of `size` on the design, and the design's own. The headline names the design, unless that is not sound. */
 export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   const { size, cluster, findings, design } = found;
   const { language, from, horizon = usualHorizon, onlyCheapest } = wish.options;
-  const headline = headlineOf(design, wish);
-  const priced = message(messages.priced, {
-    headline,
-    cost: costMessage(design.costPerMonth, design.costUnit),
-  });
-  const headlines = design.costUnit === 'USD' && !from ? [priced, headline] : [headline];
+  const wordings = headlinesOf(design, wish);
+  const cost = costMessage(design.costPerMonth, design.costUnit);
+  const priced = wordings.map((one) => message(messages.priced, { headline: one, cost }));
+  const headlines = design.costUnit === 'USD' && !from ? [...priced, ...wordings] : wordings;
   const { knowsQueries } = cluster.demand.subject.workload;
   const warning = (isTrue: boolean, ...own: Message[]) =>
     isTrue ? trouble('warning', ...(own.length > 0 ? own : headlines)) : undefined;
@@ -121,7 +120,11 @@ export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   return rendered(verdictOf(checks, headlines), language);
 }
 
-function headlineOf({ nodes: all, survives: level }: Found['design'], { options }: Wish): Message {
+/** Returns the design in ever fewer words. */
+function headlinesOf(
+  { nodes: all, survives: level }: Found['design'],
+  { options }: Wish,
+): [Message, ...Message[]] {
   const isGrown = options.from !== undefined;
   // The table has the companions. Monitoring survives no failure.
   const added = all.filter((one) => one.added > 0 && (isGrown || !isCompanion(one.component)));
@@ -140,6 +143,11 @@ function headlineOf({ nodes: all, survives: level }: Found['design'], { options 
       language,
     ),
   );
-  if (isGrown) return message(added.length === 0 ? messages.enough : messages.add, { nodes });
-  return message(level === 'none' ? messages.carries : messages.survives, { nodes, level });
+  if (isGrown) return [message(added.length === 0 ? messages.enough : messages.add, { nodes })];
+  if (level === 'none') return [message(messages.carries, { nodes }), nodes];
+  return [
+    message(messages.survives, { nodes, level }),
+    message(messages.survivesShort, { nodes, level }),
+    nodes,
+  ];
 }

@@ -1,6 +1,8 @@
 /** The cheapest machines for all roles of one arrangement, within the stock and the latency. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
+import { serviceLines, totalOf } from '../../answers/size/bill';
+import { usualHorizon } from '../../answers/size/count-nodes';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -8,18 +10,16 @@ import { localized, type Message, message, tr } from '../../base/messages/messag
 import { joinList } from '../../base/messages/punctuation';
 import { mapInSteps, type Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import type { BillLine } from '../../model/results/design-result';
 import { componentNames } from '../../model/sizing/components';
 import { tooSlow } from './accept';
 import { type Arrangement, rolesOf } from './arrangements';
 import type { Rejection } from './attempt';
-import { serviceLines, totalOf } from './bill/bill';
 import { type Candidate, type Choice, candidateOf, choicesOf, machineCost } from './candidate';
 import type { Role } from './catalogue';
 import { withMonitoring } from './companions/monitoring';
 import { describeCandidate } from './files';
 import { MachineSearch } from './machine-search';
-import { cheapestTogether, Offers } from './recommend/offers';
+import { lastingChoices } from './recommend/offers';
 import { hasPrices, type Wish } from './wish';
 
 const messages = {
@@ -36,9 +36,8 @@ const messages = {
 
 export interface Proposal {
   readonly candidate: Candidate;
-  /** In the month of the horizon, with the `services`. */
+  /** In the month of the horizon, with traffic, S3 and backups. */
   readonly cost: number;
-  readonly services: readonly BillLine[];
 }
 
 /** For a lower latency, the limit of the CPUs goes down by a twentieth at a time, to a tenth. */
@@ -88,8 +87,10 @@ export class Proposer {
     this.step = step;
     const { traffic, s3 } = wish.plan.prices;
     const services =
-      (traffic ?? s3) && hasPrices(wish) ? serviceLines(describeCandidate(wish, candidate), wish) : [];
-    return { candidate, cost: machineCost(wish, candidate) + totalOf(services), services };
+      (traffic ?? s3) && hasPrices(wish)
+        ? serviceLines(describeCandidate(wish, candidate), wish.options.horizon ?? usualHorizon)
+        : [];
+    return { candidate, cost: machineCost(wish, candidate) + totalOf(services) };
   }
 
   /** The search behind the last proposal. */
@@ -102,8 +103,8 @@ export class Proposer {
     );
   }
 
-  /** Where roles together take more of a machine than there is, one of them must take another. */
-  private *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
+  /** Returns the cheapest machines at a `step` of the CPUs' limit. Where roles together exceed a stock, one takes another machine. */
+  *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
     const { wish, roles } = this;
     const found = yield* this.choices(step, banned);
     const searched = candidateOf(this.arrangement, (role) => found[roles.indexOf(role)]);
@@ -125,16 +126,16 @@ export class Proposer {
 
   /** One for each role, where it has one. */
   private *choices(step: number, banned: Banned): Steps<(Choice | undefined)[]> {
-    const { odds } = this.wish;
+    const { odds, tradesTidb } = this.wish;
     const searches = this.roles.map((role) => [this.searchOf(role, step), banned[role] ?? []] as const);
-    if (odds === undefined) return yield* mapInSteps(searches, ([search, own]) => search.cheapest(own));
-    const offers = searches.map(([search, own]) => new Offers(search, own, odds.room, odds.misses));
-    return (yield* cheapestTogether(offers, odds.misses)) ?? [];
+    if (odds === undefined)
+      return yield* mapInSteps(searches, ([search, own]) => search.cheapest(new Set(own)));
+    return (yield* lastingChoices(searches, odds, tradesTidb)) ?? [];
   }
 
   private *shortage(): Steps<Rejection> {
     const { roles } = this;
-    const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest([]));
+    const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest());
     const lacking = roles.filter((_, at) => choices[at] === undefined);
     const beyond = lacking
       .flatMap((role) => this.searchOf(role, 0).rejections(undefined))

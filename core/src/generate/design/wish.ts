@@ -21,7 +21,7 @@ import type { Platform } from '../new/wishes';
 import { awsCatalogue, awsPlanPrices, awsTestMachines } from './aws-catalogue';
 import { genericCatalogue, genericTestMachines } from './catalogue';
 import { type PlanChanges, planLines } from './plan-lines';
-import type { Reserve, Room } from './recommend/room';
+import type { Odds, Reserve } from './recommend/room';
 
 /** The flags that override a key of the plan. */
 export const planFlags = {
@@ -66,7 +66,9 @@ export interface Wish {
   /** Changes the demand that nodes are counted for. Default: its middle figures. */
   readonly reserve?: Reserve;
   /** How many futures a new cluster may miss, with all resources together. `reserve` then has the same for each alone. */
-  readonly odds?: { readonly room: Room; readonly misses: number };
+  readonly odds?: Odds;
+  /** TiDB may get another count than its own load asks for, where that keeps the odds for less. */
+  readonly tradesTidb?: boolean;
   /** The least that a new cluster's machines must be good for. Default: any will do. */
   readonly grade?: Grade;
   /** The design is only compared with others, so its failures are neither examined nor simulated. */
@@ -139,6 +141,12 @@ function budgetProblem({ problemAt }: Wish): Message {
 export function changed(wish: Wish, changes: PlanChanges): Wish {
   const listed = Object.fromEntries((wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]));
   return withListPrices({ ...wish, plan: reread(wish.plan, { ...listed, ...changes }).plan });
+}
+
+/** Returns the wish for a test cluster, on the built-in machines. */
+export function forTests(wish: Wish): Wish {
+  const own = changed(wish, { environment: 'test' });
+  return { ...own, machines: builtInMachines(own.plan) };
 }
 
 /** A test cluster may take the small machines too. */

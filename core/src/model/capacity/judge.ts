@@ -62,23 +62,23 @@ export function usagesAllUp(fleet: Fleet, { works }: Demand, outlook: Outlook): 
 
 /** Judges a fleet in some month. The placement is kept with the fleet, so that other months cost little. */
 export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): Capacity {
-  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const usages = usagesOf(allUp(fleet), loads);
-  const failures = judgedFailures(fleet, demand);
-  const lasting = duringFailures(loads);
-  const shortfalls = [
-    ...usages
-      .filter(({ use, limit }) => isBeyond(use, limit))
-      .map((usage) => ({ ...usage, failure: undefined })),
-    ...failures.flatMap(({ domain, situation }) =>
-      usagesBeyond(situation(), lasting).map((usage) => ({ ...usage, failure: domain })),
-    ),
-  ];
   return {
-    usages,
-    shortfalls: shortfalls.sort((a, b) => b.use / b.limit - a.use / a.limit),
-    tooFew: tooFewOf(coarsened(fleet), demand, failures),
+    usages: usagesOf(allUp(fleet), loadsOf(demand.works, coarsened(fleet).groups, outlook)),
+    shortfalls: beyondLimits(fleet, demand, outlook),
+    tooFew: tooFewOf(coarsened(fleet), demand, judgedFailures(fleet, demand)),
   };
+}
+
+/** Returns only the `shortfalls` of `judgeCapacity`. */
+export function beyondLimits(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
+  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
+  const lasting = duringFailures(loads);
+  return [
+    ...usagesBeyond(allUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
+    ...judgedFailures(fleet, demand).flatMap(({ domain, situation }) =>
+      usagesBeyond(situation(), lasting).map((usage) => ({ failure: domain, ...usage })),
+    ),
+  ].sort((a, b) => b.use / b.limit - a.use / a.limit);
 }
 
 /** Whether `judgeCapacity` finds a lack that more nodes of these components would mend. It stops at the first. */
@@ -88,16 +88,28 @@ export function lacksNodes(
   outlook: Outlook,
   components: readonly Component[],
 ): boolean {
-  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const isAsked = ({ component }: Usage | TooFew) => components.includes(component);
-  const isShort = (situation: Situation, own: readonly Load[]) =>
-    usagesBeyond(situation, own).filter(isAsked).some(needsNodes);
-  const failures = judgedFailures(fleet, demand);
-  const lasting = duringFailures(loads);
-  // Counting costs nothing, and the widest failure rejects most fleets.
+  // Counting costs nothing, so it comes first.
+  const tooFew = tooFewOf(coarsened(fleet), demand, judgedFailures(fleet, demand));
   return (
-    tooFewOf(coarsened(fleet), demand, failures).some(isAsked) ||
-    failures.some(({ situation }) => isShort(situation(), lasting)) ||
+    tooFew.some(({ component }) => components.includes(component)) ||
+    lacksRoom(fleet, demand, outlook, components)
+  );
+}
+
+/** Returns the same for the load alone, without the least numbers of nodes. */
+export function lacksRoom(
+  fleet: Fleet,
+  demand: Demand,
+  outlook: Outlook,
+  components: readonly Component[],
+): boolean {
+  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
+  const isShort = (situation: Situation, own: readonly Load[]) =>
+    usagesBeyond(situation, own).some((usage) => components.includes(usage.component) && needsNodes(usage));
+  const lasting = duringFailures(loads);
+  // The widest failure rejects most fleets.
+  return (
+    judgedFailures(fleet, demand).some(({ situation }) => isShort(situation(), lasting)) ||
     isShort(allUp(fleet), loads)
   );
 }

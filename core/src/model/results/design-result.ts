@@ -1,10 +1,9 @@
 /** The JSON of `design`: plain data, keys may be added and never renamed within a version. */
 
 import { type Printed, printShare } from '../../base/units/print';
-import type { Interval } from '../../base/units/quantity';
 import type { Resource } from './resource';
 import type { Warned } from './results';
-import type { Bottleneck, Component, Duration, NodeMachine } from './size-result';
+import type { BillLine, Bottleneck, Component, Duration, NodeMachine } from './size-result';
 
 /** A design is recommended without a warning only if it holds in at least this share of the futures. */
 export const recommendedShare = 0.8;
@@ -31,7 +30,7 @@ export interface DesignResult extends Warned {
   readonly doubts: readonly string[];
   /** What qualifies the answer: keys of the plan that were not used, and what is not known. */
   readonly notes: readonly string[];
-  /** What the recommended design assumes where the plan gives a range or nothing. The one that costs most if it is wrong comes first. */
+  /** What the recommended design assumes where the plan gives a range or nothing. First come those whose measurement saves most, then those that cost most if they are wrong. */
   readonly guesses: readonly Guess[];
   readonly assumptions: readonly string[];
 }
@@ -41,6 +40,8 @@ export interface Guess {
   readonly key: string;
   /** What more nodes and more traffic add to the bill at its high end, in the `costUnit` of the designs. */
   readonly costPerMonth: number;
+  /** How much less a design costs once a measurement confirms the middle value. Absent where that is little. */
+  readonly savesPerMonth?: number;
   readonly sentence: string;
 }
 
@@ -114,13 +115,6 @@ export interface Purchase {
   readonly machineCostPerMonth: number;
   /** The share of sampled futures in which they are enough until `untilMonth`. */
   readonly holds: number;
-}
-
-export interface BillLine {
-  /** `traffic`: between zones. `s3`: TiFlash's data. */
-  readonly what: Component | 'traffic' | 's3' | 'backups';
-  /** In the `costUnit` of the design. */
-  readonly costPerMonth: Interval;
 }
 
 /** The cheapest design against the cheapest without one objective. */

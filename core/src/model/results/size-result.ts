@@ -17,6 +17,12 @@ export interface SizeResult extends Warned {
   readonly answer: Words;
   /** The machines to have, by component. */
   readonly needs: readonly Need[];
+  /** The share of sampled futures in which the present nodes are enough until the horizon. Null where load or disks are unknown. */
+  readonly lasts: number | null;
+  /** What the nodes that the files list cost in the month of the horizon. Empty where a machine has no price. */
+  readonly bill: readonly BillLine[];
+  /** USD: the sum of the middle values of `bill`. Null where that is empty. */
+  readonly costPerMonth: number | null;
   /** The machines to add, the earliest first. */
   readonly additions: readonly Addition[];
   /** What would narrow the ranges of the counts, the best first. */
@@ -78,6 +84,14 @@ export interface Duration {
   readonly ms: Interval;
 }
 
+/** A line of the monthly bill, in `size` and in `design`. */
+export interface BillLine {
+  /** `traffic`: between zones. `s3`: TiFlash's data. `other`: machines that run nothing that is sized, such as Grafana. */
+  readonly what: Component | 'other' | 'traffic' | 's3' | 'backups';
+  /** USD, or the `costUnit` of a design. */
+  readonly costPerMonth: Interval;
+}
+
 export interface Figure {
   /** `storage.perStore`; figures of the other profile end in `@textbook` or `@physical`. */
   readonly name: string;
@@ -123,6 +137,8 @@ export interface Need {
   readonly outOfService?: OutOfService;
   /** The total at the horizon, those that are there among them. */
   readonly count: Interval;
+  /** The total that is enough in 80 % of the futures, for this component alone. At least `count.mid`. */
+  readonly safeCount: number;
   readonly each: NodeMachine;
   /** Where the missing nodes go. */
   readonly add: readonly NewNodes[];
@@ -137,7 +153,7 @@ export interface Need {
   } | null;
   /** What each must have where more of them are no help: one PD leads. Null where it has it. */
   readonly larger: { readonly cores: number } | null;
-  /** USD for its machines. A shared machine counts for its most expensive component. Null without prices. */
+  /** USD for the machines that it needs. A shared machine counts for its most expensive component. Null without prices. */
   readonly costPerMonth: number | null;
   /** `count.mid` as the load grows, from now on. */
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];

@@ -1,16 +1,27 @@
 /** The summary of `size`: one row for each component. */
 
-import { newDomains } from '../../answers/size/order';
+import { costIn } from '../../answers/size/bill';
+import { isEnough, newDomains } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
+import {
+  type Format,
+  formatIn,
+  type Language,
+  render,
+  type Template,
+  tr,
+  trAs,
+} from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
 import { type Component, resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
+import { serviceCosts } from './design/bill';
 import { durationRemark } from './durations';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
 import { budgetSection, componentName, useCell } from './size-budgets';
@@ -32,7 +43,10 @@ const messages = {
   machine: tr('Each node'),
   limit: tr('Limited by'),
   cost: tr('USD a month'),
-  other: tr('Other'),
+  billed: tr('The bill is that of month {month}.'),
+  needed: tr('With the nodes that are needed, the bill is {usd} USD a month.'),
+  safe: tr('{count} to be safe'),
+  lasts: tr('These nodes are {share} likely to last {months} months.'),
   total: tr('Total'),
   cores: tr('{cores} cores'),
   redundancy: tr('redundancy'),
@@ -73,6 +87,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...result.memoryUse.map(({ sentence, details }) => ({
       text: [sentence, ...details].join(punctuation(language).sentence),
     })),
+    ...[...lastingNotes(result, format), ...billNotes(result, format)].map((text) => ({ text })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
     ...(saturation ? [{ text: saturation.title + punctuation(language).colon + saturation.text }] : []),
@@ -104,6 +119,28 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   });
 }
 
+/** Returns how likely the nodes last, where `design` would not recommend them and the headline does not say why. */
+function lastingNotes(result: SizeResult, format: Format): string[] {
+  const { lasts, outcome } = result;
+  if (lasts === null || lasts >= recommendedShare || isEnough(result.needs) === false) return [];
+  const isSaid = outcome.conditions.some(
+    ({ what, reason }) => what === 'lasts' && reason === outcome.headline,
+  );
+  return isSaid ? [] : [format(messages.lasts, { share: printLikelihood(lasts), months: horizonOf(result) })];
+}
+
+/** Returns the month of a bill that grows, and the price of the nodes that are needed where it is another. */
+function billNotes(result: SizeResult, format: Format): string[] {
+  const { costPerMonth, figures, forecast } = result;
+  const needed = figures.find(({ name }) => name === 'total.cost')?.value;
+  if (costPerMonth === null || needed === undefined) return [];
+  const grows = forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
+  return [
+    ...(grows ? [format(messages.billed, { month: horizonOf(result) })] : []),
+    ...(Math.abs(needed - costPerMonth) < 1 ? [] : [format(messages.needed, { usd: printNumber(needed) })]),
+  ];
+}
+
 /** Other plans find the durations among the figures. */
 function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
   return (
@@ -126,12 +163,10 @@ function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: strin
 
 /** CPU, memory and disk are today's, of the node that has the least room. */
 function needsTable(result: SizeResult, language: Language): Table {
-  const { needs, uses, figures, budgetsToday } = result;
+  const { needs, uses, budgetsToday, costPerMonth: total } = result;
   const format = formatIn(language);
-  const total = figures.find(({ name }) => name === 'total.cost')?.value;
-  const money = (usd: number | null): Cell[] =>
-    total === undefined ? [] : [usd === null ? '' : String(Math.round(usd)).replace(/\B(?=(\d{3})+$)/g, ',')];
-  const other = (total ?? 0) - sum(needs.map(({ costPerMonth }) => costPerMonth ?? 0));
+  const money = (text: string): Cell[] => (total === null ? [] : [text]);
+  const costOf = (component: Component) => money(printNumber(Math.round(costIn(result, component))));
   const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
   const useCells = (component: Component): Cell[] => {
     const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
@@ -153,17 +188,17 @@ function needsTable(result: SizeResult, language: Language): Table {
       left(format(messages.needs)),
       right('CPU'),
       ...[messages.memory, messages.disk].map((head) => left(format(head))),
-      ...(total === undefined ? [] : [right(format(messages.cost))]),
+      ...(total === null ? [] : [right(format(messages.cost))]),
     ],
     rows: [
       ...needs.map((need) => [
         ...countCells(need, language),
         ...useCells(need.component),
-        ...money(need.costPerMonth),
+        ...costOf(need.component),
       ]),
-      ...uncounted.map((one) => [componentName(one, language), '', '', ...useCells(one), ...money(null)]),
-      ...(other >= 0.5 ? [[format(messages.other), '', '', '', '', '', ...money(other)]] : []),
-      ...(total === undefined
+      ...uncounted.map((one) => [componentName(one, language), '', '', ...useCells(one), ...costOf(one)]),
+      ...serviceCosts(result, format).map(({ name, cost }) => [name, '', '', '', '', '', cost]),
+      ...(total === null
         ? []
         : [
             [
@@ -173,14 +208,16 @@ function needsTable(result: SizeResult, language: Language): Table {
               '',
               '',
               '',
-              ...money(total),
+              ...money(printNumber(total)),
             ],
           ]),
     ],
   };
 }
 
-function countCells({ component, present, outOfService, count, short }: Need, language: Language): Cell[] {
+function countCells(need: Need, language: Language): Cell[] {
+  const { component, present, outOfService, count, safeCount, short } = need;
+  const range = count.low === count.high ? undefined : `${printNumber(count.low)}–${printNumber(count.high)}`;
   return [
     componentName(component, language),
     outOfService === undefined
@@ -193,7 +230,8 @@ function countCells({ component, present, outOfService, count, short }: Need, la
     {
       text: printNumber(count.mid),
       status: short === null ? undefined : short.month === 0 ? 'failed' : 'warning',
-      note: count.low === count.high ? undefined : `${printNumber(count.low)}–${printNumber(count.high)}`,
+      note:
+        safeCount > count.mid ? formatIn(language)(messages.safe, { count: printNumber(safeCount) }) : range,
     },
   ];
 }

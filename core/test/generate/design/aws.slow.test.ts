@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { advisedShapes } from '#core/base/facts/hardware';
 import { awsCatalogue } from '#core/generate/design/aws-catalogue';
 import { costOf } from '#core/generate/design/catalogue';
+import { shownDesigns } from '#core/model/results/design-result';
 import { designed } from './wishes';
 
 describe('catalogue: aws', () => {
@@ -31,6 +32,39 @@ describe('catalogue: aws', () => {
           one.name,
         );
     }
+  });
+
+  const whole = (workload: string, survive: string, platform: 'tiup' | 'kubernetes' = 'tiup') =>
+    designed(`workload: { ${workload} }\nobjectives: { survive: ${survive} }\ncatalogue: aws\n`, {
+      onlyCheapest: false,
+      platform,
+    }).result;
+
+  it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
+    const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
+    const [best] = shownDesigns(result);
+    assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
+    const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
+    assert.ok(guess);
+    const [measured] = shownDesigns(
+      whole('data: 4 TB, qps: 30k, costPerQuery: simple', 'zone', 'kubernetes'),
+    );
+    const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
+    assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
+    assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
+  }).timeout(60_000);
+
+  it('offers smaller layouts for a small workload', () => {
+    const { notes } = whole('data: 50 GB, qps: 500', 'host');
+    assert.match(
+      notes.join('\n'),
+      /also fits 3 machines .* `regionwise new --machines 3`.*\nFor tests, `--environment test`/,
+    );
+  }).timeout(60_000);
+
+  it('keeps the price in the headline of a large design', () => {
+    const { outcome } = designed('workload: { data: 60 TB, qps: 400k }\ncatalogue: aws\n').result;
+    assert.match(outcome.headline, /^\d\d TiKV, .* USD a month$/);
   });
 
   for (const [keys, sources, traffic] of [

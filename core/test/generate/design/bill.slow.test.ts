@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
+import { costIn, serviceLines } from '#core/answers/size/bill';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { arrangementsOf, leastCount } from '#core/generate/design/arrangements';
-import { costIn, serviceLines } from '#core/generate/design/bill/bill';
 import { closeReadsOffer } from '#core/generate/design/bill/close-reads';
 import { type Candidate, candidateOf } from '#core/generate/design/candidate';
 import { describeCandidate } from '#core/generate/design/files';
@@ -96,7 +96,7 @@ describe('the bill of a design', () => {
   ] as const)
     it(`charges ${mbps} MB/s for ${what}`, () => {
       const wish = wishOf(plan(workload, `formulas: { ${formulas} }\n`));
-      const mid = costIn({ bill: serviceLines(describeCandidate(wish, smallest()), wish) }, 'traffic');
+      const mid = costIn({ bill: serviceLines(describeCandidate(wish, smallest()), 12) }, 'traffic');
       assert.ok(Math.abs(mid / 52.56 - mbps) < 0.01, `${mid / 52.56}`);
     });
 

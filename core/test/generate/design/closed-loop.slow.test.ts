@@ -3,9 +3,12 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { Preview } from '#core/base/steps';
+import { printNumber } from '#core/base/units/print';
+import { costLens } from '#core/editor/lenses/cost';
 import { designing } from '#core/generate/design/design';
 import { check, type InputFile, simulate, size, survive } from '#core/index';
-import type { DesignResult } from '#core/model/results/design-result';
+import type { Design, DesignResult } from '#core/model/results/design-result';
+import { openWorkspace } from '#core/workspace/workspace';
 import { runs } from '../../../../tools/mocha/runs';
 import { ask } from './wishes';
 
@@ -75,7 +78,26 @@ function offersFor(wish: Wish) {
   assert.ok(answer.ok);
   const { result, files } = answer.result;
   const offers = leading(result);
-  return { ...offers, files: files[offers.at] ?? [] };
+  const all = result.designs.map((design, at) => [design, files[at] ?? []] as const);
+  return { ...offers, files: files[offers.at] ?? [], all };
+}
+
+/** `size` and the lens give the files of a design its likelihood and its price. */
+function assertSameFigures(design: Design, files: readonly InputFile[]): void {
+  const sized = size(files);
+  assert.ok(sized.ok);
+  const { lasts, needs, bill, costPerMonth } = sized.result;
+  assert.equal(lasts, design.holds, design.name);
+  if (design.holds >= 0.8)
+    assert.deepEqual(
+      needs.filter(({ safeCount, present }) => safeCount > present),
+      [],
+    );
+  const isPriced = design.costUnit === 'USD';
+  assert.deepEqual([bill, costPerMonth], isPriced ? [design.bill, design.costPerMonth] : [[], null]);
+  const { clusters, plans } = openWorkspace(files);
+  const [lens] = clusters.flatMap((cluster) => costLens(cluster, plans.get(cluster), 'en') ?? []);
+  assert.equal(lens, isPriced ? `${printNumber(design.costPerMonth)} USD a month` : undefined);
 }
 
 function assertHolds(files: readonly InputFile[], level: string, failure: string | undefined): void {
@@ -119,7 +141,8 @@ describe('the recommended design of a drawn wish', function () {
 
   for (const wish of fc.sample(wishes, { ...runs(10), seed: Number(process.env.SEED ?? 1) }))
     it(`holds in the other commands, and more costs no less: ${Object.values(wish).join(' ')}`, () => {
-      const { cheapest, recommended, files } = offersFor(wish);
+      const { cheapest, recommended, files, all } = offersFor(wish);
+      for (const [design, own] of all) assertSameFigures(design, own);
       assert.ok(recommended.holds >= 0.8);
       assertHolds(files, recommended.survives, recommended.simulated?.failure);
       const larger = firstOffers({ ...wish, [wish.more]: wish[wish.more] + step[wish.more] });

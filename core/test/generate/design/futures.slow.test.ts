@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
+import { holdsOf } from '#core/answers/size/futures';
 import { toEnd } from '#core/base/steps';
 import { costingObjectives } from '#core/generate/design/design';
-import { holdsOf } from '#core/generate/design/futures';
 import { designNewCluster } from '#core/generate/design/new-cluster';
 import { readWish } from '#core/generate/design/wish';
 import { design, type InputFile, size } from '#core/index';

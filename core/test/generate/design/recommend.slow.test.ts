@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { holdsOf } from '#core/answers/size/futures';
 import { Preview, toEnd } from '#core/base/steps';
 import { costingObjectives, designing } from '#core/generate/design/design';
 import { describeCandidate } from '#core/generate/design/files';
-import { holdsOf } from '#core/generate/design/futures';
 import { designNewCluster } from '#core/generate/design/new-cluster';
 import { nearestDesign, soundDesign } from '#core/generate/design/recommend/recommend';
 import { readWish, type Wish } from '#core/generate/design/wish';
@@ -14,10 +14,10 @@ import { catalogue, designed } from './wishes';
 const search = (wish: Wish) => designNewCluster({ ...wish, isTrial: true }, [3]);
 
 /** The cheapest and the recommended design, not simulated. */
-function searched(text: string) {
+function searched(text: string, tradesTidb = false) {
   const read = readWish({ path: 'shop.plan.yaml', text }, { language: 'en' });
   assert.ok(read.ok);
-  const wish = read.result;
+  const wish = { ...read.result, tradesTidb };
   const cheapest = toEnd(search(wish)).found;
   assert.ok(cheapest);
   const best =
@@ -34,8 +34,8 @@ const toy = store('toy', 'cpu: 4, memory: 16 GiB, disk: 1 TB', 50);
 describe('the recommended design', function () {
   this.timeout(120_000);
 
-  it('holds in 80 % of the futures, and no cheaper counts of its machines do', () => {
-    const { wish, cheapest, best } = searched(unsure + catalogue);
+  it('holds in 80 % of the futures, and where TiDB is traded no cheaper counts do', () => {
+    const { wish, cheapest, best } = searched(unsure + catalogue, true);
     assert.ok(holdsOf(cheapest.cluster, 12) < 0.8 && holdsOf(best.cluster, 12) >= 0.8);
     assert.ok(best.candidate);
     const { nodes } = best.candidate;
@@ -72,8 +72,8 @@ describe('the recommended design', function () {
 
   // The heavy futures have more writes than the middle one, and those stay in the zone of a store that fails.
   for (const [workload, level, stores, servers] of [
-    ['data: 100 GB, qps: 114k', 'zone', 12, 9],
-    ['data: 3 TB, qps: 30k', 'host', 3, 4],
+    ['data: 100 GB, qps: 114k', 'zone', 12, 20],
+    ['data: 3 TB, qps: 30k', 'host', 3, 5],
   ] as const)
     it(`buys no more than the futures ask for: ${workload}`, () => {
       const { best } = searched(`workload: { ${workload} }\nobjectives: { survive: ${level} }\n`);
@@ -81,6 +81,23 @@ describe('the recommended design', function () {
       assert.deepEqual([tikv?.count, tidb?.count], [stores, servers]);
       assert.ok(holdsOf(best.cluster, 12) >= 0.8);
     });
+
+  it('gives TiDB the same servers for the same queries, whatever the data', () => {
+    const servers = ['100 GB', '3 TB', '4 TB', '5 TB'].map((data) => {
+      const { best } = searched(
+        `workload: { data: ${data}, qps: 30k }\nobjectives: { survive: zone }\ncatalogue: aws\n`,
+      );
+      const { machine, count } = best.candidate?.nodes.tidb ?? {};
+      return `${count} ${machine?.name}`;
+    });
+    assert.equal(new Set(servers).size, 1, servers.join());
+  });
+
+  it('exists for a host where monitoring fills the smallest machine for TiDB', () => {
+    const small = '  - { name: slim, cpu: 16, memory: 4 GiB, price: 100 USD/month, for: [tidb] }\n';
+    const { cheapest } = searched(`workload: { data: 100 TB, qps: 1k }\n${catalogue}${small}`);
+    assert.equal(cheapest.candidate?.nodes.tidb.machine.name, 'front');
+  });
 
   const usual = store('usual', 'cpu: 16, memory: 64 GiB, disk: 1 TB', 900);
   const half = store('half', 'cpu: 8, memory: 32 GiB, disk: 1 TB', 400);
@@ -113,7 +130,9 @@ describe('the recommended design', function () {
   });
 
   it('keeps the budget, has no tick below 80 %, and names the budget that would do', () => {
-    const enough = searched(unsure + catalogue).best.design.costPerMonth;
+    const enough = searched(unsure + catalogue, true).best.design.costPerMonth;
+    const traded = searched(`${unsure}objectives: { budget: ${enough} USD/month }\n${catalogue}`).best;
+    assert.ok(holdsOf(traded.cluster, 12) >= 0.8);
     const plan = `${unsure}objectives: { budget: ${enough - 100} USD/month }\n${catalogue}`;
     const { result } = designed(plan, { onlyCheapest: false });
     const [best, cheapest] = shownDesigns(result);

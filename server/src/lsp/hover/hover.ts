@@ -143,7 +143,7 @@ function sectionParagraphs(session: Session, document: OpenDocument, { line }: P
     instances.some(({ tiflashMode = 'coupled', place }) => tiflashMode !== 'coupled' && isHere(place));
   return sizedIn(analysis, document.path)
     .filter(hasRow)
-    .flatMap((cluster) => sizeRows(analysis, cluster, document.path, language))
+    .flatMap((cluster) => sizeRows(analysis, cluster, document, language))
     .filter(({ at }) => isHere(at))
     .flatMap(({ figures }) => figureParagraphs(figures, language));
 }

@@ -1,9 +1,10 @@
 import type { CancellationToken, Position } from 'vscode-languageserver';
+import { sizeFigures } from '#core/answers';
 import { formatIn, render } from '#core/base';
-import { sizeDescribed } from '#core/commands';
 import { type Hover, planHere } from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
+import { describeCluster } from '#core/model';
 import type { OpenDocument } from '../documents/document';
 import { ownFileOf } from '../documents/own-file';
 import { answerAtRest } from '../idle-answer';
@@ -65,7 +66,10 @@ async function inCluster(
   const objective = judgedObjectives.find((name) => of.key === `objectives.${name}`);
   const judged = objective === undefined ? [] : await judgedAs(session, document, objective, token);
   const language = languageOf(session, document.uri);
-  const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
+  const size = sizeFigures(describeCluster(cluster, analysis.plans.get(cluster)), {
+    language,
+    today: analysis.today,
+  });
   return [
     ...judged,
     ...(size.ok ? planHere(of, cluster, size.result, language) : [render(size.problem, language)]).map(

@@ -3,9 +3,8 @@ import { asMap, find, printShare, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
-import { answerAtRest, lastAnswer } from '../idle-answer';
+import { lastAnswer, refreshLensesWith } from '../idle-answer';
 import { messages } from '../messages';
-import { CancellationTokenSource } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import type { LensDraft } from './lens-line';
 
@@ -23,19 +22,10 @@ export function designLenses(session: Session, document: OpenDocument, reading: 
       ? []
       : [{ range: toRange(key, reading.lines), titles: [text, short, ''], command }];
   });
-  findCosts(session, document).catch((fault: unknown) => session.log.report('costs', fault));
+  refreshLensesWith(session, document, 'costs', []);
   const start = { line: 0, character: 0 };
   return [
     { range: { start, end: start }, titles: [translate(messages.design, languageOf(session, uri))], command },
     ...costs,
   ];
-}
-
-/** Searches when the text rests, and has the client ask for the lenses again if they change. */
-async function findCosts(session: Session, document: OpenDocument): Promise<void> {
-  const shown = JSON.stringify(lastAnswer(document, 'costs', {}) ?? []);
-  const costs = await answerAtRest(session, document, 'costs', {}, new CancellationTokenSource().token);
-  if (costs === undefined || JSON.stringify(costs) === shown || !session.documents.has(document)) return;
-  delete document.current?.lenses;
-  if (session.client.refreshesCodeLenses) await session.connection.sendRequest('workspace/codeLens/refresh');
 }

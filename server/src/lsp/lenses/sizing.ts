@@ -7,23 +7,30 @@ import { unanswerable, unreadFiles } from '#core/workspace';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
+import { lastAnswer, refreshLensesWith } from '../idle-answer';
 import { languageOf, type Session } from '../session';
 import { type LensRow, linesBetween } from './lens-rows';
 
 /** Above each section its count, disk and memory. A click opens the tab *Capacity*. */
-export function sizingRows(session: Session, { uri, path }: OpenDocument, reading: Reading): LensRow[] {
+export function sizingRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
+  const { uri, path } = document;
   const { analysis, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
-  return sizedIn(analysis, path).flatMap((cluster) => {
+  const clusters = sizedIn(analysis, path);
+  if (clusters.some((cluster) => analysis.plans.has(cluster)))
+    refreshLensesWith(session, document, 'safeCounts', {});
+  return clusters.flatMap((cluster) => {
     // While the plan is being typed and has a syntax error, the rows stay in place but lose their ticks.
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
-    return sizeRows(analysis, cluster, path, languageOf(session, uri)).map(({ section, at, figures }) => ({
-      lines: linesBetween(toRange(at, lines), toRange(section.place, lines)),
-      lenses: figures.map(({ titles }) => ({
-        titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
-        command,
-      })),
-    }));
+    return sizeRows(analysis, cluster, document, languageOf(session, uri)).map(
+      ({ section, at, figures }) => ({
+        lines: linesBetween(toRange(at, lines), toRange(section.place, lines)),
+        lenses: figures.map(({ titles }) => ({
+          titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
+          command,
+        })),
+      }),
+    );
   });
 }
 
@@ -36,10 +43,16 @@ export function sizedIn({ clusters }: Analysis, path: string): Cluster[] {
   );
 }
 
-/** The rows of the sections that stand in a file; none for a template. They take milliseconds, so no worker makes them. */
-export function sizeRows(analysis: Analysis, cluster: Cluster, path: string, language: Language): SizeRow[] {
+/** The rows of the sections that stand in a file; none for a template. They take milliseconds, so a worker adds only the safe counts. */
+export function sizeRows(
+  analysis: Analysis,
+  cluster: Cluster,
+  document: OpenDocument,
+  language: Language,
+): SizeRow[] {
   if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) return [];
-  return sizeLenses(cluster, analysis.plans.get(cluster), language, analysis.today).filter(({ section }) =>
-    isIn(section.key, path),
+  const safeCounts = new Map(Object.entries(lastAnswer(document, 'safeCounts', {}) ?? {})).get(cluster.name);
+  return sizeLenses(cluster, analysis.plans.get(cluster), language, analysis.today, safeCounts).filter(
+    ({ section }) => isIn(section.key, document.path),
   );
 }

@@ -3,6 +3,7 @@ import { costs, design } from './design';
 import { failure } from './failure';
 import { plan } from './plan';
 import { report } from './report';
+import { safeCounts } from './safe-counts';
 import { survival } from './survival';
 import { tree } from './tree';
 import { verdict } from './verdict';
@@ -23,6 +24,7 @@ export const works = {
   difference,
   design,
   costs,
+  safeCounts,
   tree,
   whatIf,
 };

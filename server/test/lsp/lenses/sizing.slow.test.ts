@@ -42,6 +42,13 @@ describe('language server: sizing', () => {
     assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d.]+ of 1 GiB/);
   });
 
+  it('names the safe count once the futures are judged, and does not wait for them', async () => {
+    const tidb = async () => (await lenses(uri)).find((lens) => lens.startsWith('tidb_servers'));
+    assert.equal(await tidb(), 'tidb_servers: ✓ Needs 3, has 3');
+    while (!(await tidb())?.includes('safe')) await new Promise((resume) => setTimeout(resume, 20));
+    assert.match((await tidb()) ?? '', /^tidb_servers: ✓ Needs 3 \(\d to be safe\), has 3$/);
+  });
+
   it('stands above each section, below the verdict on the first line', async () => {
     const withoutMemory = (lens: string) => lens.replace(/Memory [\d.]+/, 'Memory N');
     assert.deepEqual((await lenses(uri)).map(withoutMemory), [

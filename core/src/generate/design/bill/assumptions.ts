@@ -1,20 +1,46 @@
 /** The defaults on which the disks and the traffic of a design rest, each with the key that replaces it. */
 
+import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
+import type { Interval } from '../../../base/units/quantity';
+import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import { demandOf } from '../../../model/sizing/demand';
 import type { Found } from '../attempt';
-import { costIn } from './bill';
+import { changed, type Wish } from '../wish';
 
 const messages = {
   compression: tr(
     'The data shrinks to {share} on disk (formulas.compression_ratio), so all copies take {own} today. With `profile: textbook`, the capacity-planning text asks for {textbook}.',
   ),
   noGrowth: tr('Neither the data nor the QPS grows. Give workload.growth and workload.qpsGrowth if they do.'),
+  wideTraffic: tr(
+    'Traffic is uncertain by a factor of {before}. The bytes of a mean query (formulas.query_bytes; in MySQL, Bytes_sent ÷ Questions) narrow that to {after}.',
+  ),
   traffic: tr(
     'Traffic is billed for rows of {row} (workload.tables), {rows} rows a query (workload.statements), and a mean load of {load} of the peak (formulas.mean_load).',
   ),
 };
+
+/** A range of traffic whose ends are further apart than this factor says little. */
+const trafficSpreadMost = 10;
+
+/** Returns the measurement that narrows a wide range of the traffic, if it does. */
+export function trafficNotes(wish: Wish, { cluster, design }: Found, horizon: number): Message[] {
+  const spreadOf = (cost: Interval | undefined) => (cost && cost.low > 0 ? cost.high / cost.low : 1);
+  const before = spreadOf(design.bill.find(({ what }) => what === 'traffic')?.costPerMonth);
+  if (before <= trafficSpreadMost) return [];
+  const { subject, sheet } = cluster.demand;
+  const { plan } = changed(wish, {
+    'formulas.query_bytes': `${Math.round(sheet.value('query_bytes')?.mid ?? 0)} B`,
+  });
+  const measured = { ...subject, plan: subject.plan && { ...subject.plan, formulas: plan.formulas } };
+  const known = demandOf(measured, plan.profile?.value ?? 'physical');
+  const after = spreadOf(known.sheet.with(billedMonthInputs(known, horizon)).value('traffic_cost'));
+  return after > before / 2
+    ? []
+    : [message(messages.wideTraffic, { before: Math.round(before), after: Math.round(after) })];
+}
 
 /** What the plan measures or overrides is left out. */
 export function billAssumptions({ cluster, design }: Found): Message[] {

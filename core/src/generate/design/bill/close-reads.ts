@@ -1,11 +1,11 @@
 /** Reads from the replica in TiDB's own zone: what they ask of a design, and what they would save. */
 
+import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { costMessage, type Found, type Search } from '../attempt';
 import type { Role } from '../catalogue';
 import { changed, type Wish } from '../wish';
-import { costIn } from './bill';
 
 const messages = {
   offer: tr('`replicaRead: closest-replicas` saves {saved}: the cheapest design then costs {cost}.'),

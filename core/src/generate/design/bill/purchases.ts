@@ -1,6 +1,8 @@
 /** What to buy now and what later: the fewest of a design's own machines that last each quarter of the horizon. */
 
+import { cents } from '../../../answers/size/bill';
 import { countersOf, usualHorizon } from '../../../answers/size/count-nodes';
+import { holdsOf, missesFor } from '../../../answers/size/futures';
 import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
 import type { Description } from '../../../model/description/describe';
@@ -11,11 +13,9 @@ import { leastCount } from '../arrangements';
 import type { Found, Search } from '../attempt';
 import { type Candidate, type Choice, groupsOf } from '../candidate';
 import { filesOf } from '../files';
-import { holdsOf, missesFor } from '../futures';
 import { Room } from '../recommend/room';
 import { nodesOn } from '../sharing';
 import type { Wish } from '../wish';
-import { cents } from './bill';
 import { inEveryZone } from './close-reads';
 
 /** All resources must be enough together, so each is sized for more of the futures than that. */
@@ -49,7 +49,7 @@ export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Pu
         reserve:
           share === undefined
             ? (demand) => demand
-            : new Room(found.cluster, untilMonth).reserve(missesFor(share)),
+            : new Room(found.cluster.demand, untilMonth).reserve(missesFor(share)),
       };
       const stage = yield* smallerStage(trial, found, next, search);
       if (stage === undefined) break;

@@ -1,5 +1,6 @@
 /** Ranks the guesses of a design by what each would add to its bill. The search and the judge are those of `size`. */
 
+import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
@@ -13,8 +14,7 @@ import type { Design, Guess } from '../../../model/results/design-result';
 import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import { componentNames } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
-import { cents } from '../bill/bill';
-import { openGuesses } from './open-guesses';
+import { type OpenGuess, openGuesses } from './open-guesses';
 
 const messages = {
   nodes: tr('{count} {name}'),
@@ -23,6 +23,12 @@ const messages = {
   both: tr('it takes {nodes}, and traffic costs {usd} USD a month more'),
   none: tr('it takes no more nodes'),
 };
+
+export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
+  readonly guess: Guess;
+  /** What the part of the machines costs that its high end takes. */
+  readonly room: number;
+}
 
 interface Judged {
   readonly cluster: Description;
@@ -33,21 +39,19 @@ interface Judged {
  * The guesses that change anything, the one that adds most to the bill first. Those that the design has room for follow, by the
  * room that they take.
  */
-export function* guessesOf(judged: Judged, horizon: number, language: Language): Steps<Guess[]> {
+export function* guessesOf(judged: Judged, horizon: number, language: Language): Steps<WeighedGuess[]> {
   const before = needsOf(judged, judged.cluster.demand, horizon);
-  const ranked: { guess: Guess; room: number }[] = [];
-  for (const { key, demand, template, args } of openGuesses(judged.cluster.demand)) {
+  const ranked: WeighedGuess[] = [];
+  for (const { key, demand, names, template, args } of openGuesses(judged.cluster.demand)) {
     const after = needsOf(judged, demand, horizon);
     const [traffic, room] = [after.traffic - before.traffic, after.busy - before.busy];
     const costPerMonth = cents(Math.max(0, after.machines - before.machines) + traffic);
     const effect = effectOf(after.lacking, traffic, language);
     const sentence = render(message(template, { ...args, key, effect }), language);
-    if (costPerMonth > 0 || room > 1e-9) ranked.push({ guess: { key, costPerMonth, sentence }, room });
+    if (costPerMonth > 0 || room > 1e-9) ranked.push({ guess: { key, costPerMonth, sentence }, room, names });
     yield;
   }
-  return ranked
-    .sort((a, b) => b.guess.costPerMonth - a.guess.costPerMonth || b.room - a.room)
-    .map(({ guess }) => guess);
+  return ranked.sort((a, b) => b.guess.costPerMonth - a.guess.costPerMonth || b.room - a.room);
 }
 
 /** What a demand takes at the horizon, at the prices of the design. */

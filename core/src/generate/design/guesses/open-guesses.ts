@@ -12,6 +12,8 @@ export interface OpenGuess {
   /** The key of the plan that settles it. */
   readonly key: string;
   readonly demand: Demand;
+  /** The formulas or inputs that a measurement would make certain. None for a growth that the plan leaves out. */
+  readonly names: readonly string[];
   /** A sentence with `{key}` and `{effect}`. */
   readonly template: Template;
   readonly args: Message['args'];
@@ -110,7 +112,7 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
     if (applies?.(plan.workload) === false) return [];
     const demand = demandOf(subject, profile, { ...usualSampling, raised: new Set(names) });
     const [mid = 0, high = 0] = [sheet, demand.sheet].map((own) => own.value(names[0])?.mid);
-    return high > mid ? { key, demand, template, args: { mid: print(mid), high: print(high) } } : [];
+    return high > mid ? { key, demand, names, template, args: { mid: print(mid), high: print(high) } } : [];
   });
   const rate: Growth = { origin: 'default', value: { dimension: 'growth', ...exactly(exampleGrowth) } };
   const ofGrowth = (['growth', 'qpsGrowth'] as const).flatMap((name) => {
@@ -119,6 +121,7 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
     return {
       key: `workload.${name}`,
       demand: demandOf({ ...subject, plan: grown }, profile),
+      names: [],
       template: withoutGrowth[name],
       args: { rate: printShare(exampleGrowth) },
     };

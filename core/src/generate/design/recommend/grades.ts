@@ -3,12 +3,14 @@
 import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
+import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { componentNames, roleOf } from '../../../model/sizing/components';
 import type { Arrangement } from '../arrangements';
 import type { Found } from '../attempt';
+import { localDisks } from '../aws';
 import type { Hardware, Role } from '../catalogue';
 import { nodesOn } from '../sharing';
-import { type Grade, grades, isForTests, type Wish } from '../wish';
+import { type Grade, grades, isForTests, isOnAws, type Wish } from '../wish';
 
 const messages = {
   tests: tr(
@@ -18,6 +20,9 @@ const messages = {
     '{name} has {cores} cores and {memory}, too little even for tests. Production takes {leastCores} cores and {leastMemory}.',
   ),
   large: tr('A TiKV store has {disk} of disk. TiDB’s documentation advises at most 4 TB.'),
+  local: tr(
+    'TiKV is on local disks, which EKS wipes when it rebuilds a Node. TiDB Operator’s guide advises EBS.',
+  ),
 };
 
 type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
@@ -47,20 +52,29 @@ function sizeFlaw(role: Role, machine: Shape, isOnS3: boolean): Flaw | undefined
   return { grade, reason };
 }
 
-function flawOf(wish: Wish, { tiflash }: Arrangement, role: Role, machine: Hardware): Flaw | undefined {
+function flawOf(
+  wish: Wish,
+  { tiflash }: Arrangement,
+  role: Role,
+  machine: CatalogueMachine,
+): Flaw | undefined {
   const small = sizeFlaw(role, machine, Boolean(tiflash?.computeNodes));
   const storeBytes = machine.diskBytes / nodesOn(wish, role, machine);
-  if (small !== undefined || role !== 'tikv' || storeBytes <= advisedStoreBytes) return small;
+  if (small !== undefined || role !== 'tikv') return small;
+  // Source: TiDB Operator documentation, deploy-on-aws-eks.
+  if (isOnAws(wish) && wish.options.platform === 'kubernetes' && machine.name in localDisks)
+    return { grade: 'tests', reason: message(messages.local) };
+  if (storeBytes <= advisedStoreBytes) return undefined;
   return { grade: 'tests', reason: message(messages.large, { disk: printBytes(storeBytes, 'decimal') }) };
 }
 
 /** The machines that reach `wish.grade` for a role. Where none does, the best that there are. */
-export function graded<Machine extends Hardware>(
+export function graded(
   wish: Wish,
   arrangement: Arrangement,
   role: Role,
-  machines: readonly Machine[],
-): readonly Machine[] {
+  machines: readonly CatalogueMachine[],
+): readonly CatalogueMachine[] {
   if (wish.grade === undefined) return machines;
   const ranks = machines.map((one) =>
     grades.indexOf(flawOf(wish, arrangement, role, one)?.grade ?? 'production'),

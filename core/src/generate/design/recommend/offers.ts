@@ -6,7 +6,7 @@ import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import type { Choice } from '../candidate';
 import { costOf } from '../catalogue';
 import type { MachineSearch } from '../machine-search';
-import type { Reserve, Room } from './room';
+import type { Odds, Reserve, Room } from './room';
 
 interface Offer extends Choice {
   readonly cost: number;
@@ -24,10 +24,10 @@ interface Open extends Choice {
 const priceOf = ({ machine, count }: Choice) => count * costOf(machine);
 
 /** What one role can have, the cheapest first, with the futures that it misses. Each is worked out when it is asked for. */
-export class Offers {
+class Offers {
   private readonly known: Offer[] = [];
   private readonly open: Open[] = [];
-  private readonly passed: CatalogueMachine[];
+  private readonly passed: Set<CatalogueMachine>;
 
   constructor(
     private readonly search: MachineSearch,
@@ -35,7 +35,7 @@ export class Offers {
     private readonly room: Room,
     private readonly misses: number,
   ) {
-    this.passed = [...banned];
+    this.passed = new Set(banned);
   }
 
   /** Undefined where there are no more that cost less than `below`. */
@@ -45,8 +45,8 @@ export class Offers {
       const bound = Math.min(below, started === undefined ? below : priceOf(started));
       const fresh = yield* this.search.cheapest(this.passed, bound);
       if (fresh !== undefined) {
-        this.passed.push(fresh.machine);
-        this.judge({ ...fresh, reserve: this.room.reserve(this.misses), doubtful: this.room.futures });
+        for (const machine of this.search.coveredBy(fresh.machine)) this.passed.add(machine);
+        this.judge({ ...fresh, reserve: this.search.reserve, doubtful: this.room.futures });
       } else if (started !== undefined && priceOf(started) < below) {
         this.open.shift();
         this.judge(started);
@@ -59,14 +59,8 @@ export class Offers {
 
   /** Also opens the next count of the machine: the one that is enough in the future that this one misses most narrowly. */
   private judge({ machine, count, reserve, doubtful }: Open): void {
-    const { lacks } = this.search.sized(machine, reserve);
-    const short = doubtful
-      .flatMap((future) => {
-        const [worst] = lacks(future);
-        return worst === undefined ? [] : [{ future, excess: worst.use / worst.limit }];
-      })
-      .sort((a, b) => a.excess - b.excess)
-      .map(({ future }) => future);
+    const { excess } = this.search.sized(machine, reserve);
+    const short = doubtful.filter((future) => excess(future) > 0).sort((a, b) => excess(a) - excess(b));
     const missed = new Set(short);
     const isBeaten = this.known.some((one) => [...one.missed].every((future) => missed.has(future)));
     if (missed.size <= this.misses && !isBeaten)
@@ -88,11 +82,43 @@ export class Offers {
   }
 }
 
+/** The search of one role, and the machines that it may not take. */
+export type RoleSearch = readonly [search: MachineSearch, banned: readonly CatalogueMachine[]];
+
+/**
+ * Returns one choice for each role, or undefined where none keeps the odds. Unless it `tradesTidb`, TiDB is counted for its
+ * own load, and the other roles share the futures that are left.
+ */
+export function* lastingChoices(
+  roles: readonly RoleSearch[],
+  { room, misses }: Odds,
+  tradesTidb = false,
+): Steps<Choice[] | undefined> {
+  const offersOf = ([search, banned]: RoleSearch, most = misses) => new Offers(search, banned, room, most);
+  const tidb = tradesTidb ? undefined : roles.find(([{ role }]) => role === 'tidb');
+  const others = roles.filter((one) => one !== tidb).map((one) => offersOf(one));
+  if (tidb === undefined) return yield* cheapestTogether(others, misses, room.beyondPd);
+  const own = yield* offersOf(tidb, room.tidbMisses).at(0);
+  if (own === undefined) return undefined;
+  // The stores do not get the futures that a step of TiDB's count happens to cover. More queries could then make them fewer.
+  const kept = own.cost > tidb[0].leastCost ? room.byTidbLoad.slice(0, room.tidbPartOf(misses)) : [];
+  const chosen = yield* cheapestTogether(others, misses, [...room.beyondPd, ...own.missed, ...kept]);
+  return chosen?.toSpliced(roles.indexOf(tidb), 0, { machine: own.machine, count: own.count });
+}
+
+/** The search first looks only so far above the sum of each role's cheapest offer. */
+const margins = [0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28];
+
 /**
  * One offer of each role. The futures that they miss add up, so room for one role may save room for another. Undefined
- * where every choice misses more than `misses`.
+ * where every choice misses more than `misses`. The `lost` futures are missed whatever is chosen.
  */
-export function* cheapestTogether(roles: readonly Offers[], misses: number): Steps<Choice[] | undefined> {
+function* cheapestTogether(
+  roles: readonly Offers[],
+  misses: number,
+  lost: readonly Reserve[],
+): Steps<Choice[] | undefined> {
+  if (new Set(lost).size > misses) return undefined;
   const firsts = yield* mapInSteps(roles, (offers) => offers.at(0));
   if (firsts.includes(undefined)) return undefined;
   let best: { readonly chosen?: Choice[]; readonly cost: number } = { cost: Number.POSITIVE_INFINITY };
@@ -112,6 +138,12 @@ export function* cheapestTogether(roles: readonly Offers[], misses: number): Ste
       if (all.size === missed.size) return;
     }
   }
-  yield* extend([], new Set());
+  // Without a bound, each offer of a later role is tried beside first offers that leave it no future to miss.
+  const lowest = sum(firsts.map((one) => one?.cost ?? 0));
+  for (const cost of [...margins.map((margin) => (1 + margin) * lowest), Number.POSITIVE_INFINITY]) {
+    best = { cost };
+    yield* extend([], new Set(lost));
+    if (best.chosen !== undefined) break;
+  }
   return best.chosen;
 }

@@ -1,33 +1,48 @@
 /** The design to order: the cheapest that is likely to last, on machines for production. */
 
 import { usualHorizon } from '../../../answers/size/count-nodes';
+import { futureCount, holdsOf, missesFor, missesOf } from '../../../answers/size/futures';
 import { remembered } from '../../../base/collections/remembered';
 import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
 import type { Attempt, Found, Search } from '../attempt';
-import { futureCount, holdsOf, missesFor } from '../futures';
 import { grades, type Wish } from '../wish';
 import { flawsOf, unwantedFlaws, wantedGrade } from './grades';
-import { Room } from './room';
+import { type Odds, Room } from './room';
 
 /** Where no design reaches `recommendedShare`, it is lowered by so much at a time. */
 const shareStep = 0.05;
 
-const roomOf = remembered(({ cluster }: Found, horizon: string) => new Room(cluster, Number(horizon)));
+const roomOf = remembered(({ cluster }: Found, horizon: string) => new Room(cluster.demand, Number(horizon)));
 
-/** The cheapest design that holds in this `share` of the futures, with all resources together. */
+/**
+ * Returns a design that holds in this `share` of the futures, with all resources together. Only where catalogue or
+ * budget allow none otherwise, TiDB gets more servers than its own load asks for.
+ */
 export function* lasting(wish: Wish, cheapest: Found, share: number, search: Search): Steps<Attempt> {
-  const { horizon = usualHorizon } = wish.options;
+  const { horizon = usualHorizon, from } = wish.options;
   const room = roomOf(cheapest, `${horizon}`);
-  let misses = missesFor(share);
+  const odds = { room, misses: missesFor(share) };
+  const attempt = yield* keeping(wish, odds, search);
+  const isLast = attempt.found || from || wish.tradesTidb;
+  return isLast ? attempt : yield* keeping({ ...wish, tradesTidb: true }, odds, search);
+}
+
+function* keeping(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
+  const { horizon = usualHorizon } = wish.options;
   // `--from` counts for each work alone, and other hardware changes the futures a little, so the files decide.
-  for (let stride = 1; ; stride *= 2) {
-    const attempt = yield* search({ ...wish, reserve: room.reserve(misses), odds: { room, misses } });
-    const holds = attempt.found === undefined ? share : holdsOf(attempt.found.cluster, horizon);
-    if (holds >= share) return attempt;
+  for (let stride = 1, { misses } = odds; ; stride *= 2) {
+    const attempt = yield* search(withOdds(wish, { ...odds, misses }));
+    const missed = attempt.found ? futureCount * (1 - holdsOf(attempt.found.cluster, horizon)) : 0;
+    if (missed <= odds.misses) return attempt;
     if (misses === 0) return { rejected: [] };
-    misses = Math.max(0, misses - Math.max(stride, Math.floor(((share - holds) * futureCount) / 2)));
+    misses = Math.max(0, misses - Math.max(stride, Math.floor((missed - odds.misses) / 2)));
   }
+}
+
+/** Returns the wish for a design that keeps these odds. */
+export function withOdds(wish: Wish, odds: Odds): Wish {
+  return { ...wish, reserve: odds.room.reserve(odds.misses), odds };
 }
 
 /** Whether a design has all that is asked of a recommended one. */
@@ -36,10 +51,15 @@ export function isSound(wish: Wish, found: Found): boolean {
   return unwantedFlaws(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare;
 }
 
-/** The cheapest sound design, or what stands in its way. */
+/** Returns the sound design to order, or what stands in its way. */
 export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps<Attempt> {
-  if (isSound(wish, cheapest)) return { found: cheapest, rejected: [] };
-  return yield* lasting({ ...wish, grade: wantedGrade(wish) }, cheapest, recommendedShare, search);
+  const { horizon = usualHorizon, from } = wish.options;
+  const plain = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
+  const tidbMisses = missesOf(cheapest.cluster, horizon, 'tidb');
+  if (plain && (from || tidbMisses === 0 || tidbMisses <= roomOf(cheapest, `${horizon}`).tidbMisses))
+    return plain;
+  const attempt = yield* lasting({ ...wish, grade: wantedGrade(wish) }, cheapest, recommendedShare, search);
+  return plain && (attempt.found?.design.costPerMonth ?? 0) <= cheapest.design.costPerMonth ? plain : attempt;
 }
 
 /**
@@ -52,7 +72,7 @@ export function* nearestDesign(wish: Wish, cheapest: Found, search: Search): Ste
   const holds = holdsOf(cheapest.cluster, horizon);
   const isWeak = flaws.some(({ grade }) => grade === 'any');
   for (const grade of grades.slice(1)) {
-    const own = { ...wish, grade };
+    const own = { ...wish, grade, tradesTidb: true };
     const plain = isWeak && grade === 'tests' ? (yield* search(own)).found : cheapest;
     if (plain === undefined) continue;
     const least = plain === cheapest ? holds : holdsOf(plain.cluster, horizon);

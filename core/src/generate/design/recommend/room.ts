@@ -1,14 +1,24 @@
 /** Room for what is uncertain: how much more than its middle figure each work asks for in each future. */
 
-import { groupBy } from '../../../base/collections/maps';
+import { futuresFor, missesFor } from '../../../answers/size/futures';
+import { cached, groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import type { Description } from '../../../model/description/describe';
+import { recommendedShare } from '../../../model/results/design-result';
 import type { Demand } from '../../../model/sizing/demand';
 import type { Work } from '../../../model/sizing/work';
-import { futuresFor } from '../futures';
+import { beyondPd } from '../pd-limit';
 
 /** Changes the demand that nodes are counted for. */
 export type Reserve = (demand: Demand) => Demand;
+
+/** Of the risk of a design. The stores get the larger part: they cost more, and have more resources that can run short. */
+const tidbShare = 0.5;
+
+/** How many of the futures a design may miss. */
+export interface Odds {
+  readonly room: Room;
+  readonly misses: number;
+}
 
 /** How a work differs in one future from its middle figures. */
 interface Change {
@@ -24,11 +34,17 @@ interface Change {
 export class Room {
   /** Each turns the middle figures into those of one future. */
   readonly futures: readonly Reserve[];
+  /** Those in which PD gives too few timestamps. Every design misses them. */
+  readonly beyondPd: readonly Reserve[];
+  /** The futures by the load on TiDB's CPUs, the heaviest first. */
+  readonly byTidbLoad: readonly Reserve[];
   /** For each work, the factors of its load, the heaviest first. */
   private readonly factors: ReadonlyMap<string, readonly number[]>;
 
-  constructor(cluster: Description, horizon: number) {
-    const { stores } = cluster.demand.subject;
+  private readonly reserves = new Map<number, Reserve>();
+
+  constructor(demand: Demand, horizon: number) {
+    const { stores } = demand.subject;
     // The limit may be uncertain too.
     const loadOf = (works: readonly Work[]) =>
       sum(works.map((work) => work.amount({ month: horizon, end: 'mid' }, stores) / work.limit));
@@ -37,20 +53,40 @@ export class Room {
       usual: ratio(own[0]?.usual, middle[0]?.usual),
       copied: middle.length === 1 ? own[0]?.copied : undefined,
     });
-    const middles = [...groupBy(cluster.demand.works, keyOf)];
-    const futures = futuresFor(cluster).map(({ works }) => {
+    const middles = [...groupBy(demand.works, keyOf)];
+    const futures = futuresFor(demand).map(({ works }) => {
       const own = groupBy(works, keyOf);
       return new Map(middles.map(([key, middle]) => [key, changeOf(middle, own.get(key))]));
     });
     this.futures = futures.map((changes) => changing((key) => changes.get(key)));
+    this.beyondPd = this.futures.filter((future) => beyondPd(future(demand), horizon) !== undefined);
+    const onTidb = new Map(
+      this.futures.map((future, at) => [future, futures[at]?.get('tidb cpu')?.load ?? 0]),
+    );
+    this.byTidbLoad = [...onTidb]
+      .flatMap((one) => (one[1] > 0 ? [one] : []))
+      .sort((a, b) => b[1] - a[1])
+      .map(([future]) => future);
     this.factors = new Map(
       middles.map(([key]) => [key, futures.map((one) => one.get(key)?.load ?? 1).sort((a, b) => b - a)]),
     );
   }
 
+  /** Returns how many futures TiDB alone may miss in any design. */
+  get tidbMisses(): number {
+    return this.tidbPartOf(missesFor(recommendedShare));
+  }
+
+  /** Returns TiDB's part of the `misses` that PD's limit leaves. */
+  tidbPartOf(misses: number): number {
+    return Math.max(0, Math.floor((misses - this.beyondPd.length) * tidbShare));
+  }
+
   /** Raises the load of each work to what it is at most in all futures but its `misses` heaviest. */
   reserve(misses: number): Reserve {
-    return changing((key) => ({ load: Math.max(1, this.factors.get(key)?.[misses] ?? 1) }));
+    return cached(this.reserves, misses, () =>
+      changing((key) => ({ load: Math.max(1, this.factors.get(key)?.[misses] ?? 1) })),
+    );
   }
 }
 

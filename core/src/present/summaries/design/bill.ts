@@ -3,13 +3,15 @@
 import { type Format, formatIn, type Language, type Template, tr } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printNumber, printShare } from '../../../base/units/print';
-import type { BillLine, Design, Purchase } from '../../../model/results/design-result';
+import type { Design, Purchase } from '../../../model/results/design-result';
+import type { BillLine } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 
 const services = {
   traffic: tr('Traffic'),
   s3: tr('S3'),
   backups: tr('Backups'),
+  other: tr('Other'),
 } satisfies Partial<Record<BillLine['what'], Template>>;
 
 const messages = {
@@ -33,10 +35,10 @@ export interface ServiceCost {
   readonly cost: string;
 }
 
-/** Traffic, S3 and backups, as far as the bill has them. */
+/** Returns the lines that belong to no component, as far as the bill has them. */
 export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): ServiceCost[] {
   return bill.flatMap(({ what, costPerMonth }) => {
-    if (what !== 'traffic' && what !== 's3' && what !== 'backups') return [];
+    if (what !== 'traffic' && what !== 's3' && what !== 'backups' && what !== 'other') return [];
     const [low, high] = [printNumber(costPerMonth.low), printNumber(costPerMonth.high)];
     const range = low === high ? '' : format(messages.range, { low, high });
     return [{ name: format(services[what]), range, cost: printNumber(costPerMonth.mid) }];

@@ -1,13 +1,15 @@
-/** How a design fares in sampled futures. The judge is that of `size`. */
+/** How a cluster fares in sampled futures. `size` and `design` take their likelihoods from here. */
 
 import { fewest } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Fleet } from '../../model/capacity/fleet';
-import { judgeCapacity, needsNodes, type Shortfall } from '../../model/capacity/judge';
+import { beyondLimits, needsNodes, type Shortfall } from '../../model/capacity/judge';
+import { onStatedDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
+import type { Component } from '../../model/results/resource';
 import { type Demand, futuresOf } from '../../model/sizing/demand';
 
 export const futureCount = 128;
@@ -20,28 +22,45 @@ export function missesFor(share: number): number {
 /** How far the first limit is looked for, unless the horizon is further. */
 const monthsMost = 120;
 
-export const futuresFor = remembered((cluster: Description) => futuresOf(cluster.demand, futureCount));
+export const futuresFor = remembered((demand: Demand) => futuresOf(demand, futureCount));
 
 /** What more or larger machines would mend, with all nodes up or after a failure of the plan. The worst comes first. */
 export function shortfallsOf(fleet: Fleet, demand: Demand, month: number): Shortfall[] {
-  return judgeCapacity(fleet, demand, { month, end: 'mid' }).shortfalls.filter(
+  return beyondLimits(fleet, demand, { month, end: 'mid' }).filter(
     (one) => needsNodes(one) || one.component === 'pd',
   );
 }
 
-/** For each future, what is not enough in the month. */
-const shortIn = remembered((cluster: Description, month: string) =>
-  futuresFor(cluster).map((future) => shortfallsOf(placedFleetOf(cluster), future, Number(month))),
+/** For each future, what is not enough in the month. It is judged when it is first asked for. */
+const judgesIn = remembered((cluster: Description, month: string) =>
+  futuresFor(cluster.demand).map((future) =>
+    once(() => shortfallsOf(placedFleetOf(cluster), onStatedDisks(future), Number(month))),
+  ),
 );
+
+function shortIn(cluster: Description, month: number): Shortfall[][] {
+  return judgesIn(cluster, `${month}`).map((judge) => judge());
+}
+
+/** Returns whether `holdsOf` reaches this share. It judges no more futures than that takes. */
+export function holdsAtLeast(cluster: Description, horizon: number, share: number): boolean {
+  let wanted = futureCount - missesFor(share);
+  return judgesIn(cluster, `${horizon}`).some((judge) => judge().length === 0 && --wanted <= 0);
+}
 
 /** The share of the futures in which the nodes are enough for `horizon` months. */
 export function holdsOf(cluster: Description, horizon: number): number {
-  return shortIn(cluster, `${horizon}`).filter(({ length }) => length === 0).length / futureCount;
+  return shortIn(cluster, horizon).filter(({ length }) => length === 0).length / futureCount;
+}
+
+/** Returns in how many futures the nodes of one component are not enough for `horizon` months. */
+export function missesOf(cluster: Description, horizon: number, component: Component): number {
+  return shortIn(cluster, horizon).filter((own) => own.some((one) => one.component === component)).length;
 }
 
 /** What is not enough in the other futures, the most frequent first. */
 export function shortagesOf(cluster: Description, horizon: number): Design['shortages'] {
-  const all = shortIn(cluster, `${horizon}`).flatMap((own, future) => own.map((one) => ({ ...one, future })));
+  const all = shortIn(cluster, horizon).flatMap((own, future) => own.map((one) => ({ ...one, future })));
   return [...groupBy(all, ({ component, resource }) => `${component} ${resource}`).values()]
     .map((own) => ({
       component: own[0].component,

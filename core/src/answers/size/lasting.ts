@@ -1,0 +1,76 @@
+/** What the futures add to the answer of `size`: how likely the nodes last, and how many are safe. */
+
+import { cached } from '../../base/collections/maps';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import { nodeCount } from '../../model/capacity/fleet';
+import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
+import type { Description } from '../../model/description/describe';
+import { printLikelihood, recommendedShare } from '../../model/results/design-result';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import type { Component } from '../../model/results/resource';
+import { trouble, withCheck } from '../../model/results/verdict';
+import { knowsLoad } from '../../model/sizing/demand';
+import { hasWorkload } from '../../model/sizing/subject';
+import { countersOf } from './count-nodes';
+import { futuresFor, holdsAtLeast, holdsOf, missesFor } from './futures';
+import { isEnough, type Order } from './order';
+import type { Search, Smallest } from './search';
+
+const unlikely = {
+  ...tr('The nodes are only {share} likely to last {months} months'),
+  short: tr('Only {share} likely to last'),
+};
+
+/** Below this share of the futures, nodes that are enough by the middle figures get a warning. */
+const doubtfulShare = 0.5;
+
+/** Returns the share of the futures in which the nodes are enough. Null where the load or the stores' disks are unknown. */
+export function lastsOf(cluster: Description, orders: readonly Order[], horizon: number): number | null {
+  // No future makes up for nodes that are too few to survive a failure.
+  if (orders.some(({ short, because }) => short !== null && because === 'failures')) return 0;
+  return isUnknown(cluster, orders) ? null : holdsOf(cluster, horizon);
+}
+
+function isUnknown({ demand }: Description, orders: readonly Order[]): boolean {
+  const isLoaded = orders.some(({ component }) => knowsLoad(demand, component));
+  return (
+    !isLoaded ||
+    !hasWorkload(demand.subject) ||
+    orders.some(({ component }) => fillsUnknownDisks(demand, component))
+  );
+}
+
+/** Adds the condition `lasts` to a verdict. Where nodes are ordered anyway, it holds and no future is judged. */
+export function withLasting(
+  outcome: Unrendered<AnswerOutcome>,
+  cluster: Description,
+  orders: readonly Order[],
+  horizon: number,
+): Unrendered<AnswerOutcome> {
+  if (isUnknown(cluster, orders)) return outcome;
+  if (!isEnough(orders) || holdsAtLeast(cluster, horizon, doubtfulShare))
+    return withCheck(outcome, { what: 'lasts' });
+  const args = { share: printLikelihood(holdsOf(cluster, horizon)), months: horizon };
+  return withCheck(outcome, { what: 'lasts', trouble: trouble('warning', message(unlikely, args)) });
+}
+
+export interface SafeCount {
+  readonly component: Component;
+  readonly mid: number;
+  readonly safe: number;
+}
+
+/** Returns for each order the count that is enough in 80 % of the futures. It is never below the middle count. */
+export function safeCountsOf(cluster: Description, orders: readonly Order[], horizon: number): SafeCount[] {
+  const { demand } = cluster;
+  const counters = countersOf(cluster, demand);
+  const found = new Map<Search, Smallest>();
+  const safest = (search: Search) =>
+    search.safest(demand, { month: horizon, end: 'mid' }, futuresFor(demand), missesFor(recommendedShare));
+  return orders.map(({ component, count: { mid }, because }) => {
+    const counter = because === null ? undefined : counters.find((one) => one.component === component);
+    const safe = counter && nodeCount(cached(found, counter.search, safest).fleet.groups, component);
+    return { component, mid, safe: Math.max(mid, safe ?? 0) };
+  });
+}
