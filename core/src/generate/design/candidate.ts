@@ -63,8 +63,9 @@ export function groupsOf(wish: Wish, candidate: Candidate): NodeGroup[] {
       machines,
       cost: running * costOf(machine),
     });
-    const computing = role === 'tiflash' ? (candidate.tiflash?.computeNodes ?? 0) : 0;
-    if (computing === 0) return [group(role, count)];
+    if (role !== 'tiflash' || !candidate.tiflash?.computeNodes) return [group(role, count)];
+    // The arrangement has the Write Nodes, and the search finds the number of Compute Nodes.
+    const computing = count - candidate.tiflash.stores;
     const running = wish.plan.computeNodes.length === 0 ? computing : scheduledNodes(wish.plan);
     return [group('tiflash-write', count - computing), group('tiflash-compute', computing, running)];
   });

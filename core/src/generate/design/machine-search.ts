@@ -12,7 +12,7 @@ import type { Fleet } from '../../model/capacity/fleet';
 import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
-import { componentNames } from '../../model/sizing/components';
+import { componentNames, roleOf } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import { evenCount } from './application-zone';
 import { type Arrangement, leastCount } from './arrangements';
@@ -248,19 +248,20 @@ export class MachineSearch {
     ].map((one) => this.hardwareOf(one));
   }
 
+  /** Whether the search is for Compute Nodes. Its counts then include the Write Nodes of the arrangement. */
+  private get isOnS3(): boolean {
+    return this.role === 'tiflash' && Boolean(this.arrangement.tiflash?.computeNodes);
+  }
+
   /** Describes the smallest cluster with this hardware, and asks how many nodes it needs. */
   private count(hardware: Hardware, reserve: Reserve): Counted {
     const { wish, arrangement, role, cpuShare } = this;
-    // No model sizes Write and Compute Nodes, so the documentation's least disk decides.
-    if (role === 'tiflash' && arrangement.tiflash?.computeNodes)
-      return hardware.diskBytes >= writeNodeDiskBytes
-        ? { count: leastCount(arrangement, role) }
-        : tooSmall('disk-space');
+    if (this.isOnS3 && hardware.diskBytes < writeNodeDiskBytes) return tooSmall('disk-space');
     const { cpuCores, memoryBytes } = hardware;
     const own = this.ignoresDisks ? { cpuCores, memoryBytes, diskBytes: seedDiskBytes } : hardware;
     const key = `${JSON.stringify(arrangement)} ${role} ${keyOf(own)}`;
     const seed = cached(seedsOf(wish.plan), key, () => seedCluster(wish, arrangement, role, own));
-    const forDisks = countForDisks(wish, seed, role, hardware.diskBytes);
+    const forDisks = this.isOnS3 ? 0 : countForDisks(wish, seed, role, hardware.diskBytes);
     if (!Number.isFinite(forDisks)) return tooSmall('disk-space');
     const counted = cached(countsOn(seed, reserve), `${cpuShare} ${wish.options.horizon}`, () =>
       this.countOn(seed, own, reserve),
@@ -278,18 +279,21 @@ export class MachineSearch {
     const outlook = { month: wish.options.horizon ?? usualHorizon, end: 'mid' } as const;
     const beyond = runsPd ? beyondPd(demand, outlook.month) : undefined;
     if (beyond !== undefined) return { count: Number.POSITIVE_INFINITY, reason: beyond, cause: 'load' };
-    const counter = countersOf(cluster, demand).find(({ component }) => component === role);
+    const counted = this.isOnS3 ? 'tiflash-compute' : role;
+    const counter = countersOf(cluster, demand).find(({ component }) => component === counted);
     const smallest = counter?.smallest(outlook);
     if (smallest?.isAccepted === false) return { count: Number.POSITIVE_INFINITY };
     const fleet = smallest?.fleet ?? placedFleetOf(cluster);
     const own = (all: Demand): Demand => ({
       ...all,
-      works: all.works.filter(({ component }) => component === role || (component === 'pd' && runsPd)),
+      works: all.works.filter(
+        ({ component }) => roleOf(component) === role || (component === 'pd' && runsPd),
+      ),
     });
     const lack = judgeCapacity(fleet, own(demand), outlook).shortfalls.find((one) =>
       one.component === 'pd'
         ? runsPd && ['cpu', 'memory'].includes(one.resource)
-        : one.component === role && !needsNodes(one),
+        : one.component === 'tiflash-write' || (one.component === counted && !needsNodes(one)),
     );
     if (lack !== undefined) return tooSmall(lack.resource);
     const zones = new Set(arrangement.places.map(({ zone }) => zone)).size;
@@ -304,7 +308,12 @@ export class MachineSearch {
     const disks =
       role === 'tikv' ? own(demand).works.find(({ resource }) => resource === 'disk-space') : undefined;
     return {
-      count: inEveryZone(wish, zones, role, Math.max(least, machines)),
+      count: inEveryZone(
+        wish,
+        zones,
+        role,
+        Math.max(least, machines + (this.isOnS3 ? (arrangement.tiflash?.stores ?? 0) : 0)),
+      ),
       excess,
       ...(disks && { storeBytes: (boundShare * disks.amount(outlook, least)) / disks.limit }),
     };
@@ -346,4 +355,20 @@ function seedCluster(wish: Wish, arrangement: Arrangement, role: Role, hardware:
 
 function keyOf({ cpuCores, memoryBytes, diskBytes, diskIops, diskBytesPerSecond }: Hardware): string {
   return `${cpuCores} ${memoryBytes} ${diskBytes} ${diskIops} ${diskBytesPerSecond}`;
+}
+
+/**
+ * Returns the arrangement with the Write Nodes that the writes need on the machine with the fewest cores. The search does not vary
+ * their number, so it is that of the high end, which holds in most futures.
+ */
+export function withWriteNodes(wish: Wish, arrangement: Arrangement): Arrangement {
+  const { tiflash } = arrangement;
+  if (!tiflash?.computeNodes) return arrangement;
+  const usable = wish.machines.filter((one) => mayRun(one, 'tiflash') && one.diskBytes >= writeNodeDiskBytes);
+  const [machine] = graded(wish, arrangement, 'tiflash', usable).toSorted((a, b) => a.cpuCores - b.cpuCores);
+  if (machine === undefined) return arrangement;
+  const seed = seedCluster(wish, arrangement, 'tiflash', machine);
+  const counter = countersOf(seed, seed.demand).find(({ component }) => component === 'tiflash-write');
+  const stores = counter?.count({ month: wish.options.horizon ?? usualHorizon, end: 'high' }) ?? 0;
+  return { ...arrangement, tiflash: { ...tiflash, stores: Math.max(stores, tiflash.stores) } };
 }

@@ -20,6 +20,7 @@ import type { Hardware } from './catalogue';
 import { type Role, roles } from './catalogue';
 import { filesOf } from './files';
 import { leadersOf } from './leaders';
+import { withWriteNodes } from './machine-search';
 import { type Proposal, Proposer } from './proposer';
 import { nodesOn } from './sharing';
 import { hasPrices, isForTests, levelOf, type Wish } from './wish';
@@ -48,8 +49,9 @@ const messages = {
   dearer: tr('It costs {cost}'),
   unused: tr('The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.'),
   tiflash: tr(
-    'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes.',
+    'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes. Give it as `workload.analytics`.',
   ),
+  noTiflash: tr('`workload.analytics` does not count, because no table has `tiflash` replicas.'),
   oneReplica: tr(
     'A table with one TiFlash replica loses its columns when a node fails. Its queries then go to TiKV, or fail.',
   ),
@@ -102,7 +104,7 @@ export function newClusterProblem(wish: Wish): Message | undefined {
 export function* designNewCluster(wish: Wish, copies: readonly number[] = [3, 5]): Steps<Attempt> {
   const open: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
   for (const arrangement of arrangementsOf(wish, copies)) {
-    const proposer = new Proposer(wish, arrangement);
+    const proposer = new Proposer(wish, withWriteNodes(wish, arrangement));
     open.push({ proposer, last: yield* proposer.propose() });
   }
   if (open.length === 0) return { rejected: [tooFewSites(wish)] };
@@ -179,6 +181,7 @@ function podNote({ nodes }: Candidate): Message {
 
 function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): Found {
   const { places, replicas, tiflash } = candidate;
+  const hasAnalytics = wish.plan.workload.analytics.length > 0;
   const hasPods = wish.options.platform === 'kubernetes';
   const zones = [...groupBy([...places.entries()], ([, { zone }]) => zone)];
   const { root } = wish.plan;
@@ -216,7 +219,8 @@ function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): Found
       ...(candidate.nodes.monitoring || isForTests(wish)
         ? []
         : [message(hasPods ? messages.noMonitoring : messages.sharedMonitoring)]),
-      ...(tiflash ? [message(messages.tiflash)] : []),
+      ...(tiflash && !hasAnalytics ? [message(messages.tiflash)] : []),
+      ...(!tiflash && hasAnalytics ? [message(messages.noTiflash)] : []),
       ...(wish.plan.workload.tables.some((table) => table.tiflash?.value === 1)
         ? [message(messages.oneReplica)]
         : []),

@@ -44,7 +44,7 @@ export const assumed = {
     'TiFlash’s data is what its stores report to PD, not what follows from the plan’s tables.',
   ),
   disaggregated: tr(
-    'TiFlash is disaggregated: its data is in S3. Write and Compute Nodes are counted as in the topology.',
+    'TiFlash is disaggregated: its data is in S3. Write and Compute Nodes whose load is unknown are counted as in the topology.',
   ),
   statements: tr(
     'The CPU time of a query is estimated from benchmarks. observed.qps, tidbCpu and tikvCpu replace the estimate.',

@@ -29,7 +29,8 @@ const withTidb = (cache: string, host: string) =>
       `tikv: { storage.block-cache.capacity: ${cache} }`,
       adding('tidb_servers', `host: ${host}\n  - { host: ${host}, port: 4001, status_port: 10081 }`),
     ),
-    'hardware: { default: { memory: 256 GiB } }\nhosts: { 10.0.1.2: { memory: 64 GiB } }\n',
+    // The statistics of so many tables take 13 GiB in each TiDB server.
+    'workload: { tableCount: 3000000 }\nhardware: { default: { memory: 256 GiB } }\nhosts: { 10.0.1.2: { memory: 64 GiB } }\n',
   );
 
 const pods = (version: string, config: string) =>

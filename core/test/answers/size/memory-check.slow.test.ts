@@ -37,9 +37,9 @@ describe('memory in the verdict of size', () => {
     ['', '50GB', 'warning', /^Memory is overcommitted/],
     ['', '60GB', 'failed', /^k1 needs 7\d.* GiB of memory and has 64 GiB: block caches take 60 GiB$/],
     // One server could not carry them after the other has failed.
-    ['connections: 200000', '28GB', 'failed', /^Add 1 TiDB .* now: limited by memory$/],
+    ['connections: 100000', '28GB', 'failed', /^Add 1 TiDB .* now: limited by memory$/],
     [
-      'connections: 100000, qpsGrowth: 100 %/year',
+      'connections: 50000, qpsGrowth: 100 %/year',
       '28GB',
       'warning',
       /^Add 1 TiDB .* by month \d+: .* memory$/,

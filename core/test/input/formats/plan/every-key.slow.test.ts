@@ -80,8 +80,15 @@ function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean, text
   const sized = () => {
     const answer = size(files, options);
     assert.ok(answer.ok);
-    const { figures, needs, uses, growth, budgets } = answer.result;
-    return [figures.map(({ name, scope, value }) => [name, scope, value]), needs, uses, growth, budgets];
+    const { figures, needs, uses, growth, budgets, memoryUse } = answer.result;
+    return [
+      figures.map(({ name, scope, value }) => [name, scope, value]),
+      needs,
+      uses,
+      growth,
+      budgets,
+      memoryUse,
+    ];
   };
   const questions = [
     () => others,
@@ -107,6 +114,12 @@ function besides(path: string): Record<string, string> {
   if (path.startsWith('catalogue'))
     return { 'catalogue[].name': 'small', 'catalogue[].cpu': '8', 'catalogue[].memory': '32 GiB' };
   if (/p99|rpo/.test(path)) return { 'network.host': '1 ms', 'objectives.survive': 'zone' };
+  if (path.startsWith('workload.analytics'))
+    return {
+      'workload.analytics[].rows': '5e9',
+      'workload.analytics[].perHour': '100',
+      ...(path.endsWith('atOnce') && { 'workload.analytics[].within': '10 s' }),
+    };
   if (path.startsWith('workload.tables'))
     return {
       'workload.tables[].rows': '1e9',
