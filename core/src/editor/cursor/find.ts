@@ -20,7 +20,13 @@ export function cursorAt(text: string, offset: number): FoundCursor | undefined 
   }
   const cursor = scan.finish(lineStart, offset);
   if (cursor === undefined) return undefined;
-  const next = lineEnd(text, offset) + 1;
+  let next = lineEnd(text, offset) + 1;
+  // The lines below the key at the cursor are its value, and no keys beside it.
+  if (cursor.side === 'key' && cursor.hasColon && !cursor.isFlow && !cursor.toml) {
+    const column = cursor.from - cursor.quote.length - lineStart;
+    while (next < text.length && /^ *$/.test(text.slice(next, next + column + 1)))
+      next = lineEnd(text, next) + 1;
+  }
   scan.goOn(next, linesBehind);
   const isTop = cursor.path.length === 0 || (cursor.path.length === 1 && cursor.path[0] === 'topology');
   const item = itemEnd === undefined ? undefined : { from, to: itemEnd };
