@@ -33,8 +33,8 @@ export interface RepairRoom {
 /** PD stops a little before the ratio, because it counts the copies that are on their way. */
 const stopMargin = 0.01;
 
-/** The formulas and PD's checkers differ by less than this share of a disk. */
-const formulaError = 0.05;
+/** The formulas and PD's checkers differ by less than this share of a disk, and by less where all stores are equal and equally full. */
+const formulaError = { usual: 0.05, even: 0.02 };
 
 /** A store counts as a target of the repair if it gains more than this share of its copies. */
 const leastGain = 1e-3;
@@ -64,14 +64,15 @@ export function roomAfter(
     stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
   );
   const filling = { copyBytes, lowSpaceRatio };
-  const before = heldByNode(placedCopies(groups, rules, filling));
+  const placed = placedCopies(groups, rules, filling);
+  const before = heldByNode(placed);
   const heldBefore = ({ group, process: one }: Stores) => before.get(group.machines[0]?.[one.index]) ?? 0;
   const bytesOn = ({ group, process: one }: Stores, held: number) =>
     held * copyBytes + foreignBytesOf(group, one);
-  const fullest = (placed: readonly Placed[]) =>
+  const fullest = (all: readonly Placed[]) =>
     Math.max(
       0,
-      ...placed
+      ...all
         .filter((one) => one.held > heldBefore(one) * (1 + leastGain))
         .map((one) => bytesOn(one, one.held) / diskOf(one.group, one.process)),
     );
@@ -92,8 +93,17 @@ export function roomAfter(
     ),
   };
   const [fill, stop] = [fullest(after), lowSpaceRatio - stopMargin];
-  if (!isBeyond(fill, stop))
-    return { ...means, state: fill < lowSpaceRatio - formulaError ? 'ample' : 'tight' };
+  if (!isBeyond(fill, stop)) {
+    const kinds = placed.map(
+      (one) => `${diskOf(one.group, one.process)} ${bytesOn(one, one.held).toPrecision(6)}`,
+    );
+    const isEven =
+      new Set(kinds).size === 1 && cluster.classes.length === 1 && !cluster.dumps.includes('store');
+    return {
+      ...means,
+      state: fill < lowSpaceRatio - formulaError[isEven ? 'even' : 'usual'] ? 'ample' : 'tight',
+    };
+  }
   return { ...means, state: isBeyond(fullest(crowdedCopies(left, rules)), stop) ? 'short' : 'fills' };
 }
 
