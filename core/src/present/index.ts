@@ -24,7 +24,7 @@ export {
   namedParts,
   tightest,
 } from './summaries/size-budgets';
-export { headroomLine } from './summaries/size-headroom';
+export { headroomNotes } from './summaries/size-headroom';
 export { horizonOf, sizeLines } from './summaries/size-lines';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';

@@ -2,7 +2,7 @@
 
 import { type Language, type Template, tr, translate } from '#core/base';
 import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
-import { headroomLine, surviveSummary } from '#core/present';
+import { headroomNotes, surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView, failuresView, overviewView } from './acts/views';
 import { capacitySection, unsizedSection } from './capacity/section';
@@ -131,11 +131,9 @@ function overview(cluster: ClusterReport, view: View): Markup {
   const summary = {
     outcome,
     subject,
-    notes,
+    notes: [...(cluster.size ? headroomNotes(cluster.size.headroom, language) : []), ...notes],
     next: showsNext ? next : [],
-    figures: [cluster.size && headroomLine(cluster.size.headroom, language)].filter(
-      (line) => line !== undefined,
-    ),
+    figures: [],
     sections: [],
   };
   const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;

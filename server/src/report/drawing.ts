@@ -118,7 +118,7 @@ function bucket({ bucket: text, bucketState: state, choices, numbers }: Pen): Ma
   if (text === undefined) return undefined;
   const title = partName(bucketPath);
   const attributes = html`class="bucket" title="${title}" data-node="${numbers.size}"${state && html` data-state="${state}"`}`;
-  return part(attributes, choices.of(title, [bucketPath], []), html`<b>${title}</b> ${text}`);
+  return part(attributes, choices.of(`${title} ${text}`, [bucketPath], []), html`<b>${title}</b> ${text}`);
 }
 
 function isMachine({ kind, level, children }: TopologyNode): boolean {

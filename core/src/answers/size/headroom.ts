@@ -28,10 +28,10 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
   const canScaleQps = plan !== undefined && knowsCpu('tikv') && (subject.isTikvAlone || knowsCpu('tidb'));
   return {
     data: canScaleData
-      ? limitOf(cluster, sheet.value('data')?.mid || anyData, (bytes) => withData(subject, bytes))
+      ? limitOf(cluster, sheet.value('data')?.mid, anyData, (bytes) => withData(subject, bytes))
       : null,
     qps: canScaleQps
-      ? limitOf(cluster, sheet.value('qps')?.mid || anyQps, (qps) => withQps(subject, plan, qps))
+      ? limitOf(cluster, sheet.value('qps')?.mid, anyQps, (qps) => withQps(subject, plan, qps))
       : null,
   };
 });
@@ -51,14 +51,16 @@ const stepsMost = 8;
 /** Each use is nearly proportional to the quantity, so the secant method needs few of the judge's answers. */
 function limitOf(
   cluster: Description,
-  start: number,
+  today: number | undefined,
+  usual: number,
   scaled: (value: number) => Subject,
 ): HeadroomLimit | null {
   const profile = cluster.demand.subject.plan?.profile?.value ?? 'physical';
   const tried = (value: number) => {
-    const demand = demandOf(scaled(value), profile);
+    const demand = value === today ? cluster.demand : demandOf(scaled(value), profile);
     return { value, demand, usages: usagesOf(cluster, demand, 'mid') };
   };
+  const start = today || usual;
   const first = tried(start);
   let [before, last] = [first, tried(2 * start)];
   for (let step = 0; ; step++) {

@@ -45,10 +45,10 @@ import { needOf } from './needs';
 import { isEnough, type Order, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
 import { monthsAhead, sizeChecks, sizeOutcome, speedMonths } from './outcome';
-import { smallFirstDiskNotes } from './small-first-disk';
 import { diskOrderMessages, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
+import { smallFirstDiskNotes } from './verdict/small-first-disk';
 
 export interface SizeOptions {
   readonly language: Language;

@@ -1,4 +1,4 @@
-/** What a cluster takes, as one line of the terminal and of the report. */
+/** What a cluster takes, as one sentence of the terminal and of the report. */
 
 import { formatIn, type Language, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
@@ -6,17 +6,17 @@ import { printBytes, printNumber } from '../../base/units/print';
 import { resourceNames } from '../../model/results/resource';
 import type { Headroom, HeadroomLimit } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
-import type { SummaryFigure } from '../summary';
+import type { Value } from '../summary';
 
 const messages = {
-  label: tr('Takes up to'),
+  takes: tr('The nodes take up to {limits}.'),
   data: tr('{most} of data ({name}’s {resource})'),
   qps: tr('{most} QPS ({name}’s {resource})'),
   about: tr('about {value}'),
 };
 
-/** Returns the most data and QPS, each with what limits it. Undefined where neither is known. */
-export function headroomLine({ data, qps }: Headroom, language: Language): SummaryFigure | undefined {
+/** Returns the most data and QPS, each with what limits it. Empty where neither is known. */
+export function headroomNotes({ data, qps }: Headroom, language: Language): Value[] {
   const format = formatIn(language);
   const part = (limit: HeadroomLimit | null, template: Template, print: (value: number) => string) => {
     if (limit === null) return [];
@@ -30,5 +30,5 @@ export function headroomLine({ data, qps }: Headroom, language: Language): Summa
     });
   };
   const parts = [part(data, messages.data, printBytes), part(qps, messages.qps, printNumber)].flat();
-  return parts.length === 0 ? undefined : { label: format(messages.label), text: joinList(parts, language) };
+  return parts.length === 0 ? [] : [{ text: format(messages.takes, { limits: joinList(parts, language) }) }];
 }

@@ -25,7 +25,7 @@ import { serviceCosts } from './design/bill';
 import { durationRemark } from './durations';
 import { detailSection, left, right, type SummaryOptions, summaryOf } from './parts';
 import { budgetSection, componentName, useCell } from './size-budgets';
-import { headroomLine } from './size-headroom';
+import { headroomNotes } from './size-headroom';
 import { horizonOf, sizeLines } from './size-lines';
 
 const messages = {
@@ -83,6 +83,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
   const notes: Value[] = [
     ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
+    ...headroomNotes(result.headroom, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({
       text: [sentence, ...details].join(punctuation(language).sentence),
@@ -102,9 +103,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
     table: needsTable(result, language),
-    figures: [headroomLine(result.headroom, language), ...Object.values(sizeLines(result, language))].filter(
-      (line) => line !== undefined,
-    ),
+    figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     notes,
     next: nextSteps(result, language),
     sections: [

@@ -98,7 +98,8 @@ describe('the loss of S3', () => {
       );
       assert.deepEqual(
         [status, result.verdict.ok, result.lost, result.client.longestMs],
-        ['warning', true, 0, 0],
+        // Nodes that cannot keep up are overloaded without the outage too.
+        ['warning', !title.includes('cannot keep up'), 0, 0],
       );
     });
   }

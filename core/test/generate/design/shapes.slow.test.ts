@@ -57,6 +57,13 @@ describe('the shapes of a design', function () {
         'tiup',
         `${usual}, 2 tiflash-write, 4 tiflash-compute`,
       ],
+      [
+        'queries that keep 60 cores busy',
+        table('20e9').replace('tables', 'analytics: [{ cpuTime: 60 s, perHour: 3600 }], tables') + s3,
+        'host',
+        'tiup',
+        `${usual}, 2 tiflash-write, 4 tiflash-compute`,
+      ],
       ['PD that may share', `${data}sharing: [pd]\n`, 'zone', 'tiup', '3 tikv, 3 tidb, 3 pd on 0'],
       ['stores that may share', `${data}sharing: [tikv]\n`, 'host', 'tiup', '6 tikv on 3, 2 tidb, 3 pd'],
       ['Pods that may share', `${data}sharing: [pd, tikv]\n`, 'zone', 'kubernetes', usual],

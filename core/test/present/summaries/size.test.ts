@@ -43,7 +43,7 @@ describe('the first screen of size', () => {
   }
 
   it('sets the usual rules beside our figures, with the reason', () => {
-    const [, storage, memory] = summaryOf(`workload: { data: 10 TB }\n${hardware}`, cache).figures;
+    const [storage, memory] = summaryOf(`workload: { data: 10 TB }\n${hardware}`, cache).figures;
     assert.match(storage?.text ?? '', /^10 TB × 3 replicas × 0\.4\d+ = 13\.\d TB today$/);
     assert.match(storage?.note ?? '', /1\.8 gives 54 TB.+compression to 40 %$/);
     assert.match(memory?.text ?? '', /^block cache 60 GiB, memtables 0\.\d+, .+ system \d/);
@@ -51,7 +51,7 @@ describe('the first screen of size', () => {
   });
 
   it('keeps the usual factor beside a measured size', () => {
-    const [, storage] = summaryOf(
+    const [storage] = summaryOf(
       `workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`,
     ).figures;
     assert.match(`${storage?.text} (${storage?.note})`, /= 1\.2 TB today \(measured.+1\.8 gives 5\.4 TB\)$/);
@@ -60,7 +60,7 @@ describe('the first screen of size', () => {
   it('has lines for S3 and hot data where there are such', () => {
     const plan = `workload: { hotData: 10 %, tables: [{ name: t, rows: 1000000000, row: 1 kB, tiflash: 1 }] }\n${hardware}`;
     const labels = summaryOf(plan, onS3).figures.map(({ label }) => label);
-    assert.deepEqual(labels, ['Takes up to', 'Storage', 'TiKV memory', 'S3', 'Hot data']);
+    assert.deepEqual(labels, ['Storage', 'TiKV memory', 'S3', 'Hot data']);
   });
 
   it('gives one limit one date, although all stores together would last longer', () => {
