@@ -11,6 +11,7 @@ import { isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import type { FailureDomain, FailureLevel, Members } from '../../model/description/failures/levels';
 import type { Whereabouts } from '../../model/description/failures/whereabouts';
+import { fullStores } from '../../model/description/store-disks';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
 
@@ -157,6 +158,8 @@ export function memberSigns(where: Whereabouts, cluster: Description, gone: Fail
   );
   const rules = cluster.classes.flatMap((one) => one.rules).filter((rule) => !isForTiflash(rule));
   const matching = new Map(cluster.stores.map(({ node, store }) => [node.id, matchingRules(store, rules)]));
+  // The loss of a full store takes its trouble away, and that of its neighbour does not.
+  const full = new Set(fullStores(cluster).map(({ id }) => id));
   const of = (kind: keyof Members) => {
     const [certain, perhaps] = [new Set(gone[kind]), new Set(gone.perhaps[kind])];
     return numbered(
@@ -168,6 +171,7 @@ export function memberSigns(where: Whereabouts, cluster: Description, gone: Fail
           tiflashMode,
           tiflashDisks.get(id),
           matching.get(id),
+          full.has(id),
         ].join(),
       ),
     );

@@ -47,6 +47,15 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: 'host',
     pick: 73959948,
   },
+  'one of two stores on a machine is full': {
+    zones: [3, 3],
+    storesPerMachine: 2,
+    setting: 'replica-schedule-limit: 0',
+    fill: 0.73,
+    dump: { other: 0.05, last: 'full' },
+    objective: 'host',
+    pick: 1279857721,
+  },
   'only PD’s checkers find that there is no room': {
     zones: [4, 3, 2],
     isolation: true,
