@@ -22,9 +22,10 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
   const { plan, shapes, workload } = subject;
   const knowsDisks = shapes.tikv.count > 0 && !withUnknownDisks(subject).includes('tikv');
   const canScaleData = knowsDisks && (plan !== undefined || workload.knowsData);
-  // A measured use says nothing about other loads unless its own load is known.
+  // A measured use says nothing about other loads unless its own load is known, and is more than nothing.
+  const hasMeasuredLoad = Boolean((plan?.observed.qps ?? plan?.workload.qps)?.value.mid);
   const knowsCpu = (role: 'tidb' | 'tikv') =>
-    plan?.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : workload.knowsQueries;
+    plan?.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : hasMeasuredLoad;
   const canScaleQps = plan !== undefined && knowsCpu('tikv') && (subject.isTikvAlone || knowsCpu('tidb'));
   return {
     data: canScaleData

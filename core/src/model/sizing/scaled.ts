@@ -10,7 +10,14 @@ import { type Subject, withWorkload } from './subject';
 /** Returns the subject with so many bytes of data, one copy before compression. */
 export function withData(subject: Subject, bytes: number): Subject {
   const { plan, measured, workload } = subject;
-  const today = workload.given.get('data')?.value ?? exactly(bytes);
+  const sized = (value: Interval) =>
+    plan && { ...plan, workload: { ...plan.workload, data: planned('bytes', value) } };
+  const today = workload.given.get('data')?.value;
+  // Without data there is nothing to scale, so the formulas alone say what the disks hold.
+  if (!today?.mid) {
+    const { usedBytes: _, regions: __, ...others } = measured;
+    return withWorkload(subject, sized(exactly(bytes)), others);
+  }
   const factor = bytes / today.mid;
   const { dataBytes, peers, regions, usedBytes } = measured;
   const more = (one: Measurement) => ({ ...one, value: times(one.value, exactly(factor)) });
@@ -21,15 +28,14 @@ export function withData(subject: Subject, bytes: number): Subject {
     ...(regions && { regions: more(regions) }),
     ...(usedBytes && { usedBytes: more(usedBytes) }),
   };
-  const data = planned('bytes', times(today, exactly(factor)));
-  return withWorkload(subject, plan && { ...plan, workload: { ...plan.workload, data } }, scaled);
+  return withWorkload(subject, sized(times(today, exactly(factor))), scaled);
 }
 
 /** Returns the subject with so many queries a second. A measured use of the CPUs stays that of today's queries. */
 export function withQps(subject: Subject, plan: Plan, qps: number): Subject {
   const { workload, observed } = plan;
   const today = workload.qps ?? observed.qps;
-  const factor = qps / (today?.value.mid ?? qps);
+  const factor = qps / (today?.value.mid || qps);
   const { ingest } = observed;
   const scaled: Plan = {
     ...plan,

@@ -1,0 +1,40 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/commands/size';
+
+const topology = `pd_servers: [{ host: 10.0.0.1 }, { host: 10.0.0.2 }, { host: 10.0.0.3 }]
+tidb_servers: [{ host: 10.0.2.1 }, { host: 10.0.2.2 }]
+tikv_servers: [{ host: 10.0.1.1 }, { host: 10.0.1.2 }, { host: 10.0.1.3 }, { host: 10.0.1.4 }]
+`;
+
+function limitOf(key: 'data' | 'qps', workload: string, observed: string) {
+  const plan = `workload: { ${workload} }
+observed: { ${observed} }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }`;
+  const files = [
+    { path: 'topology.yaml', text: topology },
+    { path: 'topology.plan.yaml', text: plan },
+  ];
+  const answer = size(files, { language: 'en', horizon: 0 });
+  assert.ok(answer.ok);
+  const limit = answer.result.headroom[key];
+  return limit && { most: limit.most.mid, resource: limit.resource };
+}
+
+describe('what an empty or idle cluster takes', () => {
+  const rows = [
+    ['data', 'data: 0 GB', ''],
+    ['data', 'data: 0 GB', 'storeUsed: 1 GB'],
+    ['qps', 'qps: 0', ''],
+  ] as const;
+  for (const [key, workload, observed] of rows) {
+    it(`is the same with \`${workload}\` as without it${observed && `, despite \`${observed}\``}`, () => {
+      const usual = limitOf(key, '', '');
+      assert.ok(usual !== null && usual.most > 0);
+      assert.deepEqual(limitOf(key, workload, observed), usual);
+    });
+  }
+
+  it('is unknown where the CPUs were measured without queries', () => {
+    assert.equal(limitOf('qps', 'qps: 0', 'tidbCpu: 2 %, tikvCpu: 3 %'), null);
+  });
+});
