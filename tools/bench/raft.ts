@@ -2,8 +2,8 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { newestLts } from '#core/base/facts/versions';
 import { randomStream } from '#core/base/random';
+import { simulateElections } from '#core/engines/elections/election-times';
 import { simulateFailover } from '#core/engines/elections/failover';
-import { simulateElections } from '#core/engines/elections/questions';
 import { propose } from '#core/engines/raft/commands';
 import { createNode } from '#core/engines/raft/create';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
@@ -155,16 +155,15 @@ const failovers = 1000;
 /** In simulated time, from the loss of the leader until another can serve; TiKV's default settings, 3 voters. */
 function measureFailover(): Figure[] {
   const settings = raftstoreDefaults(newestLts);
-  const never = Number.POSITIVE_INFINITY;
   const cases = [
-    { name: 'a Region that is written to, process ended', written: true, noticedMs: [1, 500] },
-    { name: 'a Region that is written to, host lost', written: true, noticedMs: [3000, 13_000] },
-    { name: 'a Region that hibernates, process ended', written: false, noticedMs: [1, 500] },
-    { name: 'a Region that hibernates, host lost', written: false, noticedMs: [3000, 13_000] },
-    { name: 'a Region that hibernates, store hangs, nobody asks', written: false, noticedMs: [never, never] },
+    { name: 'a Region that is written to, process ended', written: true, how: 'crash' as const },
+    { name: 'a Region that is written to, host lost', written: true, how: 'silence' as const },
+    { name: 'a Region that hibernates, process ended', written: false, how: 'crash' as const },
+    { name: 'a Region that hibernates, host lost', written: false, how: 'silence' as const },
+    { name: 'a Region that hibernates, store hangs, nobody asks', written: false, how: 'hang' as const },
   ] as const;
-  return cases.flatMap(({ name, written, noticedMs }) => {
-    const failover = { voters: 3, survivors: 2, settings, written, noticedMs };
+  return cases.flatMap(({ name, written, how }) => {
+    const failover = { voters: 3, survivors: 2, settings, written, how };
     const values = Array.from(
       { length: failovers },
       (_, seed) => simulateFailover(failover, randomStream(seed, 'bench')).ms,

@@ -1,8 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { newestLts } from '#core/base/facts/versions';
-import { electionTimes } from '#core/engines/elections/election-times';
-import { simulateElections } from '#core/engines/elections/questions';
+import { electionTimes, simulateElections } from '#core/engines/elections/election-times';
 import { tablePath, tableSource, usualQuestions } from './table';
 
 describe('the table of election times', () => {

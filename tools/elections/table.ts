@@ -1,8 +1,8 @@
 /** The questions whose answers ship as a table, because nearly every simulation asks them. */
-import { keyOf } from '#core/engines/elections/election-times';
+import { keyOf, simulateElections } from '#core/engines/elections/election-times';
 import { hangTimers } from '#core/engines/elections/hang';
 import { pdElection } from '#core/engines/elections/pd-leader';
-import { type Question, simulateElections } from '#core/engines/elections/questions';
+import type { Question } from '#core/engines/elections/questions';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
 
 export const tablePath = 'core/src/engines/elections/generated/default-times.ts';

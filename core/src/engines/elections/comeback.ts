@@ -1,27 +1,23 @@
 import { majority } from '../../base/facts/majority';
 import type { RandomStream } from '../../base/random';
-import type { RaftstoreSettings } from '../raft/tikv/settings';
-import type { Trial } from './distribution';
+import { distributionOf, type ElectionTimes, type Trial } from './distribution';
+import type { ReturnQuestion } from './questions';
 import { RegionGroup } from './region-group';
 
-/** A Region has lost its quorum, and stores come back. */
-export interface Comeback {
-  readonly voters: number;
-  /** How many of them kept running. */
-  readonly survivors: number;
-  /** How many come back, one after another within one tick. */
-  readonly returning: number;
-  readonly settings: RaftstoreSettings;
-  /** The stores lose power, and what they have not synced. */
-  readonly isPowerCut?: boolean;
+/**
+ * How long after stores are back Regions serve again that had no quorum. A store that starts refuses its vote for one
+ * election timeout. 0 where there was a quorum all along, infinite where there is none yet.
+ */
+export function comebackTimes(question: ReturnQuestion): ElectionTimes {
+  return distributionOf([{ share: 1, run: (random) => simulateComeback(question, random) }]);
 }
 
 /**
  * Plays one Region: how long after the first of the stores runs again a leader can serve; 0 where the Region had its
  * quorum all along. Clients have asked for it meanwhile, so that nobody sleeps. What TiKV takes to start is not in it.
  */
-export function simulateComeback(comeback: Comeback, random: RandomStream): Trial {
-  const { voters, survivors, returning, settings } = comeback;
+function simulateComeback(question: ReturnQuestion, random: RandomStream): Trial {
+  const { voters, survivors, returning = 1, settings } = question;
   if (survivors >= majority(voters)) return { ms: 0, events: 0 };
   if (survivors + returning < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const { baseTickMs, electionTicks } = settings;
@@ -30,7 +26,7 @@ export function simulateComeback(comeback: Comeback, random: RandomStream): Tria
   const first = random.below(voters);
   const ids = Array.from({ length: voters }, (_, at) => ((first + at) % voters) + 1);
   const lost = ids.slice(survivors);
-  if (comeback.isPowerCut === true) group.cutPower(lost);
+  if (question.isPowerCut === true) group.cutPower(lost);
   else for (const id of lost) group.stop(id);
   for (const id of ids.slice(0, survivors)) for (const other of lost) group.noticeLoss(id, other, 1);
   group.write();

@@ -23,13 +23,15 @@ export interface Kind {
   readonly run: (random: RandomStream) => Trial;
 }
 
+/** A distribution belongs to the settings. The seed of a simulation only draws from it. */
+const seed = 1;
 const maxTrials = 200;
 const minTrials = 8;
 /** Of a kind, so that long timeouts, which are many ticks, do not cost more than short ones. */
 const mostEvents = 30_000;
 
 /** Plays Regions of each kind; fewer where one takes many events. */
-export function distributionOf(seed: number, kinds: readonly Kind[]): ElectionTimes {
+export function distributionOf(kinds: readonly Kind[]): ElectionTimes {
   const samples = kinds.flatMap(({ share, run: play }, at) => {
     const { ms, events } = play(randomStream(seed, `kind ${at}, first`));
     const affordable = Math.max(minTrials, Math.min(maxTrials, mostEvents / Math.max(events, 1)));

@@ -1,9 +1,11 @@
 /** How long Regions are without a leader: from a table for default settings, else from the Raft engine. */
 
 import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
+import { comebackTimes } from './comeback';
 import { type ElectionTimes, timesOf } from './distribution';
+import { failoverTimes } from './failover';
 import { defaultTimes } from './generated/default-times';
-import { type ElectionQuestion, type Question, simulateElections } from './questions';
+import type { ElectionQuestion, Question } from './questions';
 
 const defaults = raftstoreDefaults('');
 
@@ -42,4 +44,9 @@ export function keyOf(question: Question): string {
 function lossKey({ how, hang, settings }: ElectionQuestion): string {
   if (hang === undefined) return how === 'pause' ? 'silence' : how;
   return `${how}, asked at ${hang.requestMs}, slow at ${hang.slowMs}, heard within ${settings.storeHeartbeatMs}`;
+}
+
+/** Runs Raft groups for a question. */
+export function simulateElections(question: Question): ElectionTimes {
+  return 'how' in question ? failoverTimes(question) : comebackTimes(question);
 }

@@ -1,9 +1,6 @@
-/** What can be asked about elections, and the answers from Raft groups that run message by message. */
+/** What can be asked about elections. */
 
 import type { RaftstoreSettings } from '../raft/tikv/settings';
-import { simulateComeback } from './comeback';
-import { distributionOf, type ElectionTimes } from './distribution';
-import { simulateFailover } from './failover';
 import type { HangTimers } from './hang';
 
 /**
@@ -41,16 +38,13 @@ export interface ReturnQuestion {
   readonly voters: number;
   /** How many voters kept running. */
   readonly survivors: number;
-  /** How many come back together; 1 is assumed. */
+  /** How many come back, one after another within one tick; 1 is assumed. */
   readonly returning?: number;
   /** The stores lose power, and what they have not synced. */
   readonly isPowerCut?: boolean;
 }
 
 export type Question = ElectionQuestion | ReturnQuestion;
-
-/** A distribution belongs to the settings. The seed of a simulation only draws from it. */
-const seed = 1;
 
 /**
  * When the others see that their connection is broken, in milliseconds from the first on and before the second. Of a
@@ -66,58 +60,3 @@ export const noticedMs: Readonly<Record<Loss, readonly [number, number]>> = {
   deaf: [3000, 13_000],
   hang: [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY],
 };
-
-/**
- * How long Regions are without a leader, from the loss of its store until another serves, in milliseconds: two hundred
- * of them, played message by message. Infinite where the survivors are no quorum. Against a hundred times as many, the
- * time of half of them is off by 0.2 s, that of nine tenths by 0.5 s, that of 99 in a hundred by 1 s.
- */
-function failoverTimes({
-  settings,
-  voters,
-  survivors,
-  how,
-  hang,
-  quietShare = 0.5,
-  latencyMs = 1,
-}: ElectionQuestion): ElectionTimes {
-  const failover = {
-    settings,
-    voters,
-    survivors,
-    noticedMs: noticedMs[how],
-    latencyMs,
-    hang,
-    isDeaf: how === 'deaf',
-    isPowerCut: how === 'power',
-  };
-  // A hang takes two questions, for Regions with requests and without. Together they cost as much as another.
-  const part = hang === undefined ? 1 : 0.5;
-  return distributionOf(seed, [
-    {
-      share: part * (1 - quietShare),
-      run: (random) => simulateFailover({ ...failover, written: true }, random),
-    },
-    { share: part * quietShare, run: (random) => simulateFailover({ ...failover, written: false }, random) },
-  ]);
-}
-
-/**
- * How long after stores are back Regions serve again that had no quorum. A store that starts refuses its vote for one
- * election timeout. 0 where there was a quorum all along, infinite where there is none yet.
- */
-function comebackTimes({
-  settings,
-  voters,
-  survivors,
-  returning = 1,
-  isPowerCut = false,
-}: ReturnQuestion): ElectionTimes {
-  const comeback = { settings, voters, survivors, returning, isPowerCut };
-  return distributionOf(seed, [{ share: 1, run: (random) => simulateComeback(comeback, random) }]);
-}
-
-/** Runs Raft groups for a question. */
-export function simulateElections(question: Question): ElectionTimes {
-  return 'how' in question ? failoverTimes(question) : comebackTimes(question);
-}

@@ -93,27 +93,3 @@ export const tikvSettings: Settings = {
   rejectEarlyReads: true,
   maxApplyUnpersisted: 1024,
 };
-
-export type SettingsProblem =
-  | 'heartbeat-not-positive'
-  | 'election-not-above-heartbeat'
-  | 'election-range-empty'
-  | 'election-range-below-timeout'
-  | 'no-inflight-message'
-  | 'inflight-bytes-below-message'
-  | 'lease-reads-without-quorum-check';
-
-/** What is wrong with the settings, if anything. Source: etcd-io/raft raft.go, Config.validate; tikv/raft-rs config.rs. */
-export function settingsProblem(settings: Settings): SettingsProblem | undefined {
-  const { electionTicks, heartbeatTicks, minElectionTicks, maxElectionTicks, maxInflightBytes } = settings;
-  if (!(heartbeatTicks > 0)) return 'heartbeat-not-positive';
-  if (!(electionTicks > heartbeatTicks)) return 'election-not-above-heartbeat';
-  if (!(minElectionTicks >= electionTicks)) return 'election-range-below-timeout';
-  if (!(maxElectionTicks > minElectionTicks)) return 'election-range-empty';
-  if (!(settings.maxInflightMessages > 0)) return 'no-inflight-message';
-  if (maxInflightBytes > 0 && maxInflightBytes < settings.maxBytesPerMessage) {
-    return 'inflight-bytes-below-message';
-  }
-  if (settings.leaseReads && !settings.checkQuorum) return 'lease-reads-without-quorum-check';
-  return undefined;
-}

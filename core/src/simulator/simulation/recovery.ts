@@ -1,13 +1,12 @@
 /** PD's online unsafe recovery: `pd-ctl unsafe remove-failed-stores`. Source: tikv/pd pkg/unsaferecovery. */
 
+import { majority } from '../../base/facts/majority';
 import { atLeast } from '../../base/facts/versions';
 import { isLearner, type Peer, type Region } from '../../engines/placement/model/region';
-import { configurationOf } from '../../engines/raft/membership/configuration';
-import { Role } from '../../engines/raft/role';
-import { type ForcedPeer, forcedElection, forceLeader } from '../../engines/raft/tikv/force-leader';
 import {
   chooseForcedLeader,
   failedStoreSilenceMs,
+  forceLeaderMs,
   onlineRecoverySince,
   recoveryStages,
   recoveryTimeoutMs,
@@ -154,15 +153,10 @@ function brokenRegions(stage: Stage): Broken[] {
   const failed = buriedIds(stage);
   return stage.world.regions.flatMap((region): Broken[] => {
     if (region.leader !== null) return [];
-    // The simulation keeps no logs, so all copies that are left count as equally long.
     const survivors = region.peers
       .filter(({ storeId, isWitness }) => !isWitness && !failed.includes(storeId))
       .map((peer) => ({
         store: peer.storeId,
-        term: 0,
-        lastIndex: 0,
-        appliedIndex: 0,
-        commitIndex: 0,
         isTiFlash: cluster.storeById.get(peer.storeId)?.node.role === 'tiflash',
         isLearner: isLearner(peer),
       }));
@@ -174,28 +168,12 @@ function brokenRegions(stage: Stage): Broken[] {
   });
 }
 
-/** Undefined where the copies that are left are a quorum. A sleeping copy first waits for its old leader. */
+/** Returns the ms until `leader` leads by force. Undefined if the voters that are left are a quorum, for TiKV refuses then. */
 function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: number[]): number | undefined {
-  const { electionTicks, maxElectionTicks, baseTickMs, hibernateRegions } = pd.cluster.raftstore;
-  const configuration = configurationOf(peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId)));
-  const peer: ForcedPeer = {
-    role: Role.Follower,
-    hasLeader: false,
-    promotable: !isLearner(leader),
-    state: 'idle',
-    electionElapsed: 0,
-    electionTimeout: (maxElectionTicks || 2 * electionTicks) - 1,
-    lastIndex: 0,
-    appliedIndex: 0,
-    configuration,
-  };
-  if (forceLeader(peer, failed, electionTicks).kind === 'refused') return undefined;
-  const asleep = forceLeader({ ...peer, hasLeader: hibernateRegions }, failed, electionTicks);
-  const votes = new Map(configuration.electors.filter((id) => !failed.includes(id)).map((id) => [id, true]));
-  let ticks = 0;
-  while (forcedElection(leader.storeId, configuration, failed, votes, ticks, electionTicks) === 'pending')
-    ticks++;
-  return (ticks + (asleep.kind === 'wait' ? asleep.ticks : 0)) * baseTickMs;
+  const voters = peers.filter((peer) => !isLearner(peer));
+  const left = voters.filter(({ storeId }) => !failed.includes(storeId));
+  const hasQuorum = voters.length === 0 || left.length >= majority(voters.length);
+  return hasQuorum ? undefined : forceLeaderMs(pd.cluster.raftstore, isLearner(leader));
 }
 
 /** Failed voters become learners, and a learner that leads becomes a voter. Returns the simulated leaders made. */

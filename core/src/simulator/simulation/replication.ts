@@ -11,11 +11,6 @@ import {
 import { stepDrAutoSync } from '../../engines/placement/dr-auto-sync/step';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import { labelValue } from '../../engines/placement/store/label';
-import {
-  chooseGroupCommit,
-  commitGroups,
-  type ReplicationState,
-} from '../../engines/raft/tikv/replication-mode';
 import type { Absences } from '../writes/catch-up';
 import type { Process } from './event-queue';
 import type { Ledger } from './ledger';
@@ -39,12 +34,13 @@ interface Surroundings {
   update(): void;
 }
 
-const inTikv: Readonly<Record<DrState, ReplicationState>> = {
-  sync: 'sync',
-  async_wait: 'async-wait',
-  async: 'async',
-  sync_recover: 'sync-recover',
-};
+/**
+ * Returns whether a commit needs a voter in both sites. In `sync_recover` that holds only for Regions that have caught up.
+ * Source: tikv/tikv components/raftstore/src/store/peer.rs, switch_replication_mode.
+ */
+function needsBothSites(state: DrState, hasCaughtUp: boolean): boolean {
+  return state === 'sync_recover' ? hasCaughtUp : state !== 'async';
+}
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -63,7 +59,6 @@ export class Replication {
   private unsyncedSinceMs: number | null = null;
   private looksFromMs = 0;
   private wasPrimaryUp: boolean;
-  private readonly groups: ReadonlyMap<number, number>;
 
   constructor(
     private readonly pd: Pd,
@@ -71,9 +66,6 @@ export class Replication {
     /** Only where data is written. */
     private readonly absences: Absences | undefined,
   ) {
-    this.groups = commitGroups(
-      new Map(pd.cluster.stores.map(({ store }) => [store.id, this.siteOf(store.id) || undefined])),
-    );
     // Where a site is down before the first event, PD has passed async_wait long ago.
     for (let steps = 0; steps < 2; steps++) this.inStores = this.status = this.next();
     this.record();
@@ -84,7 +76,7 @@ export class Replication {
   blocks({ peers }: Region, writing: readonly number[]): boolean {
     const voters = peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId));
     // Of the Regions in sync_recover, those that have caught up wait: we take all to be among them.
-    const { enabled } = chooseGroupCommit(inTikv[this.inStores.state], true);
+    const enabled = needsBothSites(this.inStores.state, true);
     return enabled && this.groupsOf(writing) < Math.min(2, this.groupsOf(voters));
   }
 
@@ -183,12 +175,11 @@ export class Replication {
     return regions.map(({ leader, peers }, index) => {
       const up = peers.filter((peer) => !isLearner(peer) && this.hasCaughtUp(peer.storeId));
       const isKnown = leader !== null && nowMs >= this.reportedMs;
-      const agree = isKnown ? this.groupsOf(up.map(({ storeId }) => storeId)) >= 2 : undefined;
       return {
         startKey: keyAt(index),
         endKey: keyAt(index + 1),
         stateId: this.inStores.stateId,
-        isInSync: chooseGroupCommit('sync-recover', agree).reports === 'integrity over label',
+        isInSync: isKnown && this.groupsOf(up.map(({ storeId }) => storeId)) >= 2,
       };
     });
   }
@@ -211,7 +202,7 @@ export class Replication {
   }
 
   private record(): void {
-    const { enabled } = chooseGroupCommit(inTikv[this.status.state], undefined);
+    const enabled = needsBothSites(this.status.state, false);
     this.unsyncedSinceMs = enabled ? null : (this.unsyncedSinceMs ?? this.pd.world.nowMs);
     this.states.push(this.exposure);
   }
@@ -246,7 +237,8 @@ export class Replication {
     return store === undefined ? '' : labelValue(store, this.config.labelKey);
   }
 
+  /** Counts the commit groups of these stores: each value of the label is one, and a store without it is in none. */
   private groupsOf(storeIds: readonly number[]): number {
-    return new Set(storeIds.flatMap((id) => this.groups.get(id) || [])).size;
+    return new Set(storeIds.flatMap((id) => this.siteOf(id) || [])).size;
   }
 }

@@ -7,9 +7,9 @@ const second = 1000;
 const minute = 60 * second;
 const never = Number.POSITIVE_INFINITY;
 const settings = raftstoreDefaults('v8.5.0');
-const written: Failover = { voters: 3, survivors: 2, settings, written: true, noticedMs: [1, 500] };
+const written: Failover = { voters: 3, survivors: 2, settings, written: true, how: 'crash' };
 const asleep: Failover = { ...written, written: false };
-const hanging: Failover = { ...written, noticedMs: [never, never] };
+const hanging: Failover = { ...written, how: 'hang' };
 
 function times(failover: Failover, plays: number): readonly number[] {
   const all = evenStreams(1, 'test', plays).map((random) => simulateFailover(failover, random).ms);
@@ -20,8 +20,8 @@ describe('the loss of a leader, played by Raft', () => {
   const rows: readonly (readonly [string, Failover, number, number])[] = [
     ['written to, process ended', written, 8 * second, 25 * second],
     ['asleep, process ended', asleep, 2 * second, 25 * second],
-    ['asleep, host lost', { ...asleep, noticedMs: [3000, 13_000] }, 5 * second, 40 * second],
-    ['asleep, store hangs, nobody asks', { ...asleep, noticedMs: [never, never] }, 5 * minute, 16 * minute],
+    ['asleep, host lost', { ...asleep, how: 'silence' }, 5 * second, 40 * second],
+    ['asleep, store hangs, nobody asks', { ...asleep, how: 'hang' }, 5 * minute, 16 * minute],
     [
       'store hangs, a request times out',
       { ...hanging, hang: { requestMs: 30_000, slowMs: never } },

@@ -49,62 +49,35 @@ export class Hibernation {
   }
 }
 
-/** What keeps a leader awake. */
-export type Wakefulness =
-  | 'quorum check'
-  | 'replication'
-  | 'pending read'
-  | 'transfer'
-  | 'force leader'
-  | 'unapplied'
-  | 'replication mode'
-  | 'disk full'
-  | 'awaited data';
-
-/** What the store knows beside the Raft group. */
-export interface Awake {
-  readonly appliedIndex: number;
-  readonly forcedLeader: boolean;
-  /** The group is yet to catch up with a change of the replication mode. */
-  readonly replicationModeLags: boolean;
-  readonly diskFullPeers: number;
-  /** Members that were witnesses and are yet to get the data. */
-  readonly awaitedPeers: number;
-}
-
 /**
- * Why a leader does not sleep; asked before its tick. It asks itself only when its next tick checks the quorum.
- * Followers that are down count, too: only who has everything may be left alone. Source: tikv/tikv
+ * Returns whether a leader has nothing left to do. It asks this only before the tick that checks the quorum. Followers
+ * that are down count too: only a member that has every entry may be left alone. Not modelled: a forced leader, a change
+ * of the replication mode, full disks and former witnesses keep it awake. Source: tikv/tikv
  * components/raftstore/src/store/peer.rs, check_before_tick.
  */
-export function keepsLeaderAwake(node: RaftNode, awake: Awake): Wakefulness | undefined {
-  const { leadership, log, id, settings } = node;
-  if (leadership === null || node.electionElapsed + 1 < settings.electionTicks) return 'quorum check';
-  const lags = leadership.progress.some((member) => member.id !== id && member.match !== log.lastIndex);
-  if (lags) return 'replication';
-  if (leadership.reads !== null && leadership.reads.newest !== null) return 'pending read';
-  if (leadership.transferee !== none) return 'transfer';
-  if (awake.forcedLeader) return 'force leader';
-  if (awake.appliedIndex < log.lastIndex) return 'unapplied';
-  if (awake.replicationModeLags) return 'replication mode';
-  if (awake.diskFullPeers > 0) return 'disk full';
-  if (awake.awaitedPeers > 0) return 'awaited data';
-  return undefined;
+export function leaderMaySleep({ leadership, log, id, settings, electionElapsed }: RaftNode): boolean {
+  return (
+    leadership !== null &&
+    electionElapsed + 1 >= settings.electionTicks &&
+    leadership.progress.every((member) => member.id === id || member.match === log.lastIndex) &&
+    (leadership.reads?.newest ?? null) === null &&
+    leadership.transferee === none &&
+    log.applied >= log.lastIndex
+  );
 }
 
 /**
  * May a follower stop its clock? Its leader sees to it that it has all. Not modelled: one that was a witness and waits
  * for the data does not sleep. Source: the same file, check_after_tick.
  */
-export function followerMaySleep(node: RaftNode, state: GroupState, waitsForReads: boolean): boolean {
+export function followerMaySleep(node: RaftNode, state: GroupState): boolean {
   const { lead, configuration, log, term, leadership } = node;
   return (
     state !== 'chaos' &&
     leadership === null &&
     lead !== none &&
     configuration.electors.includes(lead) &&
-    log.lastTerm === term &&
-    !waitsForReads
+    log.lastTerm === term
   );
 }
 

@@ -12,18 +12,12 @@ export interface RaftstoreSettings {
   /** 0 = twice `electionTicks`. Drawn below it. */
   readonly maxElectionTicks: number;
   readonly maxLeaderLeaseMs: number;
-  /** 0 = a quarter of the lease. */
-  readonly checkLeaderLeaseMs: number;
-  /** 0 = a quarter of the lease where Regions hibernate, else the lease is not renewed in advance. */
-  readonly renewLeaseAdvanceMs: number;
   readonly hibernateRegions: boolean;
   readonly leaderTransferMaxLogLag: number;
   readonly maxApplyUnpersisted: number;
-  readonly logGcTickMs: number;
   readonly logGcThreshold: number;
   readonly logGcCountLimit: number;
   readonly logGcBytesLimit: number;
-  readonly logReserveMaxTicks: number;
   readonly regionHeartbeatMs: number;
   readonly storeHeartbeatMs: number;
   readonly staleCheckMs: number;
@@ -61,8 +55,8 @@ function logLimits(
 
 /**
  * The defaults of a version; text that is no version stands for the newest. Source: tikv/tikv
- * components/raftstore/src/store/config.rs and src/config/mod.rs: Raft logs are collected every 3 s since v5.3.0 (10 s
- * before), Regions hibernate since v5.0.2, and entries are applied before they are durable since v8.2.0.
+ * components/raftstore/src/store/config.rs and src/config/mod.rs: Regions hibernate since v5.0.2, and
+ * entries are applied before they are durable since v8.2.0.
  */
 export function raftstoreDefaults(version: string, context: RaftstoreContext = {}): RaftstoreSettings {
   const since = (wanted: string) => atLeast(version, wanted);
@@ -73,15 +67,11 @@ export function raftstoreDefaults(version: string, context: RaftstoreContext = {
     minElectionTicks: 0,
     maxElectionTicks: 0,
     maxLeaderLeaseMs: 9 * second,
-    checkLeaderLeaseMs: 0,
-    renewLeaseAdvanceMs: 0,
     hibernateRegions: since('v5.0.2'),
     leaderTransferMaxLogLag: 128,
     maxApplyUnpersisted: since('v8.2.0') ? 1024 : 0,
-    logGcTickMs: (since('v5.3.0') ? 3 : 10) * second,
     logGcThreshold: 50,
     ...logLimits(version, context),
-    logReserveMaxTicks: 6,
     regionHeartbeatMs: minute,
     storeHeartbeatMs: 10 * second,
     staleCheckMs: 5 * minute,
@@ -91,71 +81,28 @@ export function raftstoreDefaults(version: string, context: RaftstoreContext = {
   };
 }
 
-export type RaftstoreProblem =
-  | 'heartbeat-not-positive'
-  | 'election-not-above-heartbeat'
-  | 'election-range'
-  | 'log-gc-threshold-not-positive'
-  | 'log-gc-limit-not-positive'
-  | 'lease-too-long'
-  | 'stale-check-too-often'
-  | 'abnormal-before-check'
-  | 'missing-before-abnormal'
-  | 'transfer-lag-too-small';
-
-interface Rule {
-  readonly problem: RaftstoreProblem;
-  readonly broken: (settings: RaftstoreSettings, electionMs: number) => boolean;
-}
-
 /**
- * Rules between the settings that TiKV starts by. Source: the same config.rs, Config::validate, of master in August
+ * Returns whether TiKV starts with these settings. Source: the same config.rs, Config::validate, of master in August
  * 2026; not known: since when it refuses a `leader-transfer-max-log-lag` below 10.
  */
-const rules: readonly Rule[] = [
-  { problem: 'heartbeat-not-positive', broken: ({ heartbeatTicks }) => heartbeatTicks <= 0 },
-  {
-    problem: 'election-not-above-heartbeat',
-    broken: ({ electionTicks, heartbeatTicks }) => electionTicks <= heartbeatTicks,
-  },
-  {
-    problem: 'election-range',
-    broken: (settings) => {
-      const [min, max] = electionRange(settings);
-      return min < settings.electionTicks || min >= max;
-    },
-  },
-  { problem: 'log-gc-threshold-not-positive', broken: ({ logGcThreshold }) => logGcThreshold < 1 },
-  {
-    problem: 'log-gc-limit-not-positive',
-    broken: ({ logGcBytesLimit, logGcCountLimit }) => logGcBytesLimit <= 0 || logGcCountLimit <= 0,
-  },
-  {
-    problem: 'lease-too-long',
-    broken: ({ maxLeaderLeaseMs, baseTickMs }, electionMs) => maxLeaderLeaseMs > electionMs - baseTickMs,
-  },
-  {
-    problem: 'stale-check-too-often',
-    broken: ({ staleCheckMs }, electionMs) => staleCheckMs < electionMs * 2,
-  },
-  {
-    problem: 'abnormal-before-check',
-    broken: ({ abnormalLeaderMissingMs, staleCheckMs }) => abnormalLeaderMissingMs < staleCheckMs,
-  },
-  {
-    problem: 'missing-before-abnormal',
-    broken: ({ maxLeaderMissingMs, abnormalLeaderMissingMs }) => maxLeaderMissingMs < abnormalLeaderMissingMs,
-  },
-  {
-    problem: 'transfer-lag-too-small',
-    broken: ({ leaderTransferMaxLogLag }) => leaderTransferMaxLogLag < 10,
-  },
-];
-
-/** Everything for which TiKV would refuse to start. */
-export function raftstoreProblems(settings: RaftstoreSettings): readonly RaftstoreProblem[] {
-  const electionMs = settings.electionTicks * settings.baseTickMs;
-  return rules.filter(({ broken }) => broken(settings, electionMs)).map(({ problem }) => problem);
+export function areValidSettings(settings: RaftstoreSettings): boolean {
+  const { baseTickMs, heartbeatTicks, electionTicks, staleCheckMs, abnormalLeaderMissingMs } = settings;
+  const [minTicks, maxTicks] = electionRange(settings);
+  const electionMs = electionTicks * baseTickMs;
+  return (
+    heartbeatTicks > 0 &&
+    electionTicks > heartbeatTicks &&
+    minTicks >= electionTicks &&
+    maxTicks > minTicks &&
+    settings.logGcThreshold >= 1 &&
+    settings.logGcBytesLimit > 0 &&
+    settings.logGcCountLimit > 0 &&
+    settings.maxLeaderLeaseMs <= electionMs - baseTickMs &&
+    staleCheckMs >= 2 * electionMs &&
+    abnormalLeaderMissingMs >= staleCheckMs &&
+    settings.maxLeaderMissingMs >= abnormalLeaderMissingMs &&
+    settings.leaderTransferMaxLogLag >= 10
+  );
 }
 
 /** From how many ticks, to below how many, a follower's patience is drawn. */

@@ -1,3 +1,5 @@
+import { electionRange, type RaftstoreSettings } from './settings';
+
 /** What PD has the stores do after `unsafe remove-failed-stores`, one step a round of their heartbeats. */
 export type RecoveryStage =
   | 'collect reports'
@@ -50,37 +52,35 @@ export function recoveryStages(needs: RecoveryNeeds): readonly RecoveryStage[] {
   return rows.filter(([, needed]) => needed).map(([stage]) => stage);
 }
 
-/** A surviving copy of a Region, as its store reports it. `term` is what it has heard of, not that of its last entry. */
+/** A surviving copy of a Region. */
 export interface Survivor {
   readonly store: number;
-  readonly term: number;
-  readonly lastIndex: number;
-  /** Beyond `lastIndex` where it has applied ahead of its disk. */
-  readonly appliedIndex: number;
-  readonly commitIndex: number;
   readonly isTiFlash: boolean;
   /** A learner, or a voter that is being demoted. */
   readonly isLearner: boolean;
 }
 
 /**
- * Who PD has lead: the copy with the highest term, then the longest log; only among equals TiKV before TiFlash, and
- * voters before learners. Undefined where nobody lives: the range gets empty. Where two are equal in all of it PD takes
- * whichever its map gives first, here it is the lower store. Source: the same file, selectLeader and isRaftStale.
+ * Returns the copy that PD makes the leader, or undefined if none is left. PD takes the newest log first, but a simulation
+ * keeps no logs. Among equal logs TiKV comes before TiFlash, and voters before learners. A tie is left to PD's hash map;
+ * here the lower store wins. Source: the same file, selectLeader and isRaftStale.
  */
 export function chooseForcedLeader(survivors: readonly Survivor[]): Survivor | undefined {
-  return [...survivors].sort(
+  return survivors.toSorted(
     (one, other) =>
-      other.term - one.term ||
-      reachOf(other) - reachOf(one) ||
-      other.lastIndex - one.lastIndex ||
-      other.commitIndex - one.commitIndex ||
       Number(one.isTiFlash) - Number(other.isTiFlash) ||
       Number(one.isLearner) - Number(other.isLearner) ||
       one.store - other.store,
   )[0];
 }
 
-function reachOf({ lastIndex, appliedIndex }: Survivor): number {
-  return Math.max(lastIndex, appliedIndex);
+/**
+ * Returns the ms until a surviving copy leads by force. A voter that hibernates first waits out its election timeout for
+ * the old leader. Then the copy gathers votes for one election timeout less one tick. Source: tikv/tikv
+ * components/raftstore/src/store/fsm/peer.rs, on_enter_pre_force_leader and check_force_leader.
+ */
+export function forceLeaderMs(settings: RaftstoreSettings, isLearner: boolean): number {
+  const [, maxTicks] = electionRange(settings);
+  const waitTicks = settings.hibernateRegions && !isLearner ? maxTicks - 1 : 0;
+  return (waitTicks + settings.electionTicks - 1) * settings.baseTickMs;
 }

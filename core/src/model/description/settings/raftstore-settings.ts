@@ -1,9 +1,9 @@
 import type { MapNode } from '../../../base/text/tree/node';
 import { asMap } from '../../../base/text/tree/walk';
 import {
+  areValidSettings,
   type RaftstoreSettings,
   raftstoreDefaults,
-  raftstoreProblems,
 } from '../../../engines/raft/tikv/settings';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { isWithin } from '../../../input/config/bounds';
@@ -44,16 +44,12 @@ const rows = {
   minElectionTicks: ['raft-min-election-timeout-ticks', amount],
   maxElectionTicks: ['raft-max-election-timeout-ticks', amount],
   maxLeaderLeaseMs: ['raft-store-max-leader-lease', amount],
-  checkLeaderLeaseMs: ['check-leader-lease-interval', amount],
-  renewLeaseAdvanceMs: ['renew-leader-lease-advance-duration', amount],
   hibernateRegions: ['hibernate-regions', flag],
   leaderTransferMaxLogLag: ['leader-transfer-max-log-lag', amount],
   maxApplyUnpersisted: ['max-apply-unpersisted-log-limit', amount],
-  logGcTickMs: ['raft-log-gc-tick-interval', amount],
   logGcThreshold: ['raft-log-gc-threshold', amount],
   logGcCountLimit: ['raft-log-gc-count-limit', amount],
   logGcBytesLimit: ['raft-log-gc-size-limit', amount],
-  logReserveMaxTicks: ['raft-log-reserve-max-ticks', amount],
   regionHeartbeatMs: ['pd-heartbeat-tick-interval', amount],
   storeHeartbeatMs: ['pd-store-heartbeat-tick-interval', amount],
   staleCheckMs: ['peer-stale-state-check-interval', amount],
@@ -95,7 +91,7 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const own = mostCommon(stores.map(({ config }) => saidBy(asMap(config))));
   const settings = { ...defaults, ...saidBy(sharedConfig(cluster, 'tikv')), ...own };
-  return raftstoreProblems(settings).length > 0 ? raftstoreDefaults(judge.version) : settings;
+  return areValidSettings(settings) ? settings : raftstoreDefaults(judge.version);
 }
 
 function mostCommon(all: readonly Stated[]): Stated {

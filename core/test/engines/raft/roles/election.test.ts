@@ -3,7 +3,6 @@ import { forgetLeader, transferLeader } from '#core/engines/raft/commands';
 import { configurationOf } from '#core/engines/raft/membership/configuration';
 import { MessageType } from '#core/engines/raft/message';
 import { Role } from '#core/engines/raft/role';
-import { settingsProblem, tikvSettings } from '#core/engines/raft/settings';
 import { StepResult } from '#core/engines/raft/step-result';
 import { tick } from '#core/engines/raft/tick';
 import { groupOf, TestGroup } from '../group';
@@ -227,22 +226,4 @@ describe('what raft-rs has for elections', () => {
     assert.ok(group.node(2).log.committed > before);
     assert.equal(roles(group).includes('L'), false);
   });
-});
-
-describe('settings', () => {
-  const rows = [
-    [{}, undefined],
-    [{ heartbeatTicks: 0 }, 'heartbeat-not-positive'],
-    [{ heartbeatTicks: 10 }, 'election-not-above-heartbeat'],
-    [{ minElectionTicks: 9 }, 'election-range-below-timeout'],
-    [{ maxElectionTicks: 10 }, 'election-range-empty'],
-    [{ maxInflightMessages: 0 }, 'no-inflight-message'],
-    [{ maxInflightBytes: 1 }, 'inflight-bytes-below-message'],
-    [{ leaseReads: true, checkQuorum: false }, 'lease-reads-without-quorum-check'],
-  ] as const;
-  for (const [change, problem] of rows) {
-    it(`${JSON.stringify(change)}: ${problem ?? 'sound'}`, () => {
-      assert.equal(settingsProblem({ ...tikvSettings, ...change }), problem);
-    });
-  }
 });

@@ -9,7 +9,7 @@ import {
   countsAsleep,
   followerMaySleep,
   Hibernation,
-  keepsLeaderAwake,
+  leaderMaySleep,
 } from '#core/engines/raft/tikv/hibernation';
 import { TikvPeer } from '#core/engines/raft/tikv/peer';
 import { raftstoreDefaults } from '#core/engines/raft/tikv/settings';
@@ -51,7 +51,6 @@ describe('a Region with nothing to do', () => {
       peers.map(({ hibernation }) => hibernation.state),
       ['idle', 'idle', 'idle'],
     );
-    assert.equal(peers[0]?.heartbeat.take(60_000 + 60_000), true);
   });
 
   it('never sleeps where Regions do not hibernate', () => {
@@ -63,10 +62,6 @@ describe('a Region with nothing to do', () => {
     assert.deepEqual(
       peers.map(({ ticking }) => ticking),
       [true, true, true],
-    );
-    assert.deepEqual(
-      peers.map(({ heartbeat }) => heartbeat.take(61_000)),
-      [true, false, false],
     );
   });
 
@@ -86,7 +81,6 @@ describe('a Region with nothing to do', () => {
       true,
       'ordered',
     ],
-    ['a call', (peer) => peer.receiveExtra({ kind: 'wake up', from: 3, to: 2 }), true, 'ordered'],
     ['PD', (peer) => peer.receiveExtra({ kind: 'awaken', from: 3, to: 2 }), true, 'chaos'],
     ['a question', (peer) => peer.receiveExtra({ kind: 'hibernate request', from: 1, to: 2 }), false, 'idle'],
     ['one check', (peer) => peer.staleTick(61_000), false, 'pre-chaos'],
@@ -120,34 +114,21 @@ describe('a Region with nothing to do', () => {
   it('does not forget a follower that lags, or is asked to lead', () => {
     const { group } = led();
     const leader = group.node(1);
-    const awake = {
-      appliedIndex: leader.log.lastIndex,
-      forcedLeader: false,
-      replicationModeLags: false,
-      diskFullPeers: 0,
-      awaitedPeers: 0,
-    };
-    assert.equal(keepsLeaderAwake(leader, awake), 'quorum check');
+    assert.equal(leaderMaySleep(leader), false);
     leader.electionElapsed = settings.electionTicks - 1;
-    assert.equal(keepsLeaderAwake(leader, awake), undefined);
-    assert.equal(keepsLeaderAwake(leader, { ...awake, appliedIndex: 0 }), 'unapplied');
-    assert.equal(keepsLeaderAwake(leader, { ...awake, replicationModeLags: true }), 'replication mode');
-    assert.equal(keepsLeaderAwake(leader, { ...awake, forcedLeader: true }), 'force leader');
-    assert.equal(keepsLeaderAwake(leader, { ...awake, diskFullPeers: 1 }), 'disk full');
-    assert.equal(keepsLeaderAwake(leader, { ...awake, awaitedPeers: 1 }), 'awaited data');
+    assert.equal(leaderMaySleep(leader), true);
     group.isolated.add(3);
     readIndex(leader, 'r');
-    assert.equal(keepsLeaderAwake(leader, awake), 'pending read');
+    assert.equal(leaderMaySleep(leader), false);
     group.settle();
     transferLeader(leader, 3);
     group.settle();
     leader.electionElapsed = settings.electionTicks - 1;
-    assert.equal(keepsLeaderAwake(leader, awake), 'transfer');
+    assert.equal(leaderMaySleep(leader), false);
     group.propose(1, 'x');
-    assert.equal(followerMaySleep(leader, 'ordered', false), false);
-    assert.equal(followerMaySleep(group.node(2), 'ordered', false), true);
-    assert.equal(followerMaySleep(group.node(2), 'ordered', true), false);
-    assert.equal(followerMaySleep(group.node(2), 'chaos', false), false);
+    assert.equal(followerMaySleep(leader, 'ordered'), false);
+    assert.equal(followerMaySleep(group.node(2), 'ordered'), true);
+    assert.equal(followerMaySleep(group.node(2), 'chaos'), false);
   });
 
   it('sleeps without those who are down, if the others are a quorum', () => {
@@ -189,16 +170,14 @@ describe('a peer', () => {
     const { peers } = led();
     const [, follower] = peers;
     assert.ok(follower);
-    const asked = (ms: number) => [follower.staleTick(ms), follower.extras.splice(0).length];
-    assert.deepEqual(asked(0), ['valid', 0]);
-    assert.deepEqual(asked(settings.abnormalLeaderMissingMs), ['leader missing', 2]);
-    assert.deepEqual(asked(settings.maxLeaderMissingMs), ['to validate', 2]);
-  });
-
-  it('drops what all have of its log', () => {
-    const { group, peers } = led();
-    for (let count = 0; count < 100; count++) group.propose(1, 'x');
-    assert.deepEqual(peers[0]?.logGcTick(1, 0), { kind: 'compact', index: 100 });
-    assert.deepEqual(peers[1]?.logGcTick(1, 0), { kind: 'nothing' });
+    const askedAt = (ms: number) => {
+      follower.staleTick(ms);
+      return follower.extras.splice(0).length;
+    };
+    // Minutes. After two hours the time starts again.
+    assert.deepEqual(
+      [0, 9, 10, 120, 129, 130].map((minutes) => askedAt(minutes * 60_000)),
+      [0, 0, 2, 2, 0, 2],
+    );
   });
 });
