@@ -2,8 +2,8 @@
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
 import type { MapNode, ParsedFile } from '../base/text/tree/node';
-import { asMap, find } from '../base/text/tree/walk';
-import { detectTidbClusters, textAt } from '../input/formats/operator/detect';
+import { asMap, find, textAt } from '../base/text/tree/walk';
+import { detectTidbClusters } from '../input/formats/operator/detect';
 import { groupObjects } from '../input/formats/operator/groups/objects';
 import { judgeUpdate } from '../input/formats/operator/judge';
 import type { ReadFile } from './join';

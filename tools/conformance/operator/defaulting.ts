@@ -1,9 +1,8 @@
 /** The values of a TidbCluster once the API server and TiDB Operator have filled in what is left out. */
 
 import type { MapNode, YamlNode } from '#core/base/text/tree/node';
-import { asMap, find } from '#core/base/text/tree/walk';
+import { asMap, find, textAt } from '#core/base/text/tree/walk';
 import { configValues } from '#core/input/formats/operator/config/values';
-import { textAt } from '#core/input/formats/operator/detect';
 import { asObject, effectiveJson } from '#core/input/formats/operator/json';
 import { type Json, schemaOf } from '#core/input/schemas/operator/schema';
 

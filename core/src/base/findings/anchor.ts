@@ -1,6 +1,6 @@
 import type { ParsedFile, Place, YamlNode } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
-import { asMap, asScalar, find } from '../text/tree/walk';
+import { asMap, mapAt, textAt } from '../text/tree/walk';
 import { fnv1a } from './fingerprint';
 
 /** The keys that tell a document or an item of a list from its neighbours. */
@@ -33,10 +33,8 @@ function pathTo(node: YamlNode | undefined, offset: number): string[] {
 }
 
 function nameOf(node: YamlNode | undefined): string {
-  const maps = [asMap(node), asMap(find(asMap(node), 'metadata')?.value)];
-  return maps
-    .flatMap((map) => namingKeys.flatMap((key) => asScalar(find(map, key)?.value)?.text ?? []))
-    .join();
+  const maps = [asMap(node), mapAt(asMap(node), 'metadata')];
+  return maps.flatMap((map) => namingKeys.flatMap((key) => textAt(map, key) ?? [])).join();
 }
 
 function lastStartingBy<T extends Place>(places: readonly T[], offset: number): T | undefined {

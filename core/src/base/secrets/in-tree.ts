@@ -6,7 +6,7 @@ import { parseTomlText } from '../text/toml/toml';
 import type { MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
 import { absolute } from '../text/tree/place';
 import { scalarOffsets } from '../text/tree/scalar-offsets';
-import { asMap, asScalar, find, isMerge, resolve } from '../text/tree/walk';
+import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
 import { secretsInComments, secretsInText } from './patterns/in-text';
 import { describesSecret, isPublicValue, isSecretName } from './patterns/names';
 import { cover, joined, replaced, type Span } from './patterns/span';
@@ -140,10 +140,6 @@ function nameOf({ key: { text } }: Pair, map: MapNode, outer: string): string {
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // Other secret names, such as `secret` and `authorization`, are also those of maps with ordinary settings.
   return /(?:passwords|credentials)$/i.test(outer) && !describesSecret(text) ? 'password' : text;
-}
-
-function textAt(map: MapNode | undefined, key: string): string | undefined {
-  return asScalar(find(map, key)?.value)?.text;
 }
 
 /** Returns the secrets of a text that may be TOML, JSON or YAML. Unless it parses without a fault, the `guessed` ones count too. */

@@ -3,7 +3,7 @@
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { textAt } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
 import { instanceFinder } from '../../input/formats/pd/match';
 import type { Inventory } from '../../input/import/inventory';
@@ -159,7 +159,7 @@ const sizeKeys = ['data', 'innodbSize', 'exportSize', 'sizeOnDisk'];
 
 const rules: MergeRules = {
   namesOf: (item, path) => {
-    const value = (key: string) => asScalar(find(item, key)?.value)?.text;
+    const value = (key: string) => textAt(item, key);
     const section = serverSections.find(({ name }) => name === path);
     if (section === undefined) return [value('name')?.toLowerCase() ?? ''];
     // An import may have guessed one of the two ports by which a TiFlash is known.

@@ -1,7 +1,7 @@
 /** The files of an earlier import, read back as what its sources said. */
 
 import { tr } from '../../base/messages/message';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, textAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import type { ImportedDump, ImportedNode, Inventory, Labels } from '../../input/import/inventory';
@@ -83,7 +83,7 @@ function portsOf({ role, host, node }: Instance): Pick<ImportedNode, 'ports'> {
   if (role !== 'tiflash' || host === undefined) return {};
   return {
     ports: {
-      flash_service_port: Number(asScalar(find(asMap(node), 'flash_service_port')?.value)?.text ?? 3930),
+      flash_service_port: Number(textAt(asMap(node), 'flash_service_port') ?? 3930),
     },
   };
 }

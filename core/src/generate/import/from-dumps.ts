@@ -3,7 +3,7 @@
 import { atLeast } from '../../base/facts/versions';
 import type { Message } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { textAt } from '../../base/text/tree/walk';
 import { placeLabels } from '../../input/formats/pd/apply';
 import { readDump } from '../../input/formats/pd/dump';
 import type { DumpKind } from '../../input/formats/pd/kind';
@@ -43,7 +43,7 @@ export function fromDump({ kind, text }: ImportedDump): Dumped {
   if (contents?.kind === 'config')
     return {
       config: contents.config,
-      ...versionOf([asScalar(find(contents.config, 'cluster-version')?.value)?.text]),
+      ...versionOf([textAt(contents.config, 'cluster-version')]),
     };
   if (contents?.kind === 'members' || contents?.kind === 'health') {
     const nodes = contents.members.map(

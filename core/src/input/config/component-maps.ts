@@ -1,7 +1,7 @@
 /** The maps that configure a component, whatever deploys it. */
 
 import type { MapNode } from '../../base/text/tree/node';
-import { asMap, find } from '../../base/text/tree/walk';
+import { asMap, mapAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../cluster/cluster';
 
 /** Those of single instances first, then the one that all share; each once. */
@@ -16,5 +16,5 @@ export function componentMaps(
 
 /** `server_configs.<component>` of TiUP. */
 export function sharedConfig(cluster: Cluster, component: string): MapNode | undefined {
-  return asMap(find(asMap(find(asMap(cluster.root), 'server_configs')?.value), component)?.value);
+  return mapAt(asMap(cluster.root), 'server_configs', component);
 }

@@ -3,7 +3,7 @@
 import { concat } from '../../base/collections/concat';
 import { remembered, rememberedEach } from '../../base/collections/remembered';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, asScalar, find, mapAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../cluster/cluster';
 import { type ConfigComponent, configComponents } from '../schemas/config/catalogue';
 
@@ -103,8 +103,8 @@ export function judgedBy(cluster: Cluster, component: ConfigComponent): Judge {
 function ownVersion(cluster: Cluster, component: ConfigComponent): string | undefined {
   const root = asMap(cluster.root);
   const name = component === 'tiflash-learner' ? 'tiflash' : component;
-  const inTiUP = find(asMap(find(root, 'component_versions')?.value), name === 'ticdc' ? 'cdc' : name);
-  const part = asMap(find(asMap(find(root, 'spec')?.value), name)?.value);
+  const inTiUP = find(mapAt(root, 'component_versions'), name === 'ticdc' ? 'cdc' : name);
+  const part = mapAt(root, 'spec', name);
   const text = asScalar((inTiUP ?? find(part, 'version'))?.value)?.text;
   return text === undefined || text === '' ? undefined : text;
 }

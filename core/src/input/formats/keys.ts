@@ -14,7 +14,7 @@ export interface Found {
 /** Every pair whose dotted path is `path`, in the file's order. Several are a contradiction. */
 export function findAll(map: MapNode | undefined, path: string): Found[] {
   const found: Found[] = [];
-  if (map === undefined) return found;
+
   for (const pair of entries(map)) {
     const key = pair.key.text;
     if (key === path) found.push({ pair, value: pair.value });
@@ -40,15 +40,12 @@ export interface FoundBelow extends Found {
 /** Every pair one level below `path`, in whatever spelling: the labels of `server.labels`. */
 export function findBelow(map: MapNode | undefined, path: string): FoundBelow[] {
   const found: FoundBelow[] = [];
-  if (map === undefined) return found;
+
   for (const pair of entries(map)) {
     const key = pair.key.text;
     if (key === path) {
-      const inner = asMap(pair.value);
-      if (inner !== undefined) {
-        for (const child of entries(inner))
-          found.push({ pair: child, value: child.value, rest: child.key.text });
-      }
+      for (const child of entries(asMap(pair.value)))
+        found.push({ pair: child, value: child.value, rest: child.key.text });
     } else if (isBelow(key, path)) {
       found.push({ pair, value: pair.value, rest: key.slice(path.length + 1) });
     } else if (isBelow(path, key)) {

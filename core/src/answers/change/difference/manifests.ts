@@ -1,10 +1,9 @@
 /** Values of Kubernetes objects that differ, each with what a change of it means. */
 
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { asMap, find, textAt } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
-import { textAt } from '../../../input/formats/operator/detect';
 import { claimsRequestedStorage } from '../../../input/formats/operator/resources';
 import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/update/stored-object';
 import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';

@@ -4,11 +4,10 @@
  */
 
 import { atLeast, isSameLine, parseVersion } from '../../../base/facts/versions';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { asMap, find, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { RunningStore } from '../../../input/cluster/running';
 import { isDownState } from '../../../input/cluster/shown';
-import { textAt } from '../../../input/formats/operator/detect';
 import { podsOf } from '../kubectl';
 
 interface Reported {

@@ -3,10 +3,10 @@
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { asMap, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { groupsApi } from '../../schemas/operator/groups';
 import { components } from '../../schemas/operator/tidb-cluster';
-import { detectTidbClusters, textAt } from './detect';
+import { detectTidbClusters } from './detect';
 import { risk } from './risk';
 
 const messages = {
@@ -23,12 +23,12 @@ const messages = {
 
 /** What an autoscaler is set on, by the two names of the field. */
 function targetOf(root: MapNode): MapNode | undefined {
-  const spec = asMap(find(root, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
   switch (textAt(root, 'kind')) {
     case 'HorizontalPodAutoscaler':
-      return asMap(find(spec, 'scaleTargetRef')?.value);
+      return mapAt(spec, 'scaleTargetRef');
     case 'VerticalPodAutoscaler':
-      return asMap(find(spec, 'targetRef')?.value);
+      return mapAt(spec, 'targetRef');
     default:
       return undefined;
   }
@@ -42,7 +42,7 @@ export function checkAutoscalers(parsed: ParsedFile): Finding[] {
   const ours = new Set(
     parsed.documents
       .flatMap(({ root }) => detectTidbClusters(root))
-      .map((cluster) => textAt(asMap(find(cluster, 'metadata')?.value), 'name'))
+      .map((cluster) => textAt(mapAt(cluster, 'metadata'), 'name'))
       .flatMap((name) => components.map(({ suffix }) => `${name}-${suffix}`)),
   );
   return targets.flatMap((target) => judge(target, ours));
@@ -51,7 +51,7 @@ export function checkAutoscalers(parsed: ParsedFile): Finding[] {
 function judge(target: MapNode, statefulSets: ReadonlySet<string>): Finding[] {
   const kind = textAt(target, 'kind') ?? '';
   const name = textAt(target, 'name') ?? '';
-  const at = asScalar(find(target, 'name')?.value) ?? target;
+  const at = scalarAt(target, 'name') ?? target;
   const group = (textAt(target, 'apiVersion') ?? '').split('/')[0];
   const code = 'k8s/autoscaler';
   const args = { kind, name };

@@ -1,6 +1,7 @@
 /** Which documents of a file are TidbClusters of TiDB Operator v1. */
+
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
-import { asScalar, find } from '../../../base/text/tree/walk';
+import { textAt } from '../../../base/text/tree/walk';
 import { kindOf, objectsOf } from './kind';
 
 /** The TidbClusters of a document: itself, or the items of a `List`. */
@@ -15,8 +16,4 @@ function isTidbCluster(map: MapNode): boolean {
   return (
     apiVersion === undefined || 'pingcap.com/'.startsWith(apiVersion) || apiVersion.startsWith('pingcap.com/')
   );
-}
-
-export function textAt(map: MapNode | undefined, key: string): string | undefined {
-  return asScalar(find(map, key)?.value)?.text;
 }

@@ -3,7 +3,7 @@
 import type { Finding } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
 import type { MapNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { find, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import { groupsApi } from '../../schemas/operator/groups';
 import { type Schema, schemaOf } from '../../schemas/operator/schema';
@@ -65,18 +65,18 @@ function besideTemplate(finding: Finding, ofPods: ReadonlySet<string>): Finding 
 function isMisplaced({ code, upstreamPath = '' }: Finding, root: MapNode): boolean {
   const key = /^spec\.template\.spec\.(\w+)$/.exec(upstreamPath)?.[1];
   if (code !== 'operator/required' || key === undefined) return false;
-  return find(asMap(find(root, 'spec')?.value), key) !== undefined;
+  return find(mapAt(root, 'spec'), key) !== undefined;
 }
 
 function templated(root: MapNode): boolean {
-  return find(asMap(find(root, 'spec')?.value), 'template') !== undefined;
+  return find(mapAt(root, 'spec'), 'template') !== undefined;
 }
 
 /** What describes the Pod: of a group its template, of an instance its own spec. */
 export function podSpec(root: MapNode): MapNode | undefined {
-  const spec = asMap(find(root, 'spec')?.value);
-  const template = asMap(find(spec, 'template')?.value);
-  return template === undefined ? spec : asMap(find(template, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
+  const template = mapAt(spec, 'template');
+  return template === undefined ? spec : mapAt(template, 'spec');
 }
 
 /** charts/tidb-operator/templates/webhook.yaml: on unless the chart sets `webhook.create: false`. */
@@ -85,7 +85,7 @@ function checkVolumes(spec: MapNode | undefined, old: MapNode | undefined, path:
     itemsOf(old, 'volumes').map(({ map }) => [textOf(map, 'name'), textOf(map, 'storage')]),
   );
   return itemsOf(spec, 'volumes').flatMap(({ index, map }) => {
-    const scalar = asScalar(find(map, 'storage')?.value);
+    const scalar = scalarAt(map, 'storage');
     const bytes = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
     if (scalar === undefined || bytes === undefined || scalar.template) return [];
     const where = `${path}.volumes[${index}].storage`;

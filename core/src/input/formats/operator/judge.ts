@@ -1,8 +1,8 @@
 /** A TidbCluster as `check` tells of it: what is refused, but for what an excerpt leaves out. */
+
 import type { Finding } from '../../../base/findings/finding';
 import type { MapNode } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
-import { textAt } from './detect';
+import { find, mapAt, textAt } from '../../../base/text/tree/walk';
 import { checkGroup } from './group';
 import { replicas } from './messages';
 import { checkTidbCluster } from './shape';
@@ -19,7 +19,7 @@ import { refusedAtCreation, refusedAtUpdate } from './webhook';
  * the manifest shows a part of a cluster.
  */
 export function judgeManifest(root: MapNode, fragment: boolean): Finding[] {
-  const spec = asMap(find(root, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
   const isPart = fragment && find(spec, 'cluster') === undefined;
   // An overlay, a page's excerpt: the rest has what is not here.
   const isExcerpt = isPart || (spec !== undefined && lacksReplicas(spec));

@@ -4,7 +4,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, find, itemsAt, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { kindsByGroup } from '../../schemas/operator/kinds';
 import { components } from '../../schemas/operator/tidb-cluster';
 import * as messages from './messages';
@@ -14,17 +14,17 @@ import { edit, problem } from './problem';
 export function objectsOf(root: YamlNode | undefined): MapNode[] {
   const map = asMap(root);
   if (map === undefined) return [];
-  if (written(map, 'kind') !== 'List') return [map];
-  const items = asSequence(find(map, 'items')?.value)?.items ?? [];
+  if (textAt(map, 'kind') !== 'List') return [map];
+  const items = itemsAt(map, 'items');
   return items.flatMap((item) => asMap(item) ?? []);
 }
 
 /** The kind that is written; where its group has none of that name, the one that can only be meant, if any. */
 export function kindOf(map: MapNode): string {
   const known = unknownIn(map);
-  if (known === undefined) return written(map, 'kind');
-  const spec = asMap(find(map, 'spec')?.value);
-  const meant = meantBy(written(map, 'kind'), known);
+  if (known === undefined) return textAt(map, 'kind') ?? '';
+  const spec = mapAt(map, 'spec');
+  const meant = meantBy(textAt(map, 'kind') ?? '', known);
   if (known.includes('TidbCluster'))
     return meant.includes('TidbCluster') && hasPods(spec) ? 'TidbCluster' : '';
   const fitting = meant.filter((kind) => kind.endsWith('Group') === (find(spec, 'template') !== undefined));
@@ -34,7 +34,7 @@ export function kindOf(map: MapNode): string {
 
 /** Whether a `spec` has components with a number of Pods, as nothing but a TidbCluster's has. */
 function hasPods(spec: MapNode | undefined): boolean {
-  return components.some(({ key }) => find(asMap(find(spec, key)?.value), 'replicas') !== undefined);
+  return components.some(({ key }) => find(mapAt(spec, key), 'replicas') !== undefined);
 }
 
 /** The kinds that a name may be the beginning of, else the one that it is a slip of. */
@@ -48,17 +48,13 @@ function meantBy(name: string, known: readonly string[]): readonly string[] {
 /** The kinds of an object's group, where what it says is none of them. */
 function unknownIn(map: MapNode): readonly string[] | undefined {
   const known = kindsByGroup.get(groupOf(map));
-  if (known === undefined || asScalar(find(map, 'kind')?.value)?.template) return undefined;
-  return known.includes(written(map, 'kind')) ? undefined : known;
+  if (known === undefined || scalarAt(map, 'kind')?.template) return undefined;
+  return known.includes(textAt(map, 'kind') ?? '') ? undefined : known;
 }
 
 function groupOf(map: MapNode): string {
-  const apiVersion = written(map, 'apiVersion');
+  const apiVersion = textAt(map, 'apiVersion') ?? '';
   return apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
-}
-
-function written(map: MapNode, key: string): string {
-  return asScalar(find(map, key)?.value)?.text ?? '';
 }
 
 /** An object of a group of TiDB Operator, the kind of which the group does not have. */
@@ -75,8 +71,8 @@ function unknownKindOf(map: MapNode): UnknownKind | undefined {
   const known = unknownIn(map);
   if (known === undefined) return undefined;
   const group = groupOf(map);
-  const kind = written(map, 'kind');
-  const scalar = asScalar(find(map, 'kind')?.value);
+  const kind = textAt(map, 'kind') ?? '';
+  const scalar = scalarAt(map, 'kind');
   const near = kindOf(map) || (kind === '' ? undefined : meantBy(kind, known)[0]);
   const args = { kind, group, near: near ?? '', known: known.join(', ') };
   const sentences = kind === '' ? messages.noKind : messages.unknownKind;

@@ -1,11 +1,11 @@
 /** Objects of TiDB Operator v1 that watch a TidbCluster, and are no part of it. */
+
 import { remembered } from '../../../base/collections/remembered';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { asMap, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, MonitorPods } from '../../cluster/cluster';
 import { byDefault } from '../../cluster/source';
-import { textAt } from './detect';
 import { kindOf, objectsOf } from './kind';
 import { podNames } from './pod-names';
 import { podCount } from './pods';
@@ -54,20 +54,19 @@ function monitorsOf({ kubernetes, name }: Cluster, files: readonly ParsedFile[])
     .flatMap(({ documents }) => documents.flatMap(({ root }) => objectsOf(root)))
     .filter((root) => kinds.includes(kindOf(root)))
     .filter((root) =>
-      itemsOf(asMap(find(root, 'spec')?.value), 'clusters').some(({ map }) => {
-        const namespace =
-          textAt(map, 'namespace') ?? textAt(asMap(find(root, 'metadata')?.value), 'namespace');
+      itemsOf(mapAt(root, 'spec'), 'clusters').some(({ map }) => {
+        const namespace = textAt(map, 'namespace') ?? textAt(mapAt(root, 'metadata'), 'namespace');
         return textAt(map, 'name') === name && (!namespace || [namespace, ''].includes(kubernetes.namespace));
       }),
     );
 }
 
 function prometheusOf(root: MapNode): MonitorPods[] {
-  const spec = asMap(find(root, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
   const pair = find(spec, 'prometheus');
   if (kindOf(root) !== 'TidbMonitor' || pair === undefined || Number(textAt(spec, 'shards')) > 1) return [];
-  const name = textAt(asMap(find(root, 'metadata')?.value), 'name') ?? '';
-  const replicas = asScalar(find(spec, 'replicas')?.value);
+  const name = textAt(mapAt(root, 'metadata'), 'name') ?? '';
+  const replicas = scalarAt(spec, 'replicas');
   const node = asMap(pair.value);
   // Without `persistent`, the metrics lie on the Node's own disk.
   const isPersistent = booleanOf(textAt(spec, 'persistent'), 'kubernetes') === true;

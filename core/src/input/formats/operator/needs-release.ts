@@ -3,7 +3,7 @@
 import type { Finding } from '../../../base/findings/finding';
 import { message, type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Pair } from '../../../base/text/tree/node';
-import { asMap, entries, find } from '../../../base/text/tree/walk';
+import { asMap, entries, find, firstToken, mapAt } from '../../../base/text/tree/walk';
 import { fieldSince } from '../../schemas/operator/field-releases';
 import { findPath } from '../keys';
 import { itemsOf } from './validate/component';
@@ -40,7 +40,7 @@ export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
       },
     ];
   }
-  const spec = asMap(find(root, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
   if (spec === undefined) return [];
   const young = youngIn(kind, spec, '');
   return [...new Set(young.map(({ since }) => since))].flatMap((since): Finding[] => {
@@ -71,7 +71,7 @@ export function untypedMounts(root: MapNode): Finding[] {
       code: 'operator/needs-release',
       severity: 'information',
       message: message(messages.mount),
-      at: map.pairs[0]?.key ?? map,
+      at: firstToken(map),
       related: [],
       fixes: [],
     }));

@@ -1,17 +1,14 @@
 /** The labels of a TidbCluster's Pods, and selectors that are meant for them. */
+
 import type { MapNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
-import { textAt } from './detect';
+import { asScalar, asSequence, entries, find, mapAt, textAt } from '../../../base/text/tree/walk';
 import { itemsOf } from './validate/component';
 
 export type PodLabels = ReadonlyMap<string, string>;
 
 /** TiDB Operator's own labels over those of the cluster and the component (pkg/apis/label/label.go; component_spec.go, Labels). */
 export function podLabels(cluster: string, key: string, component: MapNode, spec: MapNode): PodLabels {
-  const own = [spec, component].flatMap((map) => {
-    const labels = asMap(find(map, 'labels')?.value);
-    return labels === undefined ? [] : entries(labels);
-  });
+  const own = [spec, component].flatMap((map) => entries(mapAt(map, 'labels')));
   return new Map([
     ...own.map((pair): [string, string] => [pair.key.text, asScalar(pair.value)?.text ?? '']),
     ['app.kubernetes.io/name', 'tidb-cluster'],
@@ -28,8 +25,7 @@ const ofSinglePods =
 /** Whether a `labelSelector` picks Pods with these labels. None picks no Pod, an empty one all; a template may pick any. */
 export function selects(selector: MapNode | undefined, labels: PodLabels): boolean {
   if (selector === undefined) return false;
-  const wanted = asMap(find(selector, 'matchLabels')?.value);
-  const equal = (wanted === undefined ? [] : entries(wanted)).every(({ key, value }) => {
+  const equal = entries(mapAt(selector, 'matchLabels')).every(({ key, value }) => {
     const scalar = asScalar(value);
     return isOpen(key.text, scalar?.template) || labels.get(key.text) === scalar?.text;
   });
@@ -39,13 +35,8 @@ export function selects(selector: MapNode | undefined, labels: PodLabels): boole
 function holds(expression: MapNode, labels: PodLabels): boolean {
   const key = textAt(expression, 'key') ?? '';
   const values = asSequence(find(expression, 'values')?.value)?.items.map(asScalar) ?? [];
-  if (
-    isOpen(
-      key,
-      values.some((value) => value?.template),
-    )
-  )
-    return true;
+  const hasTemplate = values.some((value) => value?.template);
+  if (isOpen(key, hasTemplate)) return true;
   const value = labels.get(key);
   const isListed = value !== undefined && values.some((each) => each?.text === value);
   switch (textAt(expression, 'operator')) {

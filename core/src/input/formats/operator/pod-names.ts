@@ -1,7 +1,7 @@
 /** The names of the Pods of a TidbCluster's component. */
 
 import type { MapNode } from '../../../base/text/tree/node';
-import { textAt } from './detect';
+import { textAt } from '../../../base/text/tree/walk';
 
 /** The annotation in which `import` lists Pods whose names are not CLUSTER-COMPONENT-0 and so on. */
 export function podsAnnotation(suffix: string): string {

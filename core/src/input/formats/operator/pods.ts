@@ -2,7 +2,7 @@
 
 import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, find, scalarAt } from '../../../base/text/tree/walk';
 import type { Instance, Role, TiFlashMode } from '../../cluster/cluster';
 import { byDefault } from '../../cluster/source';
 import { configComponents } from '../../schemas/config/catalogue';
@@ -31,7 +31,7 @@ export interface PodSource {
 /** One instance a replica, without a host: Kubernetes decides on the node later. */
 export function readPods(source: PodSource): Instance[] {
   const { component, role } = source;
-  const replicas = asScalar(find(component, 'replicas')?.value);
+  const replicas = scalarAt(component, 'replicas');
   const { config, learnerConfig } = configsOf(component, role, source.mounted);
   const labels =
     role === 'tiflash'

@@ -3,7 +3,7 @@
 import { present } from '../../../base/collections/present';
 import type { Role } from '../../../base/facts/roles';
 import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import { isUnder } from '../../cluster/apply-plan';
 import type { Resources } from '../../cluster/cluster';
@@ -139,17 +139,13 @@ function claimedBytes(component: MapNode | undefined): Sourced<number> | undefin
 
 /** Returns the quantity under a key, where it can be read. */
 export function quantityAt(map: MapNode | undefined, key: string): Sourced<number> | undefined {
-  return quantityOf(asScalar(find(map, key)?.value));
+  return quantityOf(scalarAt(map, key));
 }
 
 /** Returns the quantity that a scalar spells, where it can be read. */
 export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | undefined {
   const value = scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text);
   return scalar === undefined || value === undefined ? undefined : fromFile(value, scalar);
-}
-
-function mapAt(map: MapNode | undefined, ...keys: readonly string[]): MapNode | undefined {
-  return keys.reduce((outer, key) => asMap(find(outer, key)?.value), map);
 }
 
 function namedIn(map: MapNode | undefined, list: string, name: string): MapNode | undefined {

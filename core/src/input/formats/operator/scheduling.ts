@@ -2,9 +2,17 @@
 
 import type { MapNode, Pair } from '../../../base/text/tree/node';
 import { readInteger } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
+import {
+  asMap,
+  asScalar,
+  asSequence,
+  entries,
+  find,
+  mapAt,
+  scalarAt,
+  textAt,
+} from '../../../base/text/tree/walk';
 import type { Scheduling, Spread, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
-import { textAt } from './detect';
 import { type PodLabels, selects } from './pod-labels';
 import { itemsOf } from './validate/component';
 
@@ -23,7 +31,7 @@ export function readScheduling(component: MapNode, spec: MapNode, labels: PodLab
   const zones =
     selectedZone(component) ?? selectedZone(spec) ?? requiredZones(affinity, spread.some(isZoneSpread));
   const terms = antiAffinityTerms(affinity);
-  const own = terms.filter(({ map }) => selects(asMap(find(map, 'labelSelector')?.value), labels));
+  const own = terms.filter(({ map }) => selects(mapAt(map, 'labelSelector'), labels));
   const apart = own.length > 0 || scheduler === 'tidb-scheduler';
   const stray = apart ? undefined : terms[0]?.map;
   const isWish = scheduler !== 'tidb-scheduler' && own.every(({ isRequired }) => !isRequired);
@@ -43,7 +51,7 @@ export function readScheduling(component: MapNode, spec: MapNode, labels: PodLab
 export function spreadOf(map: MapNode | undefined): Spread[] {
   return itemsOf(map, 'topologySpreadConstraints').flatMap((item): Spread[] => {
     const key = topologyKeyOf(item.map);
-    const skew = asScalar(find(item.map, 'maxSkew')?.value);
+    const skew = scalarAt(item.map, 'maxSkew');
     const read = skew === undefined ? undefined : readInteger(skew, 'kubernetes');
     if (key === undefined) return [];
     return [{ ...key, maxSkew: read?.ok ? read.value : 1 }];
@@ -51,7 +59,7 @@ export function spreadOf(map: MapNode | undefined): Spread[] {
 }
 
 function topologyKeyOf(map: MapNode): TopologyKey | undefined {
-  const key = asScalar(find(map, 'topologyKey')?.value);
+  const key = scalarAt(map, 'topologyKey');
   return key === undefined ? undefined : { topologyKey: key.text, at: key };
 }
 
@@ -64,10 +72,8 @@ export function antiAffinityOf(affinity: MapNode | undefined): Pick<Scheduling, 
 function antiAffinityTerms(
   affinity: MapNode | undefined,
 ): readonly { readonly map: MapNode; readonly isRequired: boolean }[] {
-  const against = asMap(find(affinity, 'podAntiAffinity')?.value);
-  const wished = itemsOf(against, preferred).flatMap(
-    ({ map }) => asMap(find(map, 'podAffinityTerm')?.value) ?? [],
-  );
+  const against = mapAt(affinity, 'podAntiAffinity');
+  const wished = itemsOf(against, preferred).flatMap(({ map }) => mapAt(map, 'podAffinityTerm') ?? []);
   return [
     ...itemsOf(against, required).map(({ map }) => ({ map, isRequired: true })),
     ...wished.map((map) => ({ map, isRequired: false })),
@@ -85,8 +91,8 @@ export function isZoneSpread({ topologyKey }: Spread): boolean {
 
 /** `nodeSelector` with a zone: that one. */
 export function selectedZone(map: MapNode | undefined): Zones | undefined {
-  const selector = asMap(find(map, 'nodeSelector')?.value);
-  const pair = selector === undefined ? undefined : entries(selector).find(({ key }) => isZoneKey(key.text));
+  const selector = mapAt(map, 'nodeSelector');
+  const pair = entries(selector).find(({ key }) => isZoneKey(key.text));
   return pair === undefined ? undefined : oneZone(pair);
 }
 
@@ -100,7 +106,7 @@ function oneZone({ key, value }: Pair): Zones | undefined {
 
 /** Required node affinity: the terms are alternatives, so that only a single term narrows the zones for certain. */
 export function requiredZones(affinity: MapNode | undefined, isSpread: boolean): Zones | undefined {
-  const wanted = asMap(find(asMap(find(affinity, 'nodeAffinity')?.value), required)?.value);
+  const wanted = mapAt(affinity, 'nodeAffinity', required);
   const terms = itemsOf(wanted, 'nodeSelectorTerms');
   if (terms.length !== 1) return undefined;
   for (const { map } of itemsOf(terms[0]?.map, 'matchExpressions')) {

@@ -3,7 +3,7 @@
 import type { Finding, Fix } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
 import { behindLine, lineStart } from '../../../base/text/yaml/lexical';
 import { configComponents } from '../../schemas/config/catalogue';
 import { schemaOf } from '../../schemas/operator/schema';
@@ -16,6 +16,7 @@ import { decodeReplicas, jsonType } from './decode';
 import * as messages from './messages';
 import { edit, lineBreak, problem } from './problem';
 import { checkSchema } from './schema/check';
+import { itemsOf } from './validate/component';
 
 const componentsByKey = new Map(components.map((component) => [component.key, component]));
 
@@ -60,12 +61,9 @@ function checkComponents(spec: MapNode): Finding[] {
     findings.push(...checkConfig(map, `spec.${pair.key.text}`));
     findings.push(...checkPassedOn(map, pair.key.text));
   }
-  const services = asSequence(find(spec, 'pdms')?.value)?.items ?? [];
-  for (const [index, item] of services.entries()) {
-    const map = asMap(item);
-    if (map === undefined) continue;
+  for (const { index, map, head } of itemsOf(spec, 'pdms')) {
     const path = `spec.pdms[${index}]`;
-    findings.push(...checkReplicas(map.pairs[0]?.key ?? item, map, path), ...checkConfig(map, path));
+    findings.push(...checkReplicas(head, map, path), ...checkConfig(map, path));
   }
   return findings;
 }

@@ -1,7 +1,7 @@
 /** A TidbCluster manifest as a cluster of the model. */
 
 import type { MapNode, Pair, ParsedFile, Place } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, asSequence, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, KubernetesIdentity, Section } from '../../cluster/cluster';
 import type { PodSet } from '../../cluster/pod-set';
 import type { Shown } from '../../cluster/shown';
@@ -11,7 +11,6 @@ import { readReplication } from '../replication';
 import { versionOf } from '../version';
 import { digestOf, mountedConfig } from './config/mounted';
 import { jsonType } from './decode';
-import { textAt } from './detect';
 import { podLabels } from './pod-labels';
 import { configsOf, readPods } from './pods';
 import { componentContainer } from './resources';
@@ -25,10 +24,10 @@ const withoutPdSettings: Shown = {
 
 /** Reads a detected TidbCluster; `place` is its document's. */
 export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place): Cluster {
-  const metadata = asMap(find(root, 'metadata')?.value);
-  const spec = asMap(find(root, 'spec')?.value);
+  const metadata = mapAt(root, 'metadata');
+  const spec = mapAt(root, 'spec');
   const name = textAt(metadata, 'name') ?? '';
-  const annotations = asMap(find(metadata, 'annotations')?.value);
+  const annotations = mapAt(metadata, 'annotations');
   const instances: Instance[] = [];
   const sections: Section[] = [];
   const podSets: PodSet[] = [];
@@ -46,7 +45,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     if (component === undefined) continue;
     podSets.push({
       ...{ role, name: `spec.${key}`, instances: pods.map(({ id }) => id), head: pair.key },
-      countAt: asScalar(find(component, 'replicas')?.value) ?? pair.key,
+      countAt: scalarAt(component, 'replicas') ?? pair.key,
       ...{
         pods: component,
         spec,
@@ -93,8 +92,8 @@ function identityOf(
   spec: MapNode | undefined,
 ): Omit<KubernetesIdentity, 'podSets'> {
   const namespace = textAt(metadata, 'namespace') ?? '';
-  const other = asMap(find(spec, 'cluster')?.value);
-  const name = asScalar(find(other, 'name')?.value);
+  const other = mapAt(spec, 'cluster');
+  const name = scalarAt(other, 'name');
   if (name === undefined || name.text === '') return { namespace };
   const otherNamespace = textAt(other, 'namespace') ?? '';
   return {
@@ -105,14 +104,14 @@ function identityOf(
 
 /** `spec.version`, else a component's own, else the tag of an image. */
 function statedVersion(spec: MapNode | undefined): Sourced<string> | undefined {
-  const tikv = asMap(find(spec, 'tikv')?.value);
-  const pd = asMap(find(spec, 'pd')?.value);
+  const tikv = mapAt(spec, 'tikv');
+  const pd = mapAt(spec, 'pd');
   for (const map of [spec, tikv, pd]) {
-    const scalar = asScalar(find(map, 'version')?.value);
+    const scalar = scalarAt(map, 'version');
     if (scalar !== undefined && scalar.text !== '') return fromFile(scalar.text, scalar);
   }
   for (const map of [tikv, pd]) {
-    const scalar = asScalar(find(map, 'image')?.value);
+    const scalar = scalarAt(map, 'image');
     const tag = /:([^:/]+)$/.exec(scalar?.text ?? '')?.[1];
     if (scalar !== undefined && tag !== undefined) return fromFile(tag, scalar);
   }

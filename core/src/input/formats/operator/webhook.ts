@@ -2,15 +2,15 @@
  * What the admission webhook of TiDB Operator v1 refuses beyond the validation of its controller. It is off unless the
  * chart sets `admissionWebhook.create` and `admissionWebhook.validation.pingcapResources`.
  */
+
 import type { Finding } from '../../../base/findings/finding';
 import { type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { resolveScalar } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, find, resolve } from '../../../base/text/tree/walk';
+import { asMap, asScalar, find, mapAt, resolve, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { findPath } from '../keys';
 import { configTree } from './config/config';
 import { configValues, section } from './config/values';
-import { textAt } from './detect';
 import { sameJson } from './json';
 import { problem } from './problem';
 import { componentOf, textOf, valuePlace } from './validate/component';
@@ -64,8 +64,8 @@ export function refusedAtCreation(root: MapNode): Finding[] {
 
 /** What is refused when `old` becomes `root`. */
 export function refusedAtUpdate(root: MapNode, old: MapNode): Finding[] {
-  const spec = asMap(find(root, 'spec')?.value);
-  const before = asMap(find(old, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
+  const before = mapAt(old, 'spec');
   const head = find(root, 'spec')?.key ?? root;
   return [
     ...checkInstanceLabel(root, old),
@@ -76,11 +76,10 @@ export function refusedAtUpdate(root: MapNode, old: MapNode): Finding[] {
 }
 
 function checkInstanceLabel(root: MapNode, old: MapNode): Finding[] {
-  const labels = (map: MapNode) => asMap(find(asMap(find(map, 'metadata')?.value), 'labels')?.value);
+  const labels = (map: MapNode) => mapAt(map, 'metadata', 'labels');
   const key = 'app.kubernetes.io/instance';
   // Without the label the cluster's name stands in for it.
-  const nameOf = (map: MapNode) =>
-    textOf(labels(map), key) ?? textAt(asMap(find(map, 'metadata')?.value), 'name');
+  const nameOf = (map: MapNode) => textOf(labels(map), key) ?? textAt(mapAt(map, 'metadata'), 'name');
   if (nameOf(root) === nameOf(old)) return [];
   const pair = find(labels(root), key);
   const at = pair === undefined ? (find(root, 'metadata')?.key ?? root) : valuePlace(pair);
@@ -117,7 +116,7 @@ function isOneName(names: YamlNode): boolean {
 
 function checkBootstrap(tidb: MapNode | undefined, old: MapNode | undefined): Finding[] {
   const key = 'bootstrapSQLConfigMapName';
-  const scalar = asScalar(find(tidb, key)?.value);
+  const scalar = scalarAt(tidb, key);
   if (scalar === undefined || old === undefined || textOf(old, key) === scalar.text) return [];
   return [problem('operator/update', scalar, bootstrap, {}, `spec.tidb.${key}`)];
 }

@@ -2,7 +2,7 @@
 
 import { atLeast, parseVersion } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/tree/node';
-import { asScalar, find } from '../../../base/text/tree/walk';
+import { scalarAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Replication, Role } from '../../cluster/cluster';
 import type { Label } from '../../cluster/label';
 import type { RunningState, RunningStore } from '../../cluster/running';
@@ -85,7 +85,7 @@ function isMissing(instance: Instance, cluster: Cluster, { stores }: RunningStat
 /** The version that all stores have, where no file says one. */
 function versionOf({ version }: Cluster, { config, stores = [] }: RunningState): Sourced<string> {
   if (version.origin !== 'default') return version;
-  const stated = asScalar(find(config, 'cluster-version')?.value);
+  const stated = scalarAt(config, 'cluster-version');
   if (stated === undefined || !/^v?\d+\.\d+/.test(stated.text)) return oldestVersion(stores) ?? version;
   return { value: `v${stated.text.replace(/^v/, '')}`, origin: 'state', at: stated };
 }

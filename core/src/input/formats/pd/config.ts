@@ -1,6 +1,7 @@
 /** `pd-ctl config show [all]`: the settings that PD obeys, whatever its file says. */
+
 import type { MapNode, Pair } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 
 /** Keys of `config show replication`, which comes without its section. */
 const replicationKeys =
@@ -17,7 +18,7 @@ export function sectionOfSetting(key: string): 'replication' | 'schedule' {
  */
 export function readConfig(root: MapNode): MapNode {
   const sections = ['replication', 'schedule', 'pd-server'];
-  if (sections.some((name) => asMap(find(root, name)?.value) !== undefined)) return root;
+  if (sections.some((name) => mapAt(root, name) !== undefined)) return root;
   const isReplication = ({ key }: Pair) => sectionOfSetting(key.text) === 'replication';
   const sectionOf = (name: string, pairs: readonly Pair[]): Pair[] => {
     const [first] = pairs;
@@ -39,7 +40,7 @@ export function readConfig(root: MapNode): MapNode {
 /** The settings of both, field by field. Where both have a value, that of `one` counts. */
 export function mergeConfigs(one: MapNode, other: MapNode): MapNode {
   const own = one.pairs.map((pair) => {
-    const [map, more] = [asMap(pair.value), asMap(find(other, pair.key.text)?.value)];
+    const [map, more] = [asMap(pair.value), mapAt(other, pair.key.text)];
     return map === undefined || more === undefined ? pair : { ...pair, value: mergeConfigs(map, more) };
   });
   return { ...one, pairs: [...own, ...other.pairs.filter(({ key }) => find(one, key.text) === undefined)] };

@@ -8,7 +8,7 @@ import { parseJson } from '../../../base/text/json/json';
 import { type LongText, wholeText } from '../../../base/text/tree/long-text';
 import type { Block, MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
 import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
@@ -197,13 +197,13 @@ interface ReadMembers {
 function readMembers(root: YamlNode): ReadMembers {
   const pair = find(asMap(root), 'members');
   const items = asSequence(pair?.value ?? root)?.items ?? [];
-  const leader = asScalar(find(asMap(find(asMap(root), 'leader')?.value), 'name')?.value)?.text;
+  const leader = textAt(mapAt(asMap(root), 'leader'), 'name');
   const members = items.flatMap((item): RunningMember[] => {
     const map = asMap(item);
-    const name = asScalar(find(map, 'name')?.value);
+    const name = scalarAt(map, 'name');
     const url = asScalar(asSequence(find(map, 'client_urls')?.value)?.items[0]);
     if (name === undefined || url === undefined) return [];
-    const isHealthy = booleanOf(asScalar(find(map, 'health')?.value)?.text);
+    const isHealthy = booleanOf(textAt(map, 'health'));
     return [
       {
         name: name.text,

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
@@ -99,7 +99,7 @@ function addressesOf(instance: Instance): string[] {
   const advertised = [
     ...(instance.role === 'tikv'
       ? [
-          asScalar(find(asMap(instance.node), 'advertise_addr')?.value),
+          scalarAt(asMap(instance.node), 'advertise_addr'),
           asScalar(findPath(asMap(instance.config), 'server.advertise-addr')?.value),
         ]
       : []),
@@ -114,7 +114,7 @@ function addressesOf(instance: Instance): string[] {
 function ownAddress(instance: Instance): string {
   const { host, role } = instance;
   if (role !== 'tiflash' || host === undefined) return instance.id;
-  const port = asScalar(find(asMap(instance.node), 'flash_service_port')?.value)?.text;
+  const port = textAt(asMap(instance.node), 'flash_service_port');
   return `${host.value}:${port ?? tiflashServicePort}`;
 }
 

@@ -1,7 +1,7 @@
 /** What `pd-ctl store` says of a store's heartbeat and of PD's books. */
 
 import type { MapNode } from '../../../base/text/tree/node';
-import { asScalar, find } from '../../../base/text/tree/walk';
+import { textAt } from '../../../base/text/tree/walk';
 import type { NodeState } from '../../../engines/placement/model/store';
 import type { RunningStatus } from '../../cluster/running';
 
@@ -33,7 +33,7 @@ const nodeStates: Readonly<Record<string, NodeState>> = {
 };
 
 export function readStatus(meta: MapNode | undefined, status: MapNode | undefined): RunningStatus {
-  const text = (map: MapNode | undefined, key: string) => asScalar(find(map, key)?.value)?.text ?? '';
+  const text = (map: MapNode | undefined, key: string) => textAt(map, key) ?? '';
   const stated = text(meta, 'node_state_name') || text(meta, 'node_state');
   const nodeState = nodeStates[stated.toLowerCase()];
   const heartbeatMs = momentOf(text(status, 'last_heartbeat_ts'), text(meta, 'last_heartbeat'));

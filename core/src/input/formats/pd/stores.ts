@@ -2,7 +2,16 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import {
+  asMap,
+  asScalar,
+  asSequence,
+  find,
+  firstToken,
+  mapAt,
+  scalarAt,
+  textAt,
+} from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import type { Label } from '../../cluster/label';
 import type { RunningStore, RunningStoreState } from '../../cluster/running';
@@ -52,7 +61,7 @@ function hasNotReported({ state, capacityBytes, availableBytes }: RunningStore):
 
 /** `count` stands before the list and says how many there are. */
 function countFindings(root: MapNode, found: number): Finding[] {
-  const count = asScalar(find(root, 'count')?.value);
+  const count = scalarAt(root, 'count');
   if (count === undefined || Number(count.text) === found) return [];
   const args = { count: count.text, found, command: dumpCommands.stores };
   return [dumpFinding([dumpCode.count, 'warning'], count, messages.count, args)];
@@ -81,19 +90,19 @@ function readStore(
   whole: YamlNode,
   findings: Finding[],
 ): RunningStore | undefined {
-  const meta = asMap(find(item, 'store')?.value);
-  const status = asMap(find(item, 'status')?.value);
-  const id = Number(asScalar(find(meta, 'id')?.value)?.text);
-  const address = asScalar(find(meta, 'address')?.value);
+  const meta = mapAt(item, 'store');
+  const status = mapAt(item, 'status');
+  const id = Number(textAt(meta, 'id'));
+  const address = scalarAt(meta, 'address');
   if (!Number.isSafeInteger(id) || address === undefined || address.text === '') {
     const what = address === undefined || address.text === '' ? 'address' : 'id';
     findings.push(dumpFinding([dumpCode.value, 'warning'], firstToken(whole), messages.noId, { what }));
     return undefined;
   }
-  const size = (key: string) => sizeOf(asScalar(find(status, key)?.value), findings);
+  const size = (key: string) => sizeOf(scalarAt(status, key), findings);
   const [capacity, available, used] = [size('capacity'), size('available'), size('used_size')];
   const labels = readLabels(find(meta, 'labels')?.value);
-  const version = asScalar(find(meta, 'version')?.value)?.text;
+  const version = textAt(meta, 'version');
   const leaders = countOf(find(status, 'leader_count')?.value);
   const regions = countOf(find(status, 'region_count')?.value);
   const { state, stateAt } = stateOf(meta, address, findings);
@@ -113,10 +122,6 @@ function readStore(
     at: address,
     stateAt,
   };
-}
-
-function firstToken(node: YamlNode): YamlNode {
-  return node.kind === 'map' ? (node.pairs[0]?.key ?? node) : node;
 }
 
 function countOf(node: YamlNode | undefined): number | undefined {
@@ -139,7 +144,7 @@ function readLabels(node: YamlNode | undefined): Label[] {
   const pairs = asMap(node)?.pairs.map(({ key, value }) => [key, asScalar(value)] as const);
   const items = asSequence(node)?.items.map((item) => {
     const map = asMap(item);
-    return [asScalar(find(map, 'key')?.value), asScalar(find(map, 'value')?.value)] as const;
+    return [scalarAt(map, 'key'), scalarAt(map, 'value')] as const;
   });
   return (pairs ?? items ?? []).flatMap(([key, value]): Label[] => {
     if (key === undefined || value === undefined) return [];
@@ -174,7 +179,7 @@ function stateOf(
   findings: Finding[],
 ): { readonly state: RunningStoreState; readonly stateAt: ScalarNode } {
   for (const key of ['state_name', 'state', 'node_state_name', 'node_state']) {
-    const scalar = asScalar(find(meta, key)?.value);
+    const scalar = scalarAt(meta, key);
     if (scalar === undefined) continue;
     const text = scalar.text.toLowerCase();
     const state = key.startsWith('node') ? byNodeState[text] : (states[text] ?? byNumber[Number(text)]);

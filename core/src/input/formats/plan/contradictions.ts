@@ -1,7 +1,8 @@
 /** Keys of a plan that are each valid, but contradict one another. */
+
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
-import { find } from '../../../base/text/tree/walk';
+import { find, firstToken } from '../../../base/text/tree/walk';
 import { printShare } from '../../../base/units/print';
 import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
@@ -63,7 +64,7 @@ const deadlineLeastMs = 1000;
 /** Returns errors for analytic queries that give no load, or whose deadline no cluster can meet. */
 export function checkAnalytics({ workload }: Plan, codes: Codes): Finding[] {
   return workload.analytics.flatMap(({ place, within }) => {
-    const at = place.pairs[0]?.key ?? place;
+    const at = firstToken(place);
     // A value that cannot be read has its own error, so only absent keys count here.
     const lacks = (...keys: string[]) => keys.every((key) => find(place, key) === undefined);
     if (lacks('rows', 'cpuTime')) return schemaError(codes.value, at, messages.noCost);

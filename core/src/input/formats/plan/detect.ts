@@ -1,7 +1,8 @@
 /** Whether a file is a plan. */
+
 import { nearest } from '../../../base/findings/nearest';
 import type { ParsedFile } from '../../../base/text/tree/node';
-import { asMap, entries, find } from '../../../base/text/tree/walk';
+import { asMap, entries, find, mapAt } from '../../../base/text/tree/walk';
 import { planTree } from './keys';
 
 /** Words that nobody else has at the top of a file all at once. */
@@ -29,7 +30,7 @@ export function isPlan(parsed: ParsedFile): boolean {
   }
   const ours = distinctive.filter((key) => keys.includes(key));
   const surely = (['workload', 'objectives'] as const).some((section) => {
-    const inner = asMap(find(root, section)?.value);
+    const inner = mapAt(root, section);
     const known = planTree.children.get(section)?.children;
     return inner !== undefined && entries(inner).some((pair) => known?.has(pair.key.text) === true);
   });

@@ -1,4 +1,5 @@
 /** Writes into the plan of a topology. */
+
 import { syntaxFindings } from '../../../base/findings/syntax';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
 import { setPath } from '../../../base/text/edit/edit';
@@ -6,7 +7,7 @@ import { doubleQuoted, type EditValue, pairLines } from '../../../base/text/edit
 import { parseFile } from '../../../base/text/parse';
 import type { Edit } from '../../../base/text/tree/node';
 import { absolute } from '../../../base/text/tree/place';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 import type { Plan } from './plan';
 
 /** Stands for a value while its key is written. */
@@ -34,7 +35,7 @@ export function withPlanKey(text: string, key: string): { text: string; offset: 
   const path = key.split('.');
   const file = parseFile('plan.yaml', text);
   const root = asMap(file.documents[0]?.root);
-  const parent = path.slice(0, -1).reduce((map, name) => asMap(find(map, name)?.value), root);
+  const parent = mapAt(root, ...path.slice(0, -1));
   const value = find(parent, path.at(-1) ?? '')?.value;
   if (value !== undefined) return { text, offset: absolute(value).to };
   const checked = root && checkEdits(setPath(root, path, mark), [file]);

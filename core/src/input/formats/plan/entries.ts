@@ -8,7 +8,7 @@ import { lineBreakOf, setPath } from '../../../base/text/edit/edit';
 import { type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
 import type { Edit, MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 
 /** A value for the plan, as YAML on one line. */
 export interface PlanEntry {
@@ -64,9 +64,7 @@ function edited(path: string, text: string, editsFor: (file: ParsedFile) => read
 }
 
 function renameKey({ documents }: ParsedFile, { path, insteadOf = '' }: PlanEntry): Edit[] {
-  const map = path
-    .slice(0, -1)
-    .reduce((above, key) => asMap(find(above, `${key}`)?.value), asMap(documents[0]?.root));
+  const map = mapAt(asMap(documents[0]?.root), ...path.slice(0, -1).map(String));
   const [old, name] = [find(map, insteadOf), `${path.at(-1)}`];
   return old === undefined || find(map, name) ? [] : [{ at: old.key, newText: name }];
 }

@@ -1,10 +1,11 @@
 /** Formulas that a plan writes over ours. */
+
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { scalarOffsets } from '../../../base/text/tree/scalar-offsets';
-import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, entries, scalarAt } from '../../../base/text/tree/walk';
 import {
   allInputs,
   formulaNames,
@@ -37,13 +38,12 @@ export interface WrittenFormula extends PlannedFormula {
 const ends = ['low', 'mid', 'high'] as const;
 
 export function readFormulas(map: MapNode | undefined): readonly WrittenFormula[] {
-  if (map === undefined) return [];
   return entries(map).map(({ key, value }) => {
     const scalar = asScalar(value);
     const scalars =
       scalar !== undefined
         ? [scalar]
-        : ends.map((end) => asScalar(find(asMap(value), end)?.value)).filter((end) => end !== undefined);
+        : ends.map((end) => scalarAt(asMap(value), end)).filter((end) => end !== undefined);
     const [low, mid, high] = scalars.map(({ text }) => text);
     const expression =
       low !== undefined && mid !== undefined && high !== undefined

@@ -6,7 +6,16 @@ import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { firstDocumentPlace } from '../../../base/text/tree/place';
-import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
+import {
+  asMap,
+  asScalar,
+  asSequence,
+  entries,
+  find,
+  firstToken,
+  resolve,
+  scalarAt,
+} from '../../../base/text/tree/walk';
 import { profiles } from '../../../engines/formula/catalogue';
 import type { Sourced } from '../../cluster/source';
 import { surviveLevel } from '../../cluster/survive-objective';
@@ -221,7 +230,7 @@ function readHost(at: Reader, pair: MapNode['pairs'][number]): HostPlan {
   return {
     ...readHardware(at),
     key: pair.key,
-    labels: (labels === undefined ? [] : entries(labels)).flatMap(({ key, value }) => {
+    labels: entries(labels).flatMap(({ key, value }) => {
       const scalar = asScalar(value);
       if (scalar === undefined || scalar.text === '') return [];
       return [{ key: key.text, value: scalar.text, keyAt: key, valueAt: scalar }];
@@ -305,8 +314,8 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   const isPriced = machines.some((machine) => find(machine, 'price') !== undefined);
   const names = new Set<string>();
   return machines.flatMap((machine): Finding[] => {
-    const name = asScalar(find(machine, 'name')?.value);
-    const at = name ?? machine.pairs[0]?.key ?? machine;
+    const name = scalarAt(machine, 'name');
+    const at = name ?? firstToken(machine);
     const key = ['name', 'cpu', 'memory'].find((one) => find(machine, one) === undefined);
     if (key !== undefined) return [schemaError(codes.value, at, messages.missing, { key })];
     if (name === undefined) return [];

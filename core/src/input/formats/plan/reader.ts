@@ -2,7 +2,7 @@
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
+import { asMap, entries, find, itemsAt, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Sourced } from '../../cluster/source';
@@ -21,18 +21,18 @@ export class Reader {
   ) {}
 
   below(key: string): Reader {
-    return new Reader(asMap(find(this.map, key)?.value), childOf(this.node, key));
+    return new Reader(mapAt(this.map, key), childOf(this.node, key));
   }
 
   each<T>(read: (inner: Reader, key: string, pair: MapNode['pairs'][number]) => T): T[] {
-    return (this.map === undefined ? [] : entries(this.map)).map((pair) =>
+    return entries(this.map).map((pair) =>
       read(new Reader(asMap(pair.value), childOf(this.node, pair.key.text)), pair.key.text, pair),
     );
   }
 
   items<T>(key: string, read: (inner: Reader, item: MapNode) => T | undefined): T[] {
     const node = childOf(childOf(this.node, key), '[]');
-    return (asSequence(find(this.map, key)?.value)?.items ?? []).flatMap((item) => {
+    return itemsAt(this.map, key).flatMap((item) => {
       const map = asMap(item);
       const value = map === undefined ? undefined : read(new Reader(map, node), map);
       return value === undefined ? [] : [value];
@@ -50,7 +50,7 @@ export class Reader {
 
   text(key: string): Sourced<string> | undefined {
     const type = childOf(this.node, key)?.spec?.type;
-    const scalar = asScalar(find(this.map, key)?.value);
+    const scalar = scalarAt(this.map, key);
     if (scalar === undefined || scalar.text === '') return undefined;
     if (type?.kind === 'word' && !type.words.includes(scalar.text)) return undefined;
     if (type?.kind === 'text' && type.pattern !== undefined && !type.pattern.test(scalar.text))
@@ -59,14 +59,14 @@ export class Reader {
   }
 
   boolean(key: string): Sourced<boolean> | undefined {
-    const scalar = asScalar(find(this.map, key)?.value);
+    const scalar = scalarAt(this.map, key);
     const value = booleanOf(scalar?.text);
     return scalar === undefined || value === undefined ? undefined : planned(value, scalar);
   }
 
   integer(key: string): Sourced<number> | undefined {
     const type = childOf(this.node, key)?.spec?.type;
-    const scalar = asScalar(find(this.map, key)?.value);
+    const scalar = scalarAt(this.map, key);
     if (scalar === undefined || type?.kind !== 'integer' || !/^-?[0-9]{1,15}$/.test(scalar.text))
       return undefined;
     const value = Number(scalar.text);

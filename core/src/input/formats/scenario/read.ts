@@ -6,7 +6,19 @@ import { limits } from '../../../base/text/tree/limits';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
 import { firstDocumentPlace } from '../../../base/text/tree/place';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
+import {
+  asMap,
+  asScalar,
+  asSequence,
+  entries,
+  find,
+  firstToken,
+  itemsAt,
+  mapAt,
+  resolve,
+  scalarAt,
+  textAt,
+} from '../../../base/text/tree/walk';
 import type { DimensionName } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import type { Sourced } from '../../cluster/source';
@@ -52,16 +64,16 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
   const isTooLong = items.length > limits.events;
   const events = isTooLong ? [] : items.map(readEvent);
   const expectations = itemsOf(root, 'expect').flatMap(readExpectations);
-  const state = asMap(find(root, 'state')?.value);
-  const seed = asScalar(find(root, 'seed')?.value)?.text;
+  const state = mapAt(root, 'state');
+  const seed = textAt(root, 'seed');
   const scenario: Scenario = {
     path: parsed.path,
     place,
-    ...named('topology', textAt(root, 'topology')),
+    ...named('topology', wordAt(root, 'topology')),
     seed: seed !== undefined && /^[0-9]{1,10}$/.test(seed) ? Number(seed) : 1,
     ...named('fill', quantityAt(state, 'fill', 'share')),
     ...named('regions', quantityAt(state, 'regions', 'count')),
-    ...named('writes', textAt(root, 'writes')),
+    ...named('writes', wordAt(root, 'writes')),
     events: events
       .flatMap(({ event }) => (event === undefined ? [] : [event]))
       .sort((a, b) => a.atMs - b.atMs),
@@ -76,7 +88,7 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
   const findings = [
     ...validate(parsed.documents[0]?.root, scenarioTree, scenarioCodes, 'scenario'),
     ...(scenario.topology === undefined && root !== undefined
-      ? [schemaError(scenarioCodes.value, root.pairs[0]?.key ?? root, messages.noTopology)]
+      ? [schemaError(scenarioCodes.value, firstToken(root), messages.noTopology)]
       : []),
     ...events.flatMap((read) => read.findings),
     ...expectations.flatMap((read) => read.findings),
@@ -94,13 +106,15 @@ export function isScenario(parsed: ParsedFile): boolean {
     return ['events', 'topology', 'expect', 'until', 'writes'].some((key) => find(root, key) !== undefined);
   return (
     find(root, 'topology') !== undefined &&
-    (textAt(root, 'writes')?.value === 'plan' ||
+    (wordAt(root, 'writes')?.value === 'plan' ||
       events.some((map) => find(map, 'at') !== undefined && ours(map)))
   );
 }
 
 function itemsOf(map: MapNode | undefined, key: string): MapNode[] {
-  return (asSequence(find(map, key)?.value)?.items ?? []).map(asMap).filter((item) => item !== undefined);
+  return itemsAt(map, key)
+    .map(asMap)
+    .filter((item) => item !== undefined);
 }
 
 function named<K extends string, T>(key: K, value: T | undefined): Partial<Record<K, T>> {
@@ -108,8 +122,8 @@ function named<K extends string, T>(key: K, value: T | undefined): Partial<Recor
   return value === undefined ? {} : ({ [key]: value } as Partial<Record<K, T>>);
 }
 
-function textAt(map: MapNode | undefined, key: string): Sourced<string> | undefined {
-  const scalar = asScalar(find(map, key)?.value);
+function wordAt(map: MapNode | undefined, key: string): Sourced<string> | undefined {
+  const scalar = scalarAt(map, key);
   return scalar === undefined || scalar.text === ''
     ? undefined
     : { value: scalar.text, origin: 'file', at: scalar };
@@ -120,7 +134,7 @@ function quantityAt(
   key: string,
   dimension: DimensionName,
 ): Sourced<number> | undefined {
-  const scalar = asScalar(find(map, key)?.value);
+  const scalar = scalarAt(map, key);
   const parsed = scalar === undefined ? undefined : parseQuantity(scalar.text, dimension);
   return scalar === undefined || !parsed?.ok
     ? undefined
@@ -133,14 +147,14 @@ interface ReadEvent {
 }
 
 function readEvent(map: MapNode): ReadEvent {
-  const at = map.pairs[0]?.key ?? map;
+  const at = firstToken(map);
   const whats = ['fail', 'heal', 'do'].filter((key) => find(map, key) !== undefined);
   const findings: Finding[] = [];
   if (find(map, 'at') === undefined) findings.push(schemaError(scenarioCodes.value, at, messages.noTime));
   if (whats.length === 0) findings.push(schemaError(scenarioCodes.value, at, messages.noWhat));
   if (whats.length > 1) findings.push(schemaError(scenarioCodes.value, at, messages.twoWhats));
   for (const key of ['fail', 'heal']) {
-    const scalar = asScalar(find(map, key)?.value);
+    const scalar = scalarAt(map, key);
     if (scalar !== undefined && scalar.text !== '' && !isDomain(scalar)) {
       findings.push(schemaError(scenarioCodes.value, scalar, messages.domain, { text: scalar.text }));
     }
@@ -156,22 +170,22 @@ function isDomain(scalar: ScalarNode): boolean {
 
 function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
   const base = { atMs, place: map };
-  const fail = textAt(map, 'fail');
+  const fail = wordAt(map, 'fail');
   if (fail !== undefined) return { ...base, kind: 'fail', domains: fail, how: modeOf(map) };
-  const heal = textAt(map, 'heal');
+  const heal = wordAt(map, 'heal');
   if (heal !== undefined) return { ...base, kind: 'heal', domains: heal };
-  const word = textAt(map, 'do')?.value;
+  const word = wordAt(map, 'do')?.value;
   const action = actions.find((known) => known === word);
   if (action === undefined) return undefined;
-  const config = asMap(find(map, 'config')?.value);
+  const config = mapAt(map, 'config');
   return {
     ...base,
     kind: 'do',
     action,
     config: settingsOf(config),
-    ...named('store', textAt(map, 'store')),
-    ...named('topology', textAt(map, 'topology')),
-    ...named('table', textAt(map, 'table')),
+    ...named('store', wordAt(map, 'store')),
+    ...named('topology', wordAt(map, 'topology')),
+    ...named('table', wordAt(map, 'table')),
     ...named('rate', quantityAt(map, 'rate', 'byteRate')),
     ...named('forMs', quantityAt(map, 'for', 'duration')),
     ...named('share', quantityAt(map, 'share', 'share')),
@@ -181,7 +195,7 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
 
 /** Nested maps are paths, and a list is its items with commas, as pd-ctl takes them. */
 function settingsOf(map: MapNode | undefined, above = ''): Setting[] {
-  return (map === undefined ? [] : entries(map)).flatMap(({ key, value }) => {
+  return entries(map).flatMap(({ key, value }) => {
     if (asMap(value) !== undefined) return settingsOf(asMap(value), `${above}${key.text}.`);
     const texts = (asSequence(value)?.items ?? [value]).map((item) => asScalar(item)?.text ?? '');
     return [{ key: above + key.text, value: texts.join(','), at: key }];
@@ -201,8 +215,8 @@ function modeOf(map: MapNode): FailureMode {
     case 'fullDisk':
       return { kind };
     case 'partition': {
-      const [from, to] = [textAt(details, 'from')?.value, textAt(details, 'to')?.value];
-      const oneWay = booleanOf(textAt(details, 'oneWay')?.value) === true;
+      const [from, to] = [wordAt(details, 'from')?.value, wordAt(details, 'to')?.value];
+      const oneWay = booleanOf(wordAt(details, 'oneWay')?.value) === true;
       return { kind, ...named('from', from), ...named('to', to), oneWay };
     }
     case 'slowDisk':
@@ -230,17 +244,17 @@ function readExpectations(map: MapNode): ReadExpectation[] {
   return [
     {
       expectation: undefined,
-      findings: [schemaError(scenarioCodes.value, map.pairs[0]?.key ?? map, messages.noMetric, { known })],
+      findings: [schemaError(scenarioCodes.value, firstToken(map), messages.noMetric, { known })],
     },
   ];
 }
 
 function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadExpectation {
-  const text = asScalar(find(map, metric.name)?.value)?.text ?? '';
+  const text = textAt(map, metric.name) ?? '';
   const compared = /^\s*(<=|>=|<|>|=|!=)?\s*(.*)$/.exec(text);
   const parsed = parseQuantity(compared?.[2] ?? '', metric.dimension);
   if (!parsed.ok) return { expectation: undefined, findings: [] };
-  const when = asScalar(find(map, 'at')?.value)?.text;
+  const when = textAt(map, 'at');
   const at: number | 'end' | undefined = when === 'end' ? when : quantityAt(map, 'at', 'duration')?.value;
   if (at === undefined && when !== undefined && /^\d/.test(when)) {
     return {
@@ -251,7 +265,7 @@ function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadEx
     };
   }
   const written = [metric.name, 'store', 'percentile', 'from', 'at'].flatMap((key) => {
-    const value = textAt(map, key)?.value;
+    const value = wordAt(map, key)?.value;
     return value === undefined ? [] : [`${key} ${value}`];
   });
   return {
@@ -265,7 +279,7 @@ function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadEx
       ...named('percentile', quantityAt(map, 'percentile', 'count')?.value),
       ...named('fromMs', quantityAt(map, 'from', 'duration')?.value),
       ...named('at', at),
-      ...named('store', textAt(map, 'store')?.value),
+      ...named('store', wordAt(map, 'store')?.value),
     },
   };
 }

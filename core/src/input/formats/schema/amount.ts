@@ -1,8 +1,9 @@
 /** One quantity of a file: a scalar, or a map of low, mid and high. */
+
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
-import { asScalar, entries, find, resolve } from '../../../base/text/tree/walk';
+import { entries, find, resolve, scalarAt } from '../../../base/text/tree/walk';
 import { type DimensionName, dimensions } from '../../../base/units/dimension';
 import { parseQuantity, type QuantityProblem } from '../../../base/units/parse-quantity';
 import { printValue } from '../../../base/units/print';
@@ -111,7 +112,7 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): Amount {
 }
 
 function readEnd(map: MapNode, end: string, type: QuantityType, codes: Codes): Amount | undefined {
-  const scalar = asScalar(find(map, end)?.value);
+  const scalar = scalarAt(map, end);
   if (scalar !== undefined) return readScalar(scalar, type, codes);
   const pair = find(map, end);
   if (pair === undefined) return undefined;

@@ -4,7 +4,7 @@ import type { Finding, Severity } from '../../../base/findings/finding';
 import { languages } from '../../../base/messages/catalogues';
 import { tr } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, find, firstToken, itemsAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { settingsTree } from './keys';
@@ -30,7 +30,7 @@ export function isSettings(path: string): boolean {
 export function readSettings(parsed: ParsedFile): SettingsFile {
   const root = parsed.documents[0]?.root;
   const map = asMap(root);
-  const items = (asSequence(find(map, 'ignore')?.value)?.items ?? []).map(asMap);
+  const items = itemsAt(map, 'ignore').map(asMap);
   const read = items.flatMap((item) => (item === undefined ? [] : [readIgnore(item)]));
   const findings = [...validate(root, settingsTree, settingsCodes, '.regionwise.yaml')];
   const failOn = wordAt(map, 'failOn', ['error', 'warning', 'information', 'hint', 'never'] as const);
@@ -57,7 +57,7 @@ function readIgnore(map: MapNode): ReadIgnore {
   const until = validText(map, 'until', 'ignore[].until');
   const findings: Finding[] = [];
   if (find(map, 'code') === undefined)
-    findings.push(schemaError(settingsCodes.value, map.pairs[0]?.key ?? map, words.noCode));
+    findings.push(schemaError(settingsCodes.value, firstToken(map), words.noCode));
   const noDay = until !== undefined && !isDay(until.text);
   if (noDay) findings.push(schemaError(settingsCodes.value, until, words.noDate, { text: until.text }));
   const broken = (key: string, value: ScalarNode | undefined) =>
@@ -75,7 +75,7 @@ function readIgnore(map: MapNode): ReadIgnore {
 
 /** The value of a key where the row's pattern takes it; the rows tell where it does not. */
 function validText(map: MapNode | undefined, key: string, row = key): ScalarNode | undefined {
-  const scalar = asScalar(find(map, key)?.value);
+  const scalar = scalarAt(map, key);
   const spec = row === key ? settingsTree.children.get(key) : ignoreKey(key);
   const type = spec?.spec?.type;
   if (scalar === undefined || scalar.text === '' || type?.kind !== 'text') return undefined;
@@ -91,7 +91,7 @@ function wordAt<T extends string>(
   key: string,
   allowed: readonly T[],
 ): T | undefined {
-  const text = asScalar(find(map, key)?.value)?.text;
+  const text = textAt(map, key);
   return allowed.find((word) => word === text);
 }
 

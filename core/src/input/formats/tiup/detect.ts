@@ -2,7 +2,7 @@
 
 import { surely } from '../../../base/findings/nearest';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
-import { asMap, entries, find, resolve } from '../../../base/text/tree/walk';
+import { asMap, entries, find, mapAt, resolve } from '../../../base/text/tree/walk';
 import type { DocumentKind } from '../../cluster/cluster';
 import { mapSections, serverSections } from '../../schemas/tiup/topology';
 import { readReplication } from '../replication';
@@ -103,7 +103,7 @@ export interface Detected {
 export function detectTopology(root: YamlNode | undefined, file: ParsedFile): Detected | undefined {
   const map = asMap(root);
   if (map === undefined) return undefined;
-  const wrapped = asMap(find(map, 'topology')?.value);
+  const wrapped = mapAt(map, 'topology');
   const isMeta =
     wrapped !== undefined && ['user', 'tidb_version'].some((key) => find(map, key) !== undefined);
   if (isMeta && topologyScore(wrapped) >= enough) {
@@ -126,7 +126,7 @@ export function detectTopology(root: YamlNode | undefined, file: ParsedFile): De
  * Topology Labels" shows such a file without PD.
  */
 function isClusterOfStores(topology: MapNode): boolean {
-  const pd = asMap(find(asMap(find(topology, 'server_configs')?.value), 'pd')?.value);
+  const pd = mapAt(topology, 'server_configs', 'pd');
   const { locationLabels, maxReplicas } = readReplication([pd]);
   if (locationLabels.value.length === 0) return false;
   const stores = serverItems(topology).find(({ section }) => section.role === 'tikv')?.items ?? [];

@@ -6,7 +6,7 @@
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import { rememberedGroups } from '../../../base/collections/remembered-groups';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
+import { asScalar, entries, find, firstToken, mapAt } from '../../../base/text/tree/walk';
 import type { Derivation, Field, ServerSection } from '../../schemas/tiup/field';
 import {
   componentSources,
@@ -62,16 +62,13 @@ export function effectiveTopology(
   place: Place,
   own: MapNode | undefined = root,
 ): EffectiveTopology {
-  const global = valuesOf(asMap(find(root, 'global')?.value), globalSection.fields);
+  const global = valuesOf(mapAt(root, 'global'), globalSection.fields);
   const inherited = JSON.stringify(global);
   return {
     global,
-    monitored: monitoredValues(
-      valuesOf(asMap(find(root, 'monitored')?.value), monitoredSection.fields),
-      global,
-    ),
-    componentVersions: valuesOf(asMap(find(own, 'component_versions')?.value), componentVersions.fields),
-    componentSources: valuesOf(asMap(find(own, 'component_sources')?.value), componentSources.fields),
+    monitored: monitoredValues(valuesOf(mapAt(root, 'monitored'), monitoredSection.fields), global),
+    componentVersions: valuesOf(mapAt(own, 'component_versions'), componentVersions.fields),
+    componentSources: valuesOf(mapAt(own, 'component_sources'), componentSources.fields),
     instances: eachInstance(items, inherited, (item) => effectiveInstance(item, global, inherited)),
     root,
     place,
@@ -182,7 +179,7 @@ const prepared = remembered((fields: readonly Field[]) => ({
 function valuesOf(map: MapNode | undefined, fields: readonly Field[]): Values {
   const { byName, fallbacks } = prepared(fields);
   const values: Record<string, Value> = { ...fallbacks };
-  if (map === undefined) return values;
+
   // Of a duplicated key the last one counts, as it comes last.
   for (const { key, value: node } of entries(map)) {
     const field = byName.get(key.text);
@@ -242,7 +239,7 @@ export function idOf({ id }: EffectiveInstance): string {
 
 /** Where a field is written, else the instance's host, else its first key. */
 export function placeOf({ node }: EffectiveInstance, field: string): Place {
-  return find(node, field)?.value ?? find(node, 'host')?.value ?? node.pairs[0]?.key ?? node;
+  return find(node, field)?.value ?? find(node, 'host')?.value ?? firstToken(node);
 }
 
 /** The instances of each machine, and of each address, in the file's order. */

@@ -2,7 +2,7 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { asScalar, find, firstToken, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
 import type { Instance, Label, Resources, TiFlashMode } from '../../cluster/cluster';
 import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/source';
@@ -32,8 +32,8 @@ const known = new WeakMap<MapNode, Own>();
 function readOwn(item: MapNode, section: ServerSection): Own {
   const cached = known.get(item);
   if (cached !== undefined && cached.section === section) return cached;
-  const config = asMap(find(item, 'config')?.value);
-  const learnerConfig = asMap(find(item, 'learner_config')?.value);
+  const config = mapAt(item, 'config');
+  const learnerConfig = mapAt(item, 'learner_config');
   const path = labelPath[section.role];
   const underConfig = path === undefined ? [] : readLabels(config, path, 'config');
   const isTiFlash = section.role === 'tiflash';
@@ -47,7 +47,7 @@ function readOwn(item: MapNode, section: ServerSection): Own {
     mode: isTiFlash ? modeOf(config) : undefined,
     config,
     learnerConfig,
-    resourceControl: asMap(find(item, 'resource_control')?.value),
+    resourceControl: mapAt(item, 'resource_control'),
   };
   known.set(item, own);
   return own;
@@ -87,7 +87,7 @@ function makeInstance(item: MapNode, section: ServerSection, shared: Shared, own
       own.resourceControl,
       shared.globalResources,
       own.config,
-      section.role === 'tikv' ? asMap(find(shared.serverConfigs, 'tikv')?.value) : undefined,
+      section.role === 'tikv' ? mapAt(shared.serverConfigs, 'tikv') : undefined,
     ),
     place: item,
     head: own.host?.at ?? firstToken(item),
@@ -113,7 +113,7 @@ function textOf(node: YamlNode | undefined): Sourced<string> | undefined {
 
 /** The main port: as written, or the section's default where nothing, zero or nonsense stands. */
 function portOf(item: MapNode, section: ServerSection): Sourced<number> {
-  const scalar = asScalar(find(item, section.mainPort)?.value);
+  const scalar = scalarAt(item, section.mainPort);
   const value = scalar === undefined ? undefined : meantInt(scalar);
   if (scalar !== undefined && value !== undefined && value !== 0) return fromFile(value, scalar);
   const fallback = section.fields.find((field) => field.name === section.mainPort)?.fallback;
@@ -132,12 +132,7 @@ function modeOf(config: MapNode | undefined): TiFlashMode | undefined {
 }
 
 function sharedMode(shared: Shared): TiFlashMode {
-  return modeOf(asMap(find(shared.serverConfigs, 'tiflash')?.value)) ?? 'coupled';
-}
-
-/** The key of the first pair: small enough to underline where an item has no host. */
-function firstToken(item: MapNode): YamlNode {
-  return item.pairs[0]?.key ?? item;
+  return modeOf(mapAt(shared.serverConfigs, 'tiflash')) ?? 'coupled';
 }
 
 /** `own` is merged over `global` key by key, as TiUP does; so is `config` over what all instances share. */
@@ -168,7 +163,7 @@ function limitOf(
   parse: (text: string) => number | undefined,
   origin: Origin,
 ): Sourced<number> | undefined {
-  const scalar = asScalar(find(map, key)?.value);
+  const scalar = scalarAt(map, key);
   const value = scalar === undefined ? undefined : parse(scalar.text);
   return scalar === undefined || value === undefined ? undefined : { value, origin, at: scalar };
 }

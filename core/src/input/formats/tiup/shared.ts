@@ -1,7 +1,7 @@
 /** What instances inherit from `global` and `server_configs`. */
 
 import type { MapNode } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { mapAt } from '../../../base/text/tree/walk';
 import type { Label, Role } from '../../cluster/cluster';
 import { readLabels } from './labels';
 
@@ -28,8 +28,8 @@ export const labelPath: Partial<Record<Role, string>> = {
 const known = new WeakMap<MapNode, Shared>();
 
 export function readShared(topology: MapNode | undefined): Shared {
-  const global = asMap(find(topology, 'global')?.value);
-  const serverConfigs = asMap(find(topology, 'server_configs')?.value);
+  const global = mapAt(topology, 'global');
+  const serverConfigs = mapAt(topology, 'server_configs');
   const key = serverConfigs ?? global;
   if (key === undefined) return nothingShared;
   const before = known.get(key);
@@ -42,10 +42,10 @@ export function readShared(topology: MapNode | undefined): Shared {
 
 function sharedFrom(global: MapNode | undefined, serverConfigs: MapNode | undefined): Shared {
   const of = (component: string, role: Role): readonly Label[] =>
-    readLabels(asMap(find(serverConfigs, component)?.value), labelPath[role] ?? 'labels', 'server-configs');
+    readLabels(mapAt(serverConfigs, component), labelPath[role] ?? 'labels', 'server-configs');
   return {
     global,
-    globalResources: asMap(find(global, 'resource_control')?.value),
+    globalResources: mapAt(global, 'resource_control'),
     serverConfigs,
     labels: new Map<Role, readonly Label[]>([
       ['tikv', of('tikv', 'tikv')],

@@ -1,6 +1,7 @@
 /** TiFlash's `storage` lists, which take the place of `data_dir`. Only the dotted spelling is seen by TiUP. */
+
 import type { MapNode, Place } from '../../../base/text/tree/node';
-import { asMap, asSequence, find } from '../../../base/text/tree/walk';
+import { asSequence, find, mapAt } from '../../../base/text/tree/walk';
 import { plain, stringList } from './values';
 
 const storageLists = ['storage.main.dir', 'storage.latest.dir'] as const;
@@ -31,7 +32,7 @@ const known = new WeakMap<MapNode, TiFlashDirs>();
 export function tiflashDataDir(instance: MapNode): TiFlashDirs {
   const before = known.get(instance);
   if (before !== undefined) return before;
-  const config = asMap(find(instance, 'config')?.value);
+  const config = mapAt(instance, 'config');
   const lists = storageLists.map((list) => ({ list, dirs: listOf(config, list) }));
   const faults = lists.flatMap(({ list, dirs }) => faultsOf(list, dirs));
   const [main = [], latest = []] = lists.map(({ dirs }) => dirs.map(({ dir }) => dir));

@@ -3,7 +3,7 @@
 import { concat } from '../../../base/collections/concat';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import type { MapNode, ParsedFile, Place } from '../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { asMap, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Section } from '../../cluster/cluster';
 import { fromFile, type Sourced } from '../../cluster/source';
 import type { ServerSection } from '../../schemas/tiup/field';
@@ -52,11 +52,11 @@ function pdConfigs(shared: Shared, instances: readonly Instance[]): (MapNode | u
   const own = instances
     .filter((instance) => instance.role === 'pd')
     .map((instance) => asMap(instance.config));
-  return [...own, asMap(find(shared.serverConfigs, 'pd')?.value)];
+  return [...own, mapAt(shared.serverConfigs, 'pd')];
 }
 
 function metaVersion(meta: MapNode | undefined): Sourced<string> | undefined {
-  const scalar = asScalar(find(meta, 'tidb_version')?.value);
+  const scalar = scalarAt(meta, 'tidb_version');
   return scalar === undefined || scalar.text === '' ? undefined : fromFile(scalar.text, scalar);
 }
 

@@ -1,8 +1,7 @@
 /** The settings of a component without `config`, as the Helm chart tidb-cluster renders them. */
 
 import type { MapNode, ParsedFile, YamlNode } from '../../../../base/text/tree/node';
-import { asMap, find } from '../../../../base/text/tree/walk';
-import { textAt } from '../detect';
+import { find, mapAt, textAt } from '../../../../base/text/tree/walk';
 import { objectsOf } from '../kind';
 
 const mounting = ['pd', 'tikv', 'tidb'];
@@ -10,7 +9,7 @@ const mounting = ['pd', 'tikv', 'tidb'];
 /** The end of the ConfigMap's name, which the chart writes into an annotation. */
 export function digestOf(metadata: MapNode | undefined, component: string): string | undefined {
   const key = `pingcap.com/${component}.${textAt(metadata, 'name')}-${component}.sha`;
-  return textAt(asMap(find(metadata, 'annotations')?.value), key) || undefined;
+  return textAt(mapAt(metadata, 'annotations'), key) || undefined;
 }
 
 /**
@@ -29,9 +28,9 @@ export function mountedConfig(
   const found = documents
     .flatMap(({ root }) => objectsOf(root))
     .find((object) => {
-      const own = asMap(find(object, 'metadata')?.value);
+      const own = mapAt(object, 'metadata');
       const isBeside = !namespace || (textAt(own, 'namespace') || namespace) === namespace;
       return textAt(object, 'kind') === 'ConfigMap' && textAt(own, 'name') === name && isBeside;
     });
-  return find(asMap(find(found, 'data')?.value), 'config-file')?.value;
+  return find(mapAt(found, 'data'), 'config-file')?.value;
 }

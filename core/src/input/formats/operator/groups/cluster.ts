@@ -1,7 +1,7 @@
 /** Objects of TiDB Operator v2 as clusters of the model: those of one file first, then of several. */
 
 import type { MapNode, ParsedFile } from '../../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Cluster, Instance, Section } from '../../../cluster/cluster';
 import type { PodSet } from '../../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../../cluster/source';
@@ -36,17 +36,17 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
   const podSets: PodSet[] = [];
   for (const object of objects) {
     const kind = kinds.get(object.kind);
-    const spec = asMap(find(object.root, 'spec')?.value);
+    const spec = mapAt(object.root, 'spec');
     const pods = templateOf(spec);
     if (kind === undefined || spec === undefined || pods === undefined) continue;
     const found = readGroupPods(object, kind, pods);
-    const head = asScalar(find(asMap(find(object.root, 'metadata')?.value), 'name')?.value) ?? object.root;
+    const head = scalarAt(mapAt(object.root, 'metadata'), 'name') ?? object.root;
     const { role } = kind;
     instances.push(...found);
     sections.push({ role, name: sectionOf(object), key: head, place: object.root });
     podSets.push({
       ...{ role, name: sectionOf(object), instances: found.map(({ id }) => id), head },
-      countAt: asScalar(find(spec, 'replicas')?.value) ?? head,
+      countAt: scalarAt(spec, 'replicas') ?? head,
       container: groupContainer(pods, kind.suffix),
       ...{ pods, spec, scheduling: readGroupScheduling(spec, pods), ...groupConfigs(pods, role) },
     });
@@ -74,14 +74,14 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
 
 /** What describes the Pods of a group. */
 function templateOf(spec: MapNode | undefined): MapNode | undefined {
-  return asMap(find(asMap(find(spec, 'template')?.value), 'spec')?.value);
+  return mapAt(spec, 'template', 'spec');
 }
 
 /** TiKV's version is the cluster's, for the rules; else that of the first group that has one. */
 function statedVersion(podSets: readonly PodSet[]): Sourced<string> | undefined {
   const tikv = podSets.filter(({ role }) => role === 'tikv');
   for (const { pods } of [...tikv, ...podSets]) {
-    const scalar = asScalar(find(pods, 'version')?.value);
+    const scalar = scalarAt(pods, 'version');
     if (scalar !== undefined && scalar.text !== '') return fromFile(scalar.text, scalar);
   }
   return undefined;

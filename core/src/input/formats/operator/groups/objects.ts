@@ -1,10 +1,9 @@
 /** Which documents of a file are objects of TiDB Operator v2. */
 
 import type { MapNode, ParsedFile, Place, ScalarNode } from '../../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 import { groupsApi } from '../../../schemas/operator/groups';
 import { isKindOf } from '../../../schemas/operator/schema';
-import { textAt } from '../detect';
 import { kindOf, objectsOf } from '../kind';
 
 /** An object as it names itself. */
@@ -38,13 +37,11 @@ function isOurs(map: MapNode): boolean {
 }
 
 function read(root: MapNode, place: Place): GroupObject {
-  const metadata = asMap(find(root, 'metadata')?.value);
+  const metadata = mapAt(root, 'metadata');
   const kind = kindOf(root);
   const name = textAt(metadata, 'name') ?? '';
   const clusterAt =
-    kind === 'Cluster'
-      ? asScalar(find(metadata, 'name')?.value)
-      : asScalar(find(asMap(find(asMap(find(root, 'spec')?.value), 'cluster')?.value), 'name')?.value);
+    kind === 'Cluster' ? scalarAt(metadata, 'name') : scalarAt(mapAt(root, 'spec', 'cluster'), 'name');
   return {
     ...{ kind, name, namespace: textAt(metadata, 'namespace') ?? '' },
     ...{ cluster: clusterAt?.text ?? '', clusterAt, root, place },

@@ -1,7 +1,7 @@
 /** The Pods of a group as instances of the model. */
 
 import type { MapNode } from '../../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { asScalar, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Instance, Label } from '../../../cluster/cluster';
 import { byDefault } from '../../../cluster/source';
 import type { GroupKind } from '../../../schemas/operator/groups';
@@ -14,13 +14,13 @@ import type { GroupObject } from './objects';
 /** One instance a replica; `pods` is the group's `spec.template.spec`. */
 export function readGroupPods(group: GroupObject, kind: GroupKind, pods: MapNode): Instance[] {
   const { role, suffix, port } = kind;
-  const spec = asMap(find(group.root, 'spec')?.value);
-  const replicas = asScalar(find(spec, 'replicas')?.value);
+  const spec = mapAt(group.root, 'spec');
+  const replicas = scalarAt(spec, 'replicas');
   const { config, learnerConfig } = groupConfigs(pods, role);
   const mode = role === 'tiflash' ? modeOf(config) : undefined;
   const labels = labelsOf(pods, role === 'tikv' ? config : learnerConfig, role);
   const resources = podResources(groupContainer(pods, suffix), groupDisk(pods, role));
-  const name = find(asMap(find(group.root, 'metadata')?.value), 'name');
+  const name = find(mapAt(group.root, 'metadata'), 'name');
   return Array.from({ length: podCount(replicas) }, (_, ordinal) => {
     const id = `${group.name}-${suffix}-${ordinal}`;
     return {
@@ -57,7 +57,7 @@ export function sectionOf({ kind, name }: GroupObject): string {
 
 /** `server.labels` of the template, and those that the configuration has of itself. */
 function labelsOf(pods: MapNode, config: MapNode | undefined, role: Instance['role']): Label[] {
-  const own = readLabels(asMap(find(pods, 'server')?.value), 'labels', 'store-labels');
+  const own = readLabels(mapAt(pods, 'server'), 'labels', 'store-labels');
   if (role === 'tikv') return [...own, ...readLabels(config, 'server.labels', 'config')];
   return role === 'tiflash' ? [...own, ...readLabels(config, 'server.labels', 'learner-config')] : own;
 }

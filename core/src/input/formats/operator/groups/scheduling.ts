@@ -2,18 +2,17 @@
 
 import type { MapNode } from '../../../../base/text/tree/node';
 import { readInteger } from '../../../../base/text/tree/scalar';
-import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
+import { asScalar, entries, mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 import type { Scheduling, Spread, Zone, Zones } from '../../../cluster/pod-set';
-import { textAt } from '../detect';
 import { antiAffinityOf, isZoneKey, requiredZones, selectedZone, spreadOf } from '../scheduling';
 import { itemsOf } from '../validate/component';
 
 /** `spec` is the group's, `pods` its template's. */
 export function readGroupScheduling(spec: MapNode, pods: MapNode): Scheduling {
   const evenly = itemsOf(spec, 'schedulePolicies').find(({ map }) => textAt(map, 'type') === 'EvenlySpread');
-  const topologies = itemsOf(asMap(find(evenly?.map, 'evenlySpread')?.value), 'topologies');
-  const pod = asMap(find(asMap(find(asMap(find(pods, 'overlay')?.value), 'pod')?.value), 'spec')?.value);
-  const affinity = asMap(find(pod, 'affinity')?.value);
+  const topologies = itemsOf(mapAt(evenly?.map, 'evenlySpread'), 'topologies');
+  const pod = mapAt(pods, 'overlay', 'pod', 'spec');
+  const affinity = mapAt(pod, 'affinity');
   const written = spreadOf(pod).filter((_, index) => isStrict(pod, index));
   const spread = [...topologySpread(topologies.map(({ map }) => map)), ...written];
   const zones =
@@ -33,15 +32,14 @@ function isStrict(pod: MapNode | undefined, index: number): boolean {
 function topologySpread(topologies: readonly MapNode[]): Spread[] {
   const [first] = topologies;
   if (topologies.length < 2 || first === undefined) return [];
-  const keys = entries(asMap(find(first, 'topology')?.value) ?? first);
+  const keys = entries(mapAt(first, 'topology') ?? first);
   return keys.map(({ key }) => ({ topologyKey: key.text, maxSkew: 1, at: key }));
 }
 
 function evenZones(topologies: readonly MapNode[]): Zones | undefined {
   const found = topologies.map((item) => {
-    const topology = asMap(find(item, 'topology')?.value);
-    const pair =
-      topology === undefined ? undefined : entries(topology).find(({ key }) => isZoneKey(key.text));
+    const topology = mapAt(item, 'topology');
+    const pair = entries(topology).find(({ key }) => isZoneKey(key.text));
     const at = asScalar(pair?.value);
     return pair === undefined || at === undefined ? undefined : { pair, at, weight: weightOf(item) };
   });
@@ -58,7 +56,7 @@ function evenZones(topologies: readonly MapNode[]): Zones | undefined {
 }
 
 function weightOf(item: MapNode): number {
-  const scalar = asScalar(find(item, 'weight')?.value);
+  const scalar = scalarAt(item, 'weight');
   const read = scalar === undefined ? undefined : readInteger(scalar, 'kubernetes');
   return read?.ok && read.value > 0 ? read.value : 1;
 }

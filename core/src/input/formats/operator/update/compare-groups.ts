@@ -1,8 +1,9 @@
 /** What an update of a group of TiDB Operator v2 breaks although the API server accepts it. */
+
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { find, mapAt, textAt } from '../../../../base/text/tree/walk';
 import { podSpec } from '../group';
 import { effectiveJson, sameJson } from '../json';
 import { dataVolume } from '../resources';
@@ -49,14 +50,14 @@ function movedData(root: MapNode, now: MapNode, was: MapNode): Finding[] {
   if (!isSame || places[0] === places[1]) return [];
   const at = find(volume, 'mounts')?.key ?? volume;
   const kind = textOf(root, 'kind') ?? '';
-  const name = textOf(asMap(find(root, 'metadata')?.value), 'name') ?? '';
+  const name = textOf(mapAt(root, 'metadata'), 'name') ?? '';
   return [risk('k8s/data-subdir-changed', { at, template: messages.moved, args: { kind, name } })];
 }
 
 function changedPolicy(root: MapNode, old: MapNode): Finding[] {
-  const policies = (map: MapNode) => find(asMap(find(map, 'spec')?.value), 'schedulePolicies');
+  const policies = (map: MapNode) => find(mapAt(map, 'spec'), 'schedulePolicies');
   const pair = policies(root);
-  const count = asScalar(find(asMap(find(old, 'spec')?.value), 'replicas')?.value)?.text;
+  const count = textAt(mapAt(old, 'spec'), 'replicas');
   if (pair === undefined || count === '0') return [];
   const [now, was] = [pair, policies(old)].map((each) => effectiveJson(each?.value, undefined) ?? null);
   if (sameJson(now, was)) return [];

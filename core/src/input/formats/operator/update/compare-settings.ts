@@ -7,7 +7,7 @@ import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { booleanOf } from '../../../../base/text/tree/scalar';
-import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { asMap, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { configValues } from '../config/values';
@@ -36,8 +36,8 @@ const messages = {
 };
 
 export function compareSettings(root: MapNode, old: MapNode): Finding[] {
-  const spec = asMap(find(root, 'spec')?.value);
-  const before = asMap(find(old, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
+  const before = mapAt(old, 'spec');
   if (spec === undefined || before === undefined) return [];
   return [
     ...fixedAtStart(spec, before),
@@ -89,7 +89,7 @@ function notLoaded(spec: MapNode, now: Component, was: Component): Finding[] {
 
 function together(now: Component, was: Component): Finding[] {
   const bytes = ({ map }: Component) => {
-    const scalar = asScalar(find(asMap(find(map, 'requests')?.value), 'storage')?.value);
+    const scalar = scalarAt(mapAt(map, 'requests'), 'storage');
     return { scalar, value: scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text) };
   };
   const [size, sizeBefore] = [bytes(now), bytes(was)];
@@ -102,7 +102,7 @@ function together(now: Component, was: Component): Finding[] {
 }
 
 function fewerTiFlash(now: Component, was: Component): Finding[] {
-  const at = asScalar(find(now.map, 'replicas')?.value);
+  const at = scalarAt(now.map, 'replicas');
   const [count, before] = [replicasOf(now.map), replicasOf(was.map)];
   if (at === undefined || count === undefined || before === undefined || count >= before) return [];
   return [

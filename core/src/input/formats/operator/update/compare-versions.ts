@@ -4,7 +4,7 @@ import { atLeast, parseVersion, type Version } from '../../../../base/facts/vers
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../../../base/text/tree/walk';
+import { asScalar, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Container } from '../../../cluster/pod-set';
 import { isLocalClass } from '../../../schemas/operator/local-class';
 import { components } from '../../../schemas/operator/tidb-cluster';
@@ -55,7 +55,7 @@ export function compareVersions(root: MapNode, old: MapNode): Finding[] {
 }
 
 function partsOf(root: MapNode): Part[] {
-  const spec = asMap(find(root, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
   const pods = podSpec(root);
   if (textOf(root, 'kind') !== 'TidbCluster') return pods === undefined ? [] : [groupPart(root, pods)];
   return components.flatMap(({ key }): Part[] => {
@@ -75,13 +75,13 @@ function partsOf(root: MapNode): Part[] {
 }
 
 function groupPart(root: MapNode, pods: MapNode): Part {
-  const name = textOf(asMap(find(root, 'metadata')?.value), 'name') ?? '';
+  const name = textOf(mapAt(root, 'metadata'), 'name') ?? '';
   const kind = textOf(root, 'kind') ?? '';
   const component = kind.replace(/Group$/, '').toLowerCase();
   return {
     name: `${kind} ${name}`,
     component,
-    version: asScalar(find(pods, 'version')?.value),
+    version: scalarAt(pods, 'version'),
     pods,
     storageClass: textOf(dataVolume(pods), 'storageClassName'),
     container: groupContainer(pods, component),

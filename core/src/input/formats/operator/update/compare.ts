@@ -6,7 +6,15 @@
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import type { MapNode, Place, YamlNode } from '../../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
+import {
+  asScalar,
+  asSequence,
+  find,
+  firstToken,
+  itemsAt,
+  mapAt,
+  scalarAt,
+} from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { decodeReplicas } from '../decode';
@@ -42,8 +50,8 @@ const messages = {
 
 /** The mistakes in the step from `old` to `root`, both TidbClusters. */
 export function compareTidbClusters(root: MapNode, old: MapNode): Finding[] {
-  const spec = asMap(find(root, 'spec')?.value);
-  const before = asMap(find(old, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
+  const before = mapAt(old, 'spec');
   if (spec === undefined || before === undefined) return [];
   return [
     ...removedComponents(spec, before),
@@ -75,12 +83,12 @@ function removedComponents(spec: MapNode, before: MapNode): Finding[] {
 function subDirectory(name: string, now: MapNode, was: MapNode, head: Place): Finding[] {
   if (name !== 'tikv' && name !== 'pd') return [];
   if ((textOf(now, 'dataSubDir') ?? '') === (textOf(was, 'dataSubDir') ?? '')) return [];
-  const at = asScalar(find(now, 'dataSubDir')?.value) ?? asScalar(find(now, 'replicas')?.value) ?? head;
+  const at = scalarAt(now, 'dataSubDir') ?? scalarAt(now, 'replicas') ?? head;
   return [risk('k8s/data-subdir-changed', { at: at, template: messages.subDirectory, args: { name } })];
 }
 
 function shrunkRequest(now: MapNode, was: MapNode): Finding[] {
-  const storage = (map: MapNode) => find(asMap(find(map, 'requests')?.value), 'storage')?.value;
+  const storage = (map: MapNode) => find(mapAt(map, 'requests'), 'storage')?.value;
   return shrunk(storage(now), storage(was));
 }
 
@@ -97,18 +105,18 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
   const list = name === 'tiflash' ? 'storageClaims' : 'storageVolumes';
   const pair = find(now, list);
   const items = asSequence(pair?.value)?.items ?? [];
-  const before = asSequence(find(was, list)?.value)?.items ?? [];
-  const at = asSequence(pair?.value)?.items;
+  const before = itemsAt(was, list);
+  const tokens = items.map(firstToken);
   const where = `spec.${name}.${list}`;
   const count = Math.abs(items.length - before.length);
   if (items.length > before.length) {
-    const first = firstToken(at?.[before.length]) ?? pair?.key ?? now;
+    const first = tokens[before.length] ?? pair?.key ?? now;
     return [
       risk('k8s/storage-claims-appended', { at: first, template: messages.appended, args: { where, count } }),
     ];
   }
   if (items.length < before.length) {
-    const place = firstToken(at?.[0]) ?? asScalar(find(now, 'replicas')?.value) ?? now;
+    const place = tokens[0] ?? scalarAt(now, 'replicas') ?? now;
     return [
       risk('k8s/storage-claims-removed', { at: place, template: messages.removed, args: { where, count } }),
     ];
@@ -118,7 +126,7 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
   const moved = list1.findIndex((item, index) => !sameJson(item, list2[index]));
   const permuted = moved >= 0 && list1.map(canonical).sort().join() === list2.map(canonical).sort().join();
   if (permuted && name === 'tiflash') {
-    const place = firstToken(at?.[moved]) ?? now;
+    const place = tokens[moved] ?? now;
     return [
       risk('k8s/storage-claims-reordered', { at: place, template: messages.reordered, args: { where } }),
     ];
@@ -129,7 +137,7 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
 function shrunkItems(name: string, now: MapNode, was: MapNode, list: string): Finding[] {
   const size = (map: MapNode | undefined): YamlNode | undefined => {
     if (name !== 'tiflash') return find(map, 'storageSize')?.value;
-    return find(asMap(find(asMap(find(map, 'resources')?.value), 'requests')?.value), 'storage')?.value;
+    return find(mapAt(map, 'resources', 'requests'), 'storage')?.value;
   };
   const before = itemsOf(was, list);
   return itemsOf(now, list).flatMap(({ index, map }) => {
@@ -139,12 +147,6 @@ function shrunkItems(name: string, now: MapNode, was: MapNode, list: string): Fi
         : before.find((item) => textOf(item.map, 'name') === textOf(map, 'name'));
     return shrunk(size(map), size(same?.map));
   });
-}
-
-function firstToken(node: YamlNode | undefined): Place | undefined {
-  // An alias stands for what is written elsewhere: it is itself the token.
-  if (node?.kind !== 'map') return node;
-  return node.pairs[0]?.key ?? node;
 }
 
 function canonical(value: unknown): string {

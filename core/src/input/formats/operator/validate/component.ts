@@ -1,6 +1,7 @@
 /** The parts of a TidbCluster as TiDB Operator's validation walks them. */
+
 import type { MapNode, Pair, Place } from '../../../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
+import { asMap, asScalar, find, itemsAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
 
 export interface Component {
   /** `tikv`; a PD service goes by its own name, as in TiDB Operator's paths. */
@@ -16,17 +17,11 @@ export interface Component {
 const validated = ['pd', 'tikv', 'tidb', 'tiflash', 'ticdc', 'pump'] as const;
 
 export function componentsOf(spec: MapNode): Component[] {
-  const services = (asSequence(find(spec, 'pdms')?.value)?.items ?? []).flatMap((item) => {
-    const map = asMap(item);
-    if (map === undefined) return [];
-    const name = asScalar(find(map, 'name')?.value)?.text ?? '';
-    return [{ name, path: `spec.${name}`, map, head: map.pairs[0]?.key ?? item }];
+  const services = itemsOf(spec, 'pdms').map(({ map, head }) => {
+    const name = textAt(map, 'name') ?? '';
+    return { name, path: `spec.${name}`, map, head };
   });
-  const own = validated.flatMap((name) => {
-    const component = componentOf(spec, name);
-    return component === undefined ? [] : [component];
-  });
-  return [...own, ...services];
+  return [...validated.flatMap((name) => componentOf(spec, name) ?? []), ...services];
 }
 
 export function componentOf(spec: MapNode | undefined, name: string): Component | undefined {
@@ -39,7 +34,7 @@ export function componentOf(spec: MapNode | undefined, name: string): Component 
 
 /** The text of a field; nothing where nothing, or a template, stands. */
 export function textOf(map: MapNode | undefined, name: string): string | undefined {
-  const scalar = asScalar(find(map, name)?.value);
+  const scalar = scalarAt(map, name);
   return scalar?.template ? undefined : scalar?.text;
 }
 
@@ -51,7 +46,7 @@ export interface Item {
 
 /** The maps of a list. */
 export function itemsOf(map: MapNode | undefined, name: string): Item[] {
-  return (asSequence(find(map, name)?.value)?.items ?? []).flatMap((item, index) => {
+  return itemsAt(map, name).flatMap((item, index) => {
     const found = asMap(item);
     return found === undefined ? [] : [{ index, map: found, head: found.pairs[0]?.key ?? item }];
   });

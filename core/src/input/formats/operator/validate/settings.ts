@@ -1,10 +1,11 @@
 /** Addresses, times and numbers that TiDB Operator checks one by one. */
+
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
 import { readInteger } from '../../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
+import { asScalar, itemsAt, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../../base/units/duration';
 import { fixes as fixTitles } from '../messages';
 import { edit, problem } from '../problem';
@@ -32,7 +33,7 @@ export function checkComponentSettings(component: Component): Finding[] {
     findings.push(...checkSubDirectory(map), ...checkTimeout(map));
   }
   if (name === 'tikv' || name === 'tidb' || name === 'tiflash') {
-    const policy = asMap(find(map, 'scalePolicy')?.value);
+    const policy = mapAt(map, 'scalePolicy');
     for (const key of ['scaleInParallelism', 'scaleOutParallelism']) {
       const scalar = given(policy, key);
       const read = scalar === undefined ? undefined : readInteger(scalar, 'kubernetes');
@@ -42,7 +43,7 @@ export function checkComponentSettings(component: Component): Finding[] {
     }
   }
   if (name === 'pd' || name === 'tidb') {
-    const service = asMap(find(map, 'service')?.value);
+    const service = mapAt(map, 'service');
     for (const scalar of scalars(service, 'loadBalancerSourceRanges')) {
       if (isRange(scalar.text)) continue;
       const where = `${path}.spec.LoadBalancerSourceRanges`;
@@ -116,12 +117,12 @@ function isIpv6(ip: string): boolean {
 }
 
 function given(map: MapNode | undefined, key: string): ScalarNode | undefined {
-  const scalar = asScalar(find(map, key)?.value);
+  const scalar = scalarAt(map, key);
   return scalar === undefined || scalar.template ? undefined : scalar;
 }
 
 function scalars(map: MapNode | undefined, key: string): ScalarNode[] {
-  const items = asSequence(find(map, key)?.value)?.items ?? [];
+  const items = itemsAt(map, key);
   return items.map(asScalar).filter((item): item is ScalarNode => item !== undefined && !item.template);
 }
 

@@ -3,7 +3,7 @@
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import { booleanOf } from '../../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../../base/text/tree/walk';
+import { asMap, asSequence, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { problem } from '../problem';
 import { type Component, itemsOf, textOf, valuePlace } from './component';
@@ -45,7 +45,7 @@ export function checkStorage(component: Component): Finding[] {
 
 function checkRequest({ map, path, head }: Component, upstreamPath: string): Finding[] {
   const requests = find(map, 'requests');
-  const scalar = asScalar(find(asMap(requests?.value), 'storage')?.value);
+  const scalar = scalarAt(asMap(requests?.value), 'storage');
   if (scalar !== undefined && scalar.text !== '') return [];
   const args = { where: path };
   return [problem('operator/storage-request', requests?.key ?? head, noStorage, args, upstreamPath)];
@@ -61,8 +61,8 @@ function checkClaims({ map }: Component): Finding[] {
   }
   return list.items.flatMap((item) => {
     const claim = asMap(item);
-    const requests = asMap(find(asMap(find(claim, 'resources')?.value), 'requests')?.value);
-    if (asScalar(find(requests, 'storage')?.value) !== undefined) return [];
+    const requests = mapAt(claim, 'resources', 'requests');
+    if (scalarAt(requests, 'storage') !== undefined) return [];
     const at = claim?.pairs[0]?.key ?? item;
     const where = 'spec.tiflash.spec.StorageClaims.Resources.Requests';
     return [problem('operator/storage-claims', at, emptyClaim, {}, where)];

@@ -1,9 +1,10 @@
 /** The few keys of TiFlash's configuration that TiDB Operator reads itself. */
+
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import type { YamlNode } from '../../../../base/text/tree/node';
 import { resolveScalar } from '../../../../base/text/tree/scalar';
-import { asMap, find, resolve } from '../../../../base/text/tree/walk';
+import { find, mapAt, resolve } from '../../../../base/text/tree/walk';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { problem } from '../problem';
@@ -26,7 +27,7 @@ const noFolder = tr(
 );
 
 export function checkTiFlashConfig({ map }: Component): Finding[] {
-  const config = configTree(find(asMap(find(map, 'config')?.value), 'config')?.value);
+  const config = configTree(find(mapAt(map, 'config'), 'config')?.value);
   const key = 'flash.overlap_threshold';
   const threshold = resolve(findPath(config, key)?.value);
   const findings = threshold === undefined ? [] : checkThreshold(threshold, key);

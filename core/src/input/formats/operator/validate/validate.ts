@@ -2,10 +2,11 @@
  * What TiDB Operator v1 refuses by itself (pkg/apis/pingcap/v1alpha1/validation/validation.go, ValidateTidbCluster): it
  * then writes the event FailedValidation and leaves the cluster as it is. Paths are spelt as it spells them.
  */
+
 import type { Finding } from '../../../../base/findings/finding';
 import { message, tr } from '../../../../base/messages/message';
 import type { MapNode } from '../../../../base/text/tree/node';
-import { asMap, asScalar, entries, find } from '../../../../base/text/tree/walk';
+import { asScalar, entries, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { edit, problem } from '../problem';
 import { type Component, componentOf, componentsOf, valuePlace } from './component';
@@ -15,7 +16,7 @@ import { checkStorage } from './storage';
 import { checkTiFlashConfig } from './tiflash-config';
 
 export function validateTidbCluster(root: MapNode): Finding[] {
-  const spec = asMap(find(root, 'spec')?.value);
+  const spec = mapAt(root, 'spec');
   if (spec === undefined) return checkAnnotations(root);
   const components = componentsOf(spec).flatMap((component) => [
     ...checkContainers(component),
@@ -43,8 +44,8 @@ const badKey = tr(
 
 /** Annotations that TiDB Operator reads: which ordinals of a StatefulSet are to be left out. */
 function checkAnnotations(root: MapNode): Finding[] {
-  const annotations = asMap(find(asMap(find(root, 'metadata')?.value), 'annotations')?.value);
-  if (annotations === undefined) return [];
+  const annotations = mapAt(root, 'metadata', 'annotations');
+
   return entries(annotations).flatMap((pair) => {
     const key = pair.key.text;
     const path = `metadata.annotations.${key}`;
@@ -80,7 +81,7 @@ const messages = {
 function checkRequests(component: Component): Finding[] {
   return ['cpu', 'memory', 'ephemeral-storage'].flatMap((resource) => {
     const [request, limit] = ['requests', 'limits'].map((key) =>
-      asScalar(find(asMap(find(component.map, key)?.value), resource)?.value),
+      scalarAt(mapAt(component.map, key), resource),
     );
     if (request === undefined || limit === undefined) return [];
     const [wanted, most] = [request, limit].map(({ text }) => parseKubernetesQuantity(text));

@@ -4,7 +4,7 @@ import { concat } from '../../../../base/collections/concat';
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
 import type { MapNode, Pair, ScalarNode } from '../../../../base/text/tree/node';
-import { asScalar, find, resolve } from '../../../../base/text/tree/walk';
+import { asScalar, find, firstToken, resolve } from '../../../../base/text/tree/walk';
 import type { ServerSection } from '../../../schemas/tiup/field';
 import { isNull } from '../decode';
 import { checkFields } from './fields';
@@ -52,7 +52,7 @@ function checkItem(item: MapNode, section: ServerSection, strict: boolean): read
   const misnamed = findings.some((finding) => finding.message.args.nearest === 'host');
   const empty = host?.value === undefined || (scalar !== undefined && (scalar.text === '' || isNull(scalar)));
   if (empty && !misnamed) {
-    const at = host?.key ?? item.pairs[0]?.key ?? item;
+    const at = host?.key ?? firstToken(item);
     findings.push(problem('tiup/missing-host', at, missingHost, { where: section.name }));
   }
   checkedItems.set(item, { section, strict, findings });

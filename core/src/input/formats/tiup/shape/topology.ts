@@ -83,7 +83,7 @@ const releasedAsOne = new Set(['pd', 'tikv', 'tidb', 'tiflash']);
 
 function versions(pair: Pair): Finding[] {
   const map = asMap(pair.value);
-  return (map === undefined ? [] : entries(map))
+  return entries(map)
     .filter(({ key }) => releasedAsOne.has(key.text))
     .map(({ key }) => ({
       ...problem('tiup/versions-in-scale-out', key, versionsInScaleOut, { component: key.text }),
