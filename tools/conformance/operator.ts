@@ -1,13 +1,13 @@
 /** Cases of TiDB Operator: a manifest, or the update of one, and what the layers say to it. */
 
 import type { Finding, Severity } from '#core/base/findings/finding';
+import type { Json } from '#core/base/text/json/value';
+import { sameJson } from '#core/base/text/json/value';
 import { parseFile } from '#core/base/text/parse';
 import type { MapNode, Place, YamlNode } from '#core/base/text/tree/node';
 import { absolute } from '#core/base/text/tree/place';
 import { asMap, asSequence, find, resolve } from '#core/base/text/tree/walk';
 import { analyse } from '#core/check/analyse';
-import { sameJson } from '#core/input/formats/operator/json';
-import type { Json } from '#core/input/schemas/operator/schema';
 import { effectiveConfig, effectiveValue } from './operator/defaulting';
 import type { CaseResult, Suite } from './suite';
 

@@ -1,8 +1,8 @@
 import { parseDocument } from 'yaml';
+import { type JsonObject, sameJson } from '#core/base/text/json/value';
 import { absDir } from '#core/input/formats/tiup/dirs';
 import { expandRelativeDirs } from '#core/input/formats/tiup/expand';
 import { retentionSize, retentionTime } from '#core/input/formats/tiup/retention';
-import { type PlainMap, samePlain } from '#core/input/formats/tiup/values';
 import type { CaseFile, CaseResult, Skipped, Suite } from './suite';
 import { valuePaths } from './tiup/value-paths';
 import { type Answer, answerTo, type Operation, type Request } from './tiup/verdict';
@@ -16,10 +16,10 @@ interface Verdict {
 }
 
 interface Expected extends Verdict {
-  readonly resolved?: PlainMap;
-  readonly resolvedExpanded?: PlainMap;
+  readonly resolved?: JsonObject;
+  readonly resolvedExpanded?: JsonObject;
   readonly nodes?: readonly string[];
-  readonly cdc?: PlainMap;
+  readonly cdc?: JsonObject;
 }
 
 interface OperationCase {
@@ -141,12 +141,12 @@ function labelFaults(request: Request, checks: NonNullable<OperationCase['labelC
   });
 }
 
-function valueFaults({ topology }: Answer, wanted: PlainMap, expanded: boolean): Fault[] {
+function valueFaults({ topology }: Answer, wanted: JsonObject, expanded: boolean): Fault[] {
   if (topology === undefined) return [{ expected: 'a topology', got: 'none' }];
   const values = valuePaths(expanded ? expandRelativeDirs(topology) : topology);
   return Object.entries(wanted).flatMap(([path, value]) => {
     const got = values.get(path) ?? (value === '' || value === false ? value : undefined);
-    if (samePlain(got, value)) return [];
+    if (sameJson(got, value)) return [];
     return [{ expected: `${path} = ${JSON.stringify(value)}`, got: JSON.stringify(got) ?? 'nothing' }];
   });
 }
@@ -184,7 +184,7 @@ function* runFunction(one: FunctionCase, id: string): Iterable<CaseResult | Skip
 }
 
 function compare(id: string, got: unknown, wanted: unknown): CaseResult {
-  const same = samePlain({ value: got as PlainMap }, { value: wanted as PlainMap });
+  const same = sameJson({ value: got as JsonObject }, { value: wanted as JsonObject });
   return same
     ? { id, ok: true }
     : { id, ok: false, expected: JSON.stringify(wanted), got: JSON.stringify(got) };

@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert';
 import { restartAnnotation } from '#core/answers/actions/kubectl';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
+import type { Json } from '#core/base/text/json/value';
 import { change } from '#core/commands/change';
 import { designing } from '#core/generate/design/design';
 import { beginCluster } from '#core/generate/new/begin';
-import type { Json } from '#core/input/schemas/operator/schema';
 import type { ChangeResult } from '#core/model/results/change-result';
 import {
   filesOf,

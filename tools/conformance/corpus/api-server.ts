@@ -1,7 +1,8 @@
 /** What the API server's strict check says to a manifest: an independent judge over the same CRDs. */
 import Ajv, { type ValidateFunction } from 'ajv';
 import { parseAllDocuments } from 'yaml';
-import { isKindOf, type Json, type Schema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
+import type { Json } from '#core/base/text/json/value';
+import { isKindOf, type Schema, schemaOf, schemaRow } from '#core/input/schemas/operator/schema';
 
 /** `unreadable`: no YAML. `foreign`: no object of TiDB Operator. */
 export type Answer = 'accepted' | 'refused' | 'unreadable' | 'foreign';

@@ -1,10 +1,11 @@
 /** The values of a TidbCluster once the API server and TiDB Operator have filled in what is left out. */
 
+import { asObject, type Json } from '#core/base/text/json/value';
 import type { MapNode, YamlNode } from '#core/base/text/tree/node';
 import { asMap, find, textAt } from '#core/base/text/tree/walk';
-import { configValues } from '#core/input/formats/operator/config/values';
-import { asObject, effectiveJson } from '#core/input/formats/operator/json';
-import { type Json, schemaOf } from '#core/input/schemas/operator/schema';
+import { configValues } from '#core/input/formats/operator/config/config';
+import { effectiveJson } from '#core/input/formats/operator/json';
+import { schemaOf } from '#core/input/schemas/operator/schema';
 
 /** pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go. */
 const operatorDefaults: Readonly<Record<string, Json>> = {

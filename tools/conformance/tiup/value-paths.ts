@@ -1,13 +1,15 @@
 /** The values in force by their paths: `tikv_servers[0].data_dir`, `global.custom.name`. */
+
+import type { Json } from '#core/base/text/json/value';
 import type { MapNode } from '#core/base/text/tree/node';
 import { asMap, asScalar, entries, find } from '#core/base/text/tree/walk';
+import { plainMap } from '#core/input/formats/tiup/decode';
 import type { EffectiveTopology, Value, Values } from '#core/input/formats/tiup/effective';
-import { type Plain, plainMap } from '#core/input/formats/tiup/values';
 
-export function valuePaths(topology: EffectiveTopology): ReadonlyMap<string, Plain> {
-  const paths = new Map<string, Plain>();
-  const put = (prefix: string, values: Values | Readonly<Record<string, Plain>>) => {
-    for (const [name, value] of Object.entries<Value | Plain>(values)) paths.set(`${prefix}.${name}`, value);
+export function valuePaths(topology: EffectiveTopology): ReadonlyMap<string, Json> {
+  const paths = new Map<string, Json>();
+  const put = (prefix: string, values: Values | Readonly<Record<string, Json>>) => {
+    for (const [name, value] of Object.entries<Value | Json>(values)) paths.set(`${prefix}.${name}`, value);
   };
   // All its fields are text, also where they look like a number.
   const putLimits = (prefix: string, owner: MapNode | undefined) => {

@@ -1,7 +1,7 @@
 /** The objects that the API server holds, and JSON merge patches of them (RFC 7386). */
 
-import { asObject, type JsonObject } from '../../input/formats/operator/json';
-import type { Json } from '../../input/schemas/operator/schema';
+import type { Json } from '../../base/text/json/value';
+import { asObject, fieldOf, type JsonObject } from '../../base/text/json/value';
 
 export interface ObjectName {
   /** As kubectl takes it: `tidbcluster`, `tikvgroup`. */
@@ -21,18 +21,10 @@ export function objectKey({ kind, name, namespace, isNamesake }: ObjectName): st
   return `${kind} ${isNamesake ? `${namespace}/` : ''}${name}`;
 }
 
-export function valueAt(root: Json | undefined, path: readonly string[]): Json | undefined {
-  return path.reduce((inner, key) => ownValue(asObject(inner), key), root);
-}
-
-function ownValue(object: JsonObject | undefined, key: string): Json | undefined {
-  return object !== undefined && Object.hasOwn(object, key) ? object[key] : undefined;
-}
-
 /** A copy with one value set. A null stays, so this builds patches too. */
 export function withValue(into: Json | undefined, [key, ...below]: readonly string[], value: Json): Json {
   const object = asObject(into);
-  return key === undefined ? value : { ...object, [key]: withValue(ownValue(object, key), below, value) };
+  return key === undefined ? value : { ...object, [key]: withValue(fieldOf(object, key), below, value) };
 }
 
 /** Objects are merged, null takes a key out, and anything else replaces what was there. */
@@ -52,6 +44,6 @@ export function inversePatch(target: Json | undefined, patch: Json): Json {
   const [old, changes] = [asObject(target), asObject(patch)];
   if (old === undefined || changes === undefined) return target ?? null;
   return Object.fromEntries(
-    Object.entries(changes).map(([key, value]) => [key, inversePatch(ownValue(old, key), value)]),
+    Object.entries(changes).map(([key, value]) => [key, inversePatch(fieldOf(old, key), value)]),
   );
 }

@@ -1,12 +1,12 @@
 /** What kubectl does to the objects of TiDB Operator. */
 
 import { message, type Template, tr } from '../../base/messages/message';
-import { asObject, type JsonObject } from '../../input/formats/operator/json';
-import type { Json } from '../../input/schemas/operator/schema';
+import type { Json } from '../../base/text/json/value';
+import { asObject, type JsonObject, valueAt } from '../../base/text/json/value';
 import { components } from '../../input/schemas/operator/tidb-cluster';
 import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
 import { noWayBack, started, withKeysKept } from './encryption/starts';
-import { inversePatch, mergePatch, type ObjectName, objectKey, valueAt, withValue } from './kubectl-objects';
+import { inversePatch, mergePatch, type ObjectName, objectKey, withValue } from './kubectl-objects';
 import { byNamespace, podName } from './pods';
 import { type Secrets, SecretVariables } from './secret-variables';
 import { shellWord, wordOr } from './shell';

@@ -3,10 +3,10 @@
 import { type Secret, secretsIn } from '../../base/secrets/in-tree';
 import type { Span } from '../../base/secrets/patterns/span';
 import { quotedInFlow } from '../../base/text/edit/copy-yaml';
+import type { Json } from '../../base/text/json/value';
 import { parseFile } from '../../base/text/parse';
 import type { YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
-import type { Json } from '../../input/schemas/operator/schema';
 import { shellWord, variableName, withInput } from './shell';
 
 /** Secrets by the names of their variables. */

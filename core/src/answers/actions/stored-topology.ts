@@ -7,7 +7,7 @@ import type { Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/config/walk';
-import { plain } from '../../input/formats/tiup/values';
+import { plain } from '../../input/formats/tiup/decode';
 export type Values = ReadonlyMap<string, string>;
 
 export interface StoredTopology {

@@ -3,12 +3,13 @@
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { message, type Template, tr } from '../../base/messages/message';
+import { asObject } from '../../base/text/json/value';
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, asSequence, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
-import { asObject, effectiveJson } from '../../input/formats/operator/json';
+import { effectiveJson } from '../../input/formats/operator/json';
 import { judgeUpdate } from '../../input/formats/operator/judge';
 import { untypedMounts } from '../../input/formats/operator/needs-release';
 import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';

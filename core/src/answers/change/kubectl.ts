@@ -2,12 +2,12 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { message, type Template, tr } from '../../base/messages/message';
+import type { Json } from '../../base/text/json/value';
+import { asObject, valueAt } from '../../base/text/json/value';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
-import { asObject } from '../../input/formats/operator/json';
-import type { Json } from '../../input/schemas/operator/schema';
 import type { Access, Action, ClusterState } from '../actions/action';
 import {
   createObject,
@@ -20,7 +20,7 @@ import {
   type Workload,
   waitUntilGone,
 } from '../actions/kubectl';
-import { objectKey, valueAt, withValue } from '../actions/kubectl-objects';
+import { objectKey, withValue } from '../actions/kubectl-objects';
 import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import { fullPath, type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';

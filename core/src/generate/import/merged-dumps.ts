@@ -1,19 +1,18 @@
 /** One dump of each kind for the folder `state`, from all that the sources have. */
 
 import { groupBy } from '../../base/collections/maps';
+import { asArray, isObject, type Json, type JsonObject, parseJsonValue } from '../../base/text/json/value';
 import { isWorse, stateOfWord } from '../../input/cluster/shown';
 import { sectionOfSetting } from '../../input/formats/pd/config';
 import type { DumpKind } from '../../input/formats/pd/kind';
 import type { ImportedDump } from '../../input/import/inventory';
 
-type Json = Readonly<Record<string, unknown>>;
-
 /** Each gives undefined where the dumps do not fit together. */
-const mergers: Partial<Record<DumpKind, (dumps: readonly unknown[]) => unknown>> = {
+const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) => unknown>> = {
   config: (dumps) => dumps.map(objectOf).map(inSections).reduce(withFieldsOf),
   stores: (dumps) => {
-    const store = (entry: Json) => objectOf(entry.store);
-    const state = (entry: Json) => stateOfWord(String(store(entry).state_name ?? ''));
+    const store = (entry: JsonObject) => objectOf(entry.store);
+    const state = (entry: JsonObject) => stateOfWord(String(store(entry).state_name ?? ''));
     const stores = worstOf(
       dumps.flatMap((dump) => objectsOf(objectOf(dump).stores)),
       (entry) => store(entry).id,
@@ -58,39 +57,27 @@ function merged(same: readonly [ImportedDump, ...ImportedDump[]]): ImportedDump 
   const [first] = same;
   const merger = mergers[first.kind];
   if (same.length === 1 || merger === undefined) return undefined;
-  const parsed = same.map(({ text }) => parsedJson(text));
+  const parsed = same.map(({ text }) => (typeof text === 'string' ? parseJsonValue(text) : undefined));
   const result = parsed.includes(undefined) ? undefined : merger(parsed);
   return result === undefined ? undefined : { ...first, text: `${JSON.stringify(result, undefined, 2)}\n` };
 }
 
-function parsedJson(text: ImportedDump['text']): unknown {
-  try {
-    return typeof text === 'string' ? JSON.parse(text) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function isObject(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function objectOf(value: unknown): Json {
+function objectOf(value: Json | undefined): JsonObject {
   return isObject(value) ? value : {};
 }
 
-function objectsOf(value: unknown): Json[] {
-  return Array.isArray(value) ? value.filter(isObject) : [];
+function objectsOf(value: Json | undefined): JsonObject[] {
+  return asArray(value).filter(isObject);
 }
 
 /** `config show schedule` and `config show replication` print their keys without the section. */
-function inSections(config: Json): Json {
+function inSections(config: JsonObject): JsonObject {
   if (['replication', 'schedule', 'pd-server'].some((name) => isObject(config[name]))) return config;
   const sections = groupBy(Object.entries(config), ([key]) => sectionOfSetting(key));
   return Object.fromEntries([...sections].map(([name, pairs]) => [name, Object.fromEntries(pairs)]));
 }
 
-function withFieldsOf(one: Json, other: Json): Json {
+function withFieldsOf(one: JsonObject, other: JsonObject): JsonObject {
   const own = Object.entries(one).map(([key, value]) => {
     const more = other[key];
     return [key, isObject(value) && isObject(more) ? withFieldsOf(value, more) : value];
@@ -99,10 +86,10 @@ function withFieldsOf(one: Json, other: Json): Json {
 }
 
 function worstOf(
-  items: readonly Json[],
-  keyOf: (item: Json) => unknown,
-  isWorseThan: (one: Json, other: Json) => boolean,
-): Json[] {
+  items: readonly JsonObject[],
+  keyOf: (item: JsonObject) => unknown,
+  isWorseThan: (one: JsonObject, other: JsonObject) => boolean,
+): JsonObject[] {
   return [...groupBy(items, keyOf).values()].map((same) =>
     same.reduce((worst, item) => (isWorseThan(item, worst) ? item : worst)),
   );

@@ -1,4 +1,5 @@
 /** Configuration maps, dotted, nested or mixed, as one list of settings with their full keys. */
+import { remembered } from '../../base/collections/remembered';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { entries, resolve } from '../../base/text/tree/walk';
 
@@ -16,17 +17,12 @@ export interface ConfigEntry {
 /** Deeper than any program nests its keys; aliases may nest for ever. */
 const deepest = 12;
 
-const walked = new WeakMap<MapNode, readonly ConfigEntry[]>();
-
 /** Every pair of a map and of the maps below it, in the file's order: a section comes before its keys. */
-export function configEntries(map: MapNode): readonly ConfigEntry[] {
-  const known = walked.get(map);
-  if (known !== undefined) return known;
+export const configEntries = remembered((map: MapNode): readonly ConfigEntry[] => {
   const found: ConfigEntry[] = [];
   walk(map, '', 0, found);
-  walked.set(map, found);
   return found;
-}
+});
 
 function walk(map: MapNode, above: string, depth: number, found: ConfigEntry[]): void {
   for (const pair of entries(map)) {

@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
-import { configValues } from '../../input/formats/operator/config/values';
+import { configValues } from '../../input/formats/operator/config/config';
 import { type Item, itemsOf } from '../../input/formats/operator/validate/component';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';

@@ -1,7 +1,8 @@
 import { tr } from '../../base/messages/message';
+import { stringList } from '../../base/text/json/value';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
-import { plain, stringList } from '../../input/formats/tiup/values';
+import { plain } from '../../input/formats/tiup/decode';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
 

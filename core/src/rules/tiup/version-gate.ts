@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { asMap, find } from '../../base/text/tree/walk';
+import { plainMap } from '../../input/formats/tiup/decode';
 import { placeOf } from '../../input/formats/tiup/effective';
-import { plainMap } from '../../input/formats/tiup/values';
 import {
   supportsCdcClusterId,
   supportsCdcConfig,

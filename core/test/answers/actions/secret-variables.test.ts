@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { SecretVariables } from '#core/answers/actions/secret-variables';
+import type { Json } from '#core/base/text/json/value';
 import { parseFile } from '#core/base/text/parse';
-import type { Json } from '#core/input/schemas/operator/schema';
 
 describe('the variables of secrets', () => {
   const rows: readonly (readonly [Json, Record<string, string>])[] = [

@@ -5,8 +5,8 @@ import { phrasesOf } from '#core/answers/change/difference/phrases';
 import { writeRunbook } from '#core/answers/change/plan';
 import type { Runbook } from '#core/answers/change/runbook';
 import { render } from '#core/base/messages/message';
+import type { Json } from '#core/base/text/json/value';
 import { openBoth, runbookRequest } from '#core/commands/change';
-import type { Json } from '#core/input/schemas/operator/schema';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
 

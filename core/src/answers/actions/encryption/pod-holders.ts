@@ -1,12 +1,12 @@
 /** The encryption of the Pods of TiKV and TiFlash, in the objects of TiDB Operator. */
 
 import { withTomlTable } from '../../../base/text/edit/toml-edit';
+import type { Json } from '../../../base/text/json/value';
+import { asObject, valueAt } from '../../../base/text/json/value';
 import { parseTomlText } from '../../../base/text/toml/toml';
-import { configValues } from '../../../input/formats/operator/config/values';
-import { asObject } from '../../../input/formats/operator/json';
-import type { Json } from '../../../input/schemas/operator/schema';
+import { configValues } from '../../../input/formats/operator/config/config';
 import type { ClusterState } from '../action';
-import { mergePatch, valueAt, withValue } from '../kubectl-objects';
+import { mergePatch, withValue } from '../kubectl-objects';
 import type { KeyHolder } from './key-holder';
 import { below, type Encryption, encryptionPrefix, type MasterKey } from './master-key';
 

@@ -1,9 +1,9 @@
 /** Certificates and Secrets that must exist before a server starts with a new value. */
 
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import type { Json } from '../../../base/text/json/value';
+import { valueAt } from '../../../base/text/json/value';
 import type { Need } from '../../../input/schemas/changes/change-class';
-import type { Json } from '../../../input/schemas/operator/schema';
-import { valueAt } from '../../actions/kubectl-objects';
 import type { ManifestChange } from '../difference/manifests';
 import type { SettingChange } from '../difference/settings';
 

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { holdsSecret } from '../../../base/secrets/in-tree';
+import type { Json } from '../../../base/text/json/value';
 import type { Instance } from '../../../input/cluster/cluster';
-import type { Json } from '../../../input/schemas/operator/schema';
 import type { DiffLine } from '../../../model/results/change-result';
 import { ruleKey } from '../../actions/pd-rules';
 import { storedTopologyOf } from '../../actions/stored-topology';

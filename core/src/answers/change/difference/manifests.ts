@@ -1,5 +1,7 @@
 /** Values of Kubernetes objects that differ, each with what a change of it means. */
 
+import type { Json } from '../../../base/text/json/value';
+import { valueAt } from '../../../base/text/json/value';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { asMap, find, textAt } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
@@ -7,8 +9,7 @@ import type { PodSet } from '../../../input/cluster/pod-set';
 import { claimsRequestedStorage } from '../../../input/formats/operator/resources';
 import { leaves, objectChanges, storedObject } from '../../../input/formats/operator/update/stored-object';
 import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';
-import type { Json } from '../../../input/schemas/operator/schema';
-import { type ObjectName, type Objects, objectKey, valueAt } from '../../actions/kubectl-objects';
+import { type ObjectName, type Objects, objectKey } from '../../actions/kubectl-objects';
 
 export interface Manifest extends ObjectName {
   readonly root: MapNode;

@@ -1,9 +1,10 @@
 /** The part of a change that drops the settings which the new version lacks. It comes before the upgrade. */
 
 import { applyEdits, removePair } from '../../../base/text/edit/edit';
+import { valueAt } from '../../../base/text/json/value';
 import { parseTomlText } from '../../../base/text/toml/toml';
 import { configEntries } from '../../../input/config/walk';
-import { type Objects, objectKey, valueAt } from '../../actions/kubectl-objects';
+import { type Objects, objectKey } from '../../actions/kubectl-objects';
 import type { Difference } from './difference';
 import { fullPath, type ManifestChange } from './manifests';
 import type { SettingChange } from './settings';

@@ -3,14 +3,15 @@
 import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
 import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
+import { sameJson } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asMap, find } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import { plain, plainMap } from '../../../input/formats/tiup/decode';
 import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';
 import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
 import { isEditable } from '../../../input/formats/tiup/immutable-fields';
 import { topologyOf } from '../../../input/formats/tiup/of-cluster';
-import { plain, plainMap, samePlain } from '../../../input/formats/tiup/values';
 import { type FieldClass, fieldClass, isDoubtfulField } from '../../../input/schemas/changes/tiup-fields';
 import type { MapSection } from '../../../input/schemas/tiup/field';
 import {
@@ -130,7 +131,7 @@ function changesOf(
     const isScalar = (before ?? after) !== undefined || (old ?? now)?.value?.kind === 'scalar';
     const isSame = isScalar
       ? (before || '') === (after || '')
-      : samePlain(plain(old?.value), plain(now?.value));
+      : sameJson(plain(old?.value), plain(now?.value));
     const isLeftOut = now === undefined && (isMeta || (old === undefined && name !== 'data_dir'));
     if (isSame || isLeftOut || name === 'config' || name === 'learner_config') return [];
     return [

@@ -1,5 +1,6 @@
 /** Edits are written as YAML. In a file that holds JSON, their words need double quotes. */
 
+import { parseJsonValue } from '../json/value';
 import { parseFile } from '../parse';
 import type { Edit, ScalarNode, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
@@ -9,16 +10,7 @@ import { doubleQuoted } from './render';
 
 /** Returns whether a text is a JSON object or array, whatever the name of its file. */
 export function isJson(text: string): boolean {
-  return /^\s*[[{]/.test(text) && isJsonValue(text.trimStart());
-}
-
-function isJsonValue(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return /^\s*[[{]/.test(text) && parseJsonValue(text.trimStart()) !== undefined;
 }
 
 /** Returns edits to the JSON `text` that have the same effect as `edits`, with quotes around every new key and string. */
@@ -43,7 +35,9 @@ function unquoted(node: YamlNode | undefined): ScalarNode[] {
     case 'sequence':
       return node.items.flatMap(unquoted);
     case 'scalar':
-      return node.style === 'double' || (node.style === 'plain' && isJsonValue(node.text)) ? [] : [node];
+      return node.style === 'double' || (node.style === 'plain' && parseJsonValue(node.text) !== undefined)
+        ? []
+        : [node];
     default:
       return [];
   }

@@ -3,6 +3,8 @@
  * first fault stops it for good: from then on there is nothing more to read, and nothing is thrown.
  */
 
+import { parseJsonValue } from './value';
+
 export interface JsonFault {
   /** `cut`: the text ends inside a value; `stray`: something that JSON does not have; `deep`: nested beyond sense. */
   readonly kind: 'cut' | 'stray' | 'deep';
@@ -184,12 +186,11 @@ export class JsonCursor {
   /** The text of the string that was read last; one that JSON does not have is a fault. */
   private unescaped(inner: string): string {
     if (!inner.includes('\\') && !holdsControl(inner)) return inner;
-    const text = decoded(inner);
-    if (text === undefined) {
-      this.at = this.from - this.before;
-      this.stop('stray');
-    }
-    return text ?? '';
+    const text = parseJsonValue(`"${inner}"`);
+    if (typeof text === 'string') return text;
+    this.at = this.from - this.before;
+    this.stop('stray');
+    return '';
   }
 
   private isAt(known: string, from: number): boolean {
@@ -316,13 +317,4 @@ function isOfPlain(code: number): boolean {
 function holdsControl(inner: string): boolean {
   for (let at = 0; at < inner.length; at++) if (inner.charCodeAt(at) < 32) return true;
   return false;
-}
-
-/** A string without its escapes, by the engine; nothing where it refuses it. */
-function decoded(inner: string): string | undefined {
-  try {
-    return String(JSON.parse(`"${inner}"`));
-  } catch {
-    return undefined;
-  }
 }

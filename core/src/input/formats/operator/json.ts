@@ -1,11 +1,10 @@
 /** A manifest as the JSON that the API server judges: scalars of YAML 1.1, defaults filled in. */
 
+import type { Json } from '../../../base/text/json/value';
 import type { YamlNode } from '../../../base/text/tree/node';
 import { resolveScalar } from '../../../base/text/tree/scalar';
 import { entries, resolve } from '../../../base/text/tree/walk';
-import { type Json, type Schema, schemaRow } from '../../schemas/operator/schema';
-
-export type JsonObject = { readonly [key: string]: Json };
+import { type Schema, schemaRow } from '../../schemas/operator/schema';
 
 /** The value with the defaults of its schema; nothing where nothing, or a null, stands. */
 export function effectiveJson(node: YamlNode | undefined, schema: Schema | undefined): Json | undefined {
@@ -41,29 +40,4 @@ export function fieldSchema(schema: Schema | undefined, name: string): Schema | 
   const fields = schema?.fields;
   const row = fields !== undefined && Object.hasOwn(fields, name) ? fields[name] : schema?.values;
   return row === undefined ? undefined : schemaRow(row);
-}
-
-export function asObject(value: Json | undefined): JsonObject | undefined {
-  return isObject(value) ? value : undefined;
-}
-
-export function asArray(value: Json | undefined): readonly Json[] {
-  return Array.isArray(value) ? value : [];
-}
-
-function isObject(value: Json | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-/** Equal as JSON: the order of keys does not count. */
-export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
-  if (a === b) return true;
-  if (Array.isArray(a) && Array.isArray(b)) {
-    return a.length === b.length && a.every((item, index) => sameJson(item, b[index]));
-  }
-  const [one, other] = [asObject(a), asObject(b)];
-  if (one === undefined || other === undefined) return false;
-  const keys = Object.keys(one);
-  if (keys.length !== Object.keys(other).length) return false;
-  return keys.every((key) => Object.hasOwn(other, key) && sameJson(one[key], other[key]));
 }

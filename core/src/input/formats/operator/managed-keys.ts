@@ -4,15 +4,16 @@ import type { Finding, Fix } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
 import { removePair } from '../../../base/text/edit/edit';
 import { removeTomlKey } from '../../../base/text/edit/toml-edit';
-import type { MapNode, Pair, YamlNode } from '../../../base/text/tree/node';
-import { asScalar, asSequence, entries, find, resolve } from '../../../base/text/tree/walk';
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import { asScalar, asSequence, find, resolve } from '../../../base/text/tree/walk';
+import type { ConfigEntry } from '../../config/walk';
 import {
   managedFolders,
   managedKeys,
   managedProxyKeys,
   tiflashDataPath,
 } from '../../schemas/operator/managed-keys';
-import { configTree } from './config/config';
+import { configLeaves } from './config/config';
 import { problem } from './problem';
 import { dataVolume } from './resources';
 import { itemsOf, textOf } from './validate/component';
@@ -27,11 +28,11 @@ const removal = tr('Remove {key}');
 export function checkManagedKeys(kind: string, spec: MapNode, path: string): Finding[] {
   const component = kind.replace(/Group$/, '');
   const keys = managedKeys[component] ?? [];
-  const isManaged = ({ key, pair }: Leaf) =>
+  const isManaged = ({ key, pair }: ConfigEntry) =>
     keys.includes(key) || (component === 'TiFlash' && isOtherFolder(key, pair.value, spec));
-  const refused = (field: string, test: (leaf: Leaf) => boolean) => {
+  const refused = (field: string, test: (leaf: ConfigEntry) => boolean) => {
     const config = resolve(find(spec, field)?.value);
-    return leaves(configTree(config), '')
+    return configLeaves(config)
       .filter((leaf) => test(leaf) && !isEmpty(leaf.pair.value))
       .map((leaf) => {
         const args = { key: leaf.key };
@@ -44,24 +45,9 @@ export function checkManagedKeys(kind: string, spec: MapNode, path: string): Fin
 }
 
 /** Without the key, where its lines can be taken out: TOML has other rules for that than a map. */
-function removalOf({ key, map, pair }: Leaf, config: YamlNode | undefined): Fix[] {
+function removalOf({ key, map, pair }: ConfigEntry, config: YamlNode | undefined): Fix[] {
   const edits = config?.kind === 'scalar' ? removeTomlKey(config, key.split('.')) : removePair(map, pair);
   return edits.length === 0 ? [] : [{ title: message(removal, { key }), safe: true, edits }];
-}
-
-interface Leaf {
-  readonly key: string;
-  readonly map: MapNode;
-  readonly pair: Pair;
-}
-
-function leaves(map: MapNode | undefined, prefix: string): Leaf[] {
-  if (map === undefined) return [];
-  return entries(map).flatMap((pair) => {
-    const key = `${prefix}${pair.key.text}`;
-    const { value } = pair;
-    return value?.kind === 'map' ? leaves(value, `${key}.`) : [{ key, map, pair }];
-  });
 }
 
 function isEmpty(node: YamlNode | undefined): boolean {

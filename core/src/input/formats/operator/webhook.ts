@@ -5,13 +5,12 @@
 
 import type { Finding } from '../../../base/findings/finding';
 import { type Template, tr } from '../../../base/messages/message';
+import { sameJson } from '../../../base/text/json/value';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { resolveScalar } from '../../../base/text/tree/scalar';
 import { asMap, asScalar, find, mapAt, resolve, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { findPath } from '../keys';
-import { configTree } from './config/config';
-import { configValues, section } from './config/values';
-import { sameJson } from './json';
+import { configTree, configValues } from './config/config';
 import { problem } from './problem';
 import { componentOf, textOf, valuePlace } from './validate/component';
 
@@ -94,7 +93,9 @@ function checkPdConfig(pd: MapNode | undefined, old: MapNode | undefined, head: 
   if (node === undefined || find(old, 'config')?.value === undefined) return [];
   const [now, before] = [configValues(node), configValues(find(old, 'config')?.value)];
   for (const name of ['schedule', 'replication']) {
-    if (sameJson(section(now, name), section(before, name))) continue;
+    const section = (values: typeof now) =>
+      Object.fromEntries([...values].filter(([key]) => key.startsWith(`${name}.`)));
+    if (sameJson(section(now), section(before))) continue;
     const at = find(configTree(node), name)?.key ?? find(pd, 'config')?.key ?? head;
     const args = { section: name };
     findings.push(problem('operator/update', at, inPd, args, `spec.pd.config.${name}`));

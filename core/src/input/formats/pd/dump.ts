@@ -5,6 +5,7 @@ import type { Template } from '../../../base/messages/message';
 import { isBinary } from '../../../base/text/binary';
 import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
 import { parseJson } from '../../../base/text/json/json';
+import { parseJsonValue, stringList } from '../../../base/text/json/value';
 import { type LongText, wholeText } from '../../../base/text/tree/long-text';
 import type { Block, MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
@@ -227,22 +228,14 @@ type SchedulerDump =
 
 /** Returns undefined if the text is not such a dump. */
 function readSchedulerDump(kind: SchedulerDump['kind'], text: string): SchedulerDump | undefined {
-  const value = parsed(text);
+  const value = parseJsonValue(text);
   if (kind === 'paused') {
     if (value === null) return { kind, names: [] };
-    const isList = Array.isArray(value) && value.every((name) => typeof name === 'string');
-    return isList ? { kind, names: value } : undefined;
+    const names = stringList(value);
+    return names && { kind, names };
   }
   // PD answers 404 for a scheduler that does not run.
   if (/^\[?404\b/.test(text)) return { kind, storeIds: [] };
   if (typeof value !== 'object' || value === null || !('store-id-ranges' in value)) return undefined;
   return { kind, storeIds: Object.keys(value['store-id-ranges'] ?? {}).map(Number) };
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

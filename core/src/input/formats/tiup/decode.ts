@@ -1,5 +1,6 @@
 /** Scalars as TiUP's decoder takes them, in the short form that its readers want. */
-import type { ScalarNode } from '../../../base/text/tree/node';
+import { asObject, type Json, type JsonObject, toJson } from '../../../base/text/json/value';
+import type { ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { isNull as isNullTo, readBoolean, readInteger, resolveScalar } from '../../../base/text/tree/scalar';
 
 /** Plain text that stands for nothing; TiUP then takes the default. */
@@ -27,4 +28,14 @@ export function decodeBool(node: ScalarNode): boolean | undefined {
 /** Whether a scalar in a free map (`config`) reaches the component as a string. */
 export function isString(node: ScalarNode): boolean {
   return resolveScalar(node, 'tiup').type === 'string';
+}
+
+/** Returns a value that has no type of its own, such as one in `config`. */
+export function plain(node: YamlNode | undefined): Json {
+  return toJson(node, 'tiup');
+}
+
+/** Does the same for a map. Any other node gives an empty one. */
+export function plainMap(node: YamlNode | undefined): JsonObject {
+  return asObject(plain(node)) ?? {};
 }

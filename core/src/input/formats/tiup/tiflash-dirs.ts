@@ -1,8 +1,9 @@
 /** TiFlash's `storage` lists, which take the place of `data_dir`. Only the dotted spelling is seen by TiUP. */
 
+import { stringList } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asSequence, find, mapAt } from '../../../base/text/tree/walk';
-import { plain, stringList } from './values';
+import { plain } from './decode';
 
 const storageLists = ['storage.main.dir', 'storage.latest.dir'] as const;
 

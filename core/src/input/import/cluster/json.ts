@@ -2,6 +2,7 @@
 
 import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
+import { asObject, type JsonObject, parseJsonValue } from '../../../base/text/json/value';
 import { contentOf } from '../../formats/pd/kind';
 import type { Read } from '../inventory';
 import { type Block, broken, found, type Position, type Row, refused } from '../terminal/block';
@@ -40,12 +41,8 @@ export function readJson({ lines, at, command }: Position): Block | undefined {
   if (!isDisplay && !isList)
     return { end, read: isDump ? found({ dumps: [{ kind, text: `${text}\n` }] }) : undefined };
   const line = lines[at]?.number ?? 0;
-  let root: Record<string, unknown>;
-  try {
-    root = JSON.parse(text);
-  } catch {
-    return { end, read: refused(message(messages.cutJson), line) };
-  }
+  const root = asObject(parseJsonValue(text));
+  if (root === undefined) return { end, read: refused(message(messages.cutJson), line) };
   return { end, read: isList ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
 }
 
@@ -69,7 +66,7 @@ function takeValue(first: string, lines: readonly Line[], at: number, mend: (lin
   };
 }
 
-function readDisplayJson(root: Record<string, unknown>, line: number, command: string): Read {
+function readDisplayJson(root: JsonObject, line: number, command: string): Read {
   const list = root.instances ?? root.labels;
   if (!Array.isArray(list)) return undefined;
   const rows = list.map((item) => ({ cells: plainValues(item), line }));

@@ -1,5 +1,6 @@
 /** `kubectl get pods -o json` and `kubectl get nodes -o json`. */
 
+import { asArray, asObject, type Json, valueAt } from '../../../base/text/json/value';
 import type { Labels, Read } from '../inventory';
 import { found, type Row } from '../terminal/block';
 import { readPods } from './pods';
@@ -14,8 +15,9 @@ export function isKubectlList(text: string): boolean {
 }
 
 /** Undefined where the list has no Node, and no Pod of a TiDB cluster. */
-export function readKubectlList(root: unknown, line: number): Read {
-  const ofKind = (kind: string) => listAt(root, 'items').filter((item) => textAt(item, 'kind') === kind);
+export function readKubectlList(root: Json, line: number): Read {
+  const ofKind = (kind: string) =>
+    asArray(valueAt(root, ['items'])).filter((item) => textAt(item, 'kind') === kind);
   const rows = ofKind('Pod').map((pod) => ({ cells: cellsOf(pod), line }));
   const pods = readPods({ columns: [], rows }, '');
   const machines = new Map(ofKind('Node').map((node) => [textAt(node, 'metadata', 'name'), labelsIn(node)]));
@@ -23,9 +25,9 @@ export function readKubectlList(root: unknown, line: number): Read {
 }
 
 /** A Pod as kubectl's table shows it (Kubernetes, printers.go, printPod). */
-function cellsOf(pod: unknown): Row {
-  const containers = listAt(pod, 'status', 'containerStatuses');
-  const ready = containers.filter((container) => valueAt(container, 'ready') === true);
+function cellsOf(pod: Json): Row {
+  const containers = asArray(valueAt(pod, ['status', 'containerStatuses']));
+  const ready = containers.filter((container) => valueAt(container, ['ready']) === true);
   const [status = ''] = [
     textAt(pod, 'metadata', 'deletionTimestamp') && 'Terminating',
     textAt(pod, 'status', 'reason'),
@@ -35,7 +37,7 @@ function cellsOf(pod: unknown): Row {
     textAt(pod, 'status', 'phase'),
   ].filter(Boolean);
   // The containers of a Pod on a lost Node stay ready. Only its condition changes.
-  const isUnready = listAt(pod, 'status', 'conditions').some(
+  const isUnready = asArray(valueAt(pod, ['status', 'conditions'])).some(
     (condition) => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') !== 'True',
   );
   const labels = Object.entries(labelsIn(pod)).map(([key, value]) => `${key}=${value}`);
@@ -49,24 +51,14 @@ function cellsOf(pod: unknown): Row {
   ]);
 }
 
-function labelsIn(object: unknown): Labels {
-  const labels = Object.entries(valueAt(object, 'metadata', 'labels') ?? {});
-  return Object.fromEntries(labels.filter(([, value]) => typeof value === 'string'));
-}
-
-function valueAt(root: unknown, ...path: readonly string[]): unknown {
-  return path.reduce(
-    (value, key) => (typeof value === 'object' && value ? Reflect.get(value, key) : undefined),
-    root,
+function labelsIn(object: Json): Labels {
+  const labels = Object.entries(asObject(valueAt(object, ['metadata', 'labels'])) ?? {});
+  return Object.fromEntries(
+    labels.filter((label): label is [string, string] => typeof label[1] === 'string'),
   );
 }
 
-function textAt(root: unknown, ...path: readonly string[]): string {
-  const value = valueAt(root, ...path);
+function textAt(root: Json, ...path: readonly string[]): string {
+  const value = valueAt(root, path);
   return typeof value === 'string' ? value : '';
-}
-
-function listAt(root: unknown, ...path: readonly string[]): readonly unknown[] {
-  const value = valueAt(root, ...path);
-  return Array.isArray(value) ? value : [];
 }

@@ -1,6 +1,7 @@
 /** information_schema.TIKV_STORE_STATUS, which is PD's list of stores. */
 
 import { message } from '../../../base/messages/message';
+import { isObject, parseJsonValue } from '../../../base/text/json/value';
 import { parseReadableSize } from '../../../base/units/bytes';
 import type { ImportedNode, Labels, Read } from '../inventory';
 import { cellOf, numberOf, type Table } from '../tables/table';
@@ -96,11 +97,8 @@ function storeOf(cells: Row) {
 /** `[{"key": "zone", "value": "a"}]` or `null`; undefined for anything else. */
 function labelsIn(text: string): Labels | undefined {
   if (/^(?:null)?$/i.test(text)) return {};
-  try {
-    const list: { key?: unknown; value?: unknown }[] = JSON.parse(text);
-    const pairs = list.map(({ key, value = '' }) => [key, value]);
-    return pairs.flat().every((word) => typeof word === 'string') ? Object.fromEntries(pairs) : undefined;
-  } catch {
-    return undefined;
-  }
+  const list = parseJsonValue(text);
+  if (!Array.isArray(list) || !list.every(isObject)) return undefined;
+  const pairs = list.map(({ key, value = '' }) => [key, value]);
+  return pairs.flat().every((word) => typeof word === 'string') ? Object.fromEntries(pairs) : undefined;
 }

@@ -1,8 +1,7 @@
 /** The API server's schema of a kind of TiDB Operator, read from the generated table row by row. */
+import type { Json } from '../../../base/text/json/value';
 import type { CelRuleName } from './cel-rules';
 import { kinds, rows } from './generated/schemas';
-
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** A structural schema. Without `fields`, `values` and `items` whatever stands below is not judged. */
 export interface Schema {

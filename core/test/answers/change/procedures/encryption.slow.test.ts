@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { Json } from '#core/input/schemas/operator/schema';
+import type { Json } from '#core/base/text/json/value';
 import { type Manifests, objectsOf, v1, v2, yamlOf } from '../manifest-pairs';
 import { adding, base, configured, table } from '../table';
 import { runbookOf } from '../written';

@@ -1,8 +1,8 @@
 /** Changes with several parts at once: the drawn pairs of both deployers, with settings from the whole catalogue. */
 
 import * as fc from 'fast-check';
+import type { Json } from '#core/base/text/json/value';
 import { allowedWords, type ConfigKey, configKeys } from '#core/input/schemas/config/catalogue';
-import type { Json } from '#core/input/schemas/operator/schema';
 import { filesOf, pairs, runningFilesOf, type Shape, topologyOf } from '../drawn';
 import { type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from '../manifest-pairs';
 import { storeDump } from '../written';

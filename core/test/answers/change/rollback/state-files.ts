@@ -1,10 +1,10 @@
 /** A state of a plan as the files that its operator would have at that moment. */
 
 import type { ClusterState } from '#core/answers/actions/action';
-import { valueAt } from '#core/answers/actions/kubectl-objects';
 import { groupIn, ruleJson } from '#core/answers/actions/pd-rules';
 import { hostPort } from '#core/answers/actions/shell';
 import { labelsKey, topologyText, withoutServers } from '#core/answers/actions/stored-topology';
+import { valueAt } from '#core/base/text/json/value';
 import { yamlOf } from '../manifest-pairs';
 import { healthDump, storeDump } from '../written';
 import { planOf, podDump, type Texts } from './drawn-changes';

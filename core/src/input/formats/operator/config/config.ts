@@ -1,21 +1,20 @@
 /** Configuration of a component in a manifest: TOML in a string of any style, or a map. */
 
+import { remembered } from '../../../../base/collections/remembered';
+import { type Json, toJson } from '../../../../base/text/json/value';
 import { type ParsedToml, parseToml } from '../../../../base/text/toml/toml';
 import type { MapNode, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { resolve } from '../../../../base/text/tree/walk';
+import { type ConfigEntry, configEntries } from '../../../config/walk';
 
-const parsed = new WeakMap<ScalarNode, ParsedToml>();
 const hosts = new WeakMap<MapNode, ScalarNode>();
 
-/** The TOML of a scalar, parsed once as long as the scalar lives. */
-export function tomlOf(scalar: ScalarNode): ParsedToml {
-  const known = parsed.get(scalar);
-  if (known !== undefined) return known;
-  const made = parseToml(scalar);
-  parsed.set(scalar, made);
-  hosts.set(made.root, scalar);
-  return made;
-}
+/** Returns the TOML of a scalar. It is parsed once, for as long as the scalar lives. */
+export const tomlOf = remembered((scalar: ScalarNode): ParsedToml => {
+  const toml = parseToml(scalar);
+  hosts.set(toml.root, scalar);
+  return toml;
+});
 
 /** The scalar whose TOML a configuration is; nothing where the configuration is YAML. */
 export function tomlHostOf(config: MapNode): ScalarNode | undefined {
@@ -33,4 +32,15 @@ export function configTree(node: YamlNode | undefined): MapNode | undefined {
     default:
       return undefined;
   }
+}
+
+/** Returns the values of a configuration by their dotted keys. Of two spellings of a key, the later one counts. */
+export function configValues(node: YamlNode | undefined): ReadonlyMap<string, Json> {
+  return new Map(configLeaves(node).map(({ key, value }) => [key, toJson(value, 'yaml12')]));
+}
+
+/** Returns the settings of a configuration without the sections that hold them. */
+export function configLeaves(node: YamlNode | undefined): ConfigEntry[] {
+  const tree = configTree(node);
+  return tree === undefined ? [] : configEntries(tree).filter(({ value }) => value?.kind !== 'map');
 }

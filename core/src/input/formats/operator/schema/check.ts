@@ -3,6 +3,7 @@
 import type { Finding, Fix } from '../../../../base/findings/finding';
 import { nearest, surely } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
+import { asObject, type Json, sameJson } from '../../../../base/text/json/value';
 import type {
   MapNode,
   Pair,
@@ -13,10 +14,10 @@ import type {
 } from '../../../../base/text/tree/node';
 import { asMap, asSequence, entries, find, resolve } from '../../../../base/text/tree/walk';
 import { celRules } from '../../../schemas/operator/cel-rules';
-import { type Json, type Schema, schemaRow } from '../../../schemas/operator/schema';
+import { type Schema, schemaRow } from '../../../schemas/operator/schema';
 import { findPath } from '../../keys';
 import { jsonType } from '../decode';
-import { asObject, effectiveJson, fieldSchema, sameJson } from '../json';
+import { effectiveJson, fieldSchema } from '../json';
 import * as messages from '../messages';
 import { edit, problem } from '../problem';
 import { celHolds, isTransition } from './cel';

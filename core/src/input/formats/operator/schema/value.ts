@@ -3,10 +3,10 @@
 import type { Finding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
+import { sameJson } from '../../../../base/text/json/value';
 import type { Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { resolveScalar } from '../../../../base/text/tree/scalar';
 import type { Schema } from '../../../schemas/operator/schema';
-import { sameJson } from '../json';
 import * as messages from '../messages';
 import { edit, problem } from '../problem';
 

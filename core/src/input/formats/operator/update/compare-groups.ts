@@ -2,10 +2,11 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
+import { sameJson } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { find, mapAt, textAt } from '../../../../base/text/tree/walk';
 import { podSpec } from '../group';
-import { effectiveJson, sameJson } from '../json';
+import { effectiveJson } from '../json';
 import { dataVolume } from '../resources';
 import { risk } from '../risk';
 import { itemsOf, textOf } from '../validate/component';

@@ -5,13 +5,13 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
+import { sameJson } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
-import { configValues } from '../config/values';
-import { sameJson } from '../json';
+import { configValues } from '../config/config';
 import { claimsRequestedStorage } from '../resources';
 import { risk } from '../risk';
 import { type Component, componentOf, textOf, valuePlace } from '../validate/component';

@@ -5,6 +5,7 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
+import { sameJson } from '../../../../base/text/json/value';
 import type { MapNode, Place, YamlNode } from '../../../../base/text/tree/node';
 import {
   asScalar,
@@ -18,7 +19,7 @@ import {
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { decodeReplicas } from '../decode';
-import { effectiveJson, sameJson } from '../json';
+import { effectiveJson } from '../json';
 import { claimsRequestedStorage } from '../resources';
 import { risk } from '../risk';
 import { componentOf, itemsOf, textOf } from '../validate/component';

@@ -1,9 +1,10 @@
 /** What a manifest asks for, apart from what the API server and TiDB Operator add. A live object equals the file that made it. */
 
+import { asObject, type Json, type JsonObject, sameJson } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
-import { type Json, type Schema, schemaOf, schemaRow } from '../../../schemas/operator/schema';
-import { asObject, effectiveJson, fieldSchema, type JsonObject, sameJson } from '../json';
+import { type Schema, schemaOf, schemaRow } from '../../../schemas/operator/schema';
+import { effectiveJson, fieldSchema } from '../json';
 
 /** Labels and annotations that tools set. */
 const ofTools =

@@ -5,6 +5,7 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import { message, tr } from '../../../../base/messages/message';
+import { parseJsonValue } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asScalar, entries, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
@@ -62,13 +63,11 @@ function checkAnnotations(root: MapNode): Finding[] {
 
 /** A JSON list of 32-bit integers; Go reads `null` as the empty one. */
 function isOrdinals(text: string): boolean {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (value === null) return true;
-    return Array.isArray(value) && value.every((item) => Number.isInteger(item) && (item | 0) === item);
-  } catch {
-    return false;
-  }
+  const value = parseJsonValue(text);
+  return (
+    value === null ||
+    (Array.isArray(value) && value.every((item) => Number.isInteger(item) && (item | 0) === item))
+  );
 }
 
 const messages = {

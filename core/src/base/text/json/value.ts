@@ -1,0 +1,77 @@
+/** JSON as plain values, without positions. */
+import type { YamlNode } from '../tree/node';
+import { resolveScalar, type ScalarProfile } from '../tree/scalar';
+import { entries, resolve } from '../tree/walk';
+
+export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
+
+export type JsonObject = { readonly [key: string]: Json };
+
+/** Returns the value of a JSON text, or undefined if the text is not valid JSON. */
+export function parseJsonValue(text: string): Json | undefined {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** No configuration is nested deeper than this. */
+const depthMax = 64;
+
+/** Returns a node as a decoder reads it where it expects no particular type. Keys become text. */
+export function toJson(node: YamlNode | undefined, profile: ScalarProfile, depth = 0): Json {
+  const found = resolve(node);
+  if (found === undefined || depth > depthMax) return null;
+  const inner = (value: YamlNode | undefined) => toJson(value, profile, depth + 1);
+  switch (found.kind) {
+    case 'scalar': {
+      const read = resolveScalar(found, profile);
+      return read.type === 'null' ? null : read.value;
+    }
+    case 'sequence':
+      return found.items.map(inner);
+    case 'map':
+      return Object.fromEntries(entries(found).map(({ key, value }) => [key.text, inner(value)]));
+  }
+}
+
+export function asObject(value: Json | undefined): JsonObject | undefined {
+  return isObject(value) ? value : undefined;
+}
+
+export function asArray(value: Json | undefined): readonly Json[] {
+  return Array.isArray(value) ? value : [];
+}
+
+export function isObject(value: Json | undefined): value is JsonObject {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Returns whether two values are equal. The order of keys does not count. */
+export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
+  if (a === b) return true;
+  if (Array.isArray(a) && Array.isArray(b)) {
+    return a.length === b.length && a.every((item, index) => sameJson(item, b[index]));
+  }
+  const [one, other] = [asObject(a), asObject(b)];
+  if (one === undefined || other === undefined) return false;
+  const keys = Object.keys(one);
+  if (keys.length !== Object.keys(other).length) return false;
+  return keys.every((key) => Object.hasOwn(other, key) && sameJson(one[key], other[key]));
+}
+
+/** Returns the value of a key, if the value is an object that has it. */
+export function fieldOf(value: Json | undefined, key: string): Json | undefined {
+  return isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
+}
+
+/** Returns the value that the keys lead to, one below the other. */
+export function valueAt(root: Json | undefined, path: readonly string[]): Json | undefined {
+  return path.reduce(fieldOf, root);
+}
+
+/** Returns a list that holds only strings, and undefined for any other value. */
+export function stringList(value: Json | undefined): readonly string[] | undefined {
+  return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : undefined;
+}
