@@ -27,7 +27,7 @@ const messages = {
   leaderless: tr('time without a leader'),
   early: tr('The simulation ends too early'),
   missed: { ...tr('{happened} (expected {text})'), short: tr('{happened}') },
-  unmet: tr('Expected {text}, but got {got}.'),
+  unmet: tr('Expected {text}, but got {got}'),
 };
 
 /** What happened, by the metric of the expectation. */
@@ -121,10 +121,6 @@ export function missedHeadline(
   if (template === undefined) return message(messages.unmet, { text: title, got });
   const wanted = template === messages.early ? title : text.replace(`${metric} `, '');
   return message(messages.missed, { happened: message(template, { got }), text: wanted });
-}
-
-export function unmetMessages(results: readonly Unrendered<ExpectationResult>[]): Message[] {
-  return results.flatMap(({ title, got, ok }) => (ok ? [] : [message(messages.unmet, { text: title, got })]));
 }
 
 /** All values that the expectation must hold for. A share without a time is judged at its peak. */

@@ -9,6 +9,7 @@ import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import { leastNodes } from '../../model/capacity/least-nodes';
 import { decidingOf, hasUnknownDisks, type Judged, useOf } from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
+import type { OutcomeStatus } from '../../model/results/outcome';
 import type { DecidingLimit } from '../../model/results/resource';
 import type { SeriesPoint } from '../../model/results/writes-result';
 import { componentNames } from '../../model/sizing/components';
@@ -53,12 +54,18 @@ export function isReached(limit: Unrendered<DecidingLimit> | undefined, { horizo
   return limit !== undefined && limit.month !== null && limit.month * monthMs <= horizonMs;
 }
 
+/** The mark of a simulation's writes, with the fullest wording first. */
+export interface WritesHeadline {
+  readonly status: OutcomeStatus;
+  readonly headlines: readonly Message[];
+}
+
 /** How the fullest disk changes, and the month of the limit. */
 export function growthHeadline(
   limit: Unrendered<DecidingLimit>,
   series: readonly SeriesPoint[],
   ending: Ending,
-): { readonly status: 'ok' | 'warning'; readonly headlines: readonly Message[] } {
+): WritesHeadline {
   // The curve can pass its limit before `size` orders nodes.
   const order = firstLimit(ending, judgedUsages) ?? limit;
   const isEarlier = isReached(limit, ending) && !isReached(order, ending);

@@ -8,7 +8,7 @@ import { monthMs, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import type { SimulateResult } from '../../model/results/results';
+import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
@@ -19,6 +19,7 @@ import { lossChecks } from '../conditions/loss-checks';
 import { afterPlay, undecidedRoles } from './after-play';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
+import type { WritesHeadline } from './growth';
 import { outageHeadline } from './outage';
 import { recoveryHeadline } from './recovery';
 import { writesHeadline } from './writes';
@@ -63,12 +64,17 @@ const messages = {
 
 const serviceConditions: readonly string[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
 
-type Simulated = Omit<Unrendered<SimulateResult>, 'outcome'>;
+export type Simulated = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
+export type Objectives = Unrendered<SimulateVerdict>['objectives'];
 
 /** The verdict on a simulation. Of equally bad conditions, the first makes the headline. */
-export function simulateOutcome(ending: Ending, result: Simulated): Unrendered<AnswerOutcome> {
+export function simulateOutcome(
+  ending: Ending,
+  result: Simulated,
+  objectives: Objectives,
+): Unrendered<AnswerOutcome> {
   const { script } = ending;
-  const { operations, expect, verdict } = result;
+  const { expect } = result;
   const cluster = script.start;
   const good = [
     ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
@@ -85,62 +91,45 @@ export function simulateOutcome(ending: Ending, result: Simulated): Unrendered<A
         : check,
   );
   const writes = writesHeadline(ending, result);
-  const hasOutage = (result.unavailable.at(-1)?.share ?? 0) > 0 || stopsService(ending.last.service);
-  const writeChecks: Check[] =
-    writes === undefined
-      ? []
-      : [
-          {
-            what: 'writes',
-            trouble:
-              writes.status === 'ok'
-                ? undefined
-                : {
-                    ...writes,
-                    status: writes.status,
-                    weight: writes.status === 'failed' && !hasOutage ? 2 : 0,
-                  },
-            rests: roomAssumptions(cluster),
-          },
-        ];
-  const failed = (isFailed: boolean, headline: Message) =>
-    isFailed ? trouble('failed', headline) : undefined;
-  const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
   const missed = missedHeadline(ending, expect);
   const checks: Check[] = [
     ...losses.filter(({ what }) => serviceConditions.includes(what)),
     requestCheck(ending, result, losses),
     ...losses.filter(({ what }) => !serviceConditions.includes(what)),
-    ...writeChecks,
+    ...(writes === undefined ? [] : [writeCheck(ending, result, writes)]),
     ...(script.writing?.isPlanned ? limitChecks(cluster, Math.floor(ending.horizonMs / monthMs)) : []),
-    ...(operations.length === 0
-      ? []
-      : [
-          {
-            what: 'operations',
-            trouble:
-              failed(
-                operations.some(({ endsMs }) => endsMs === null),
-                message(messages.open),
-              ) ?? (movesData && !knowsFill(ending) ? trouble('unknown', message(messages.room)) : undefined),
-            rests: movesData ? roomAssumptions(cluster) : [],
-          },
-        ]),
-    ...(expect.length === 0
-      ? []
-      : [
-          {
-            what: 'expect',
-            trouble: missed && trouble('failed', missed),
-          },
-        ]),
-    ...verdict.objectives.map(({ name, ok, got, wanted }) => ({
+    ...(result.operations.length === 0 ? [] : [operationCheck(ending, result)]),
+    ...(expect.length === 0 ? [] : [{ what: 'expect', trouble: missed && trouble('failed', missed) }]),
+    ...objectives.map(({ name, ok, got, wanted }) => ({
       what: `objectives.${name}`,
-      trouble: failed(!ok, message(messages.late, { got, wanted })),
+      trouble: ok ? undefined : trouble('failed', message(messages.late, { got, wanted })),
     })),
   ];
   const isAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
   return verdictOf(checks, isAboutWrites ? writes.headlines : good);
+}
+
+/** Returns the condition `writes`. Refused writes make the headline, unless an outage is their cause. */
+function writeCheck(
+  { script, last }: Ending,
+  { unavailable }: Simulated,
+  { status, headlines }: WritesHeadline,
+): Check {
+  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(last.service);
+  const weight = status === 'failed' && !hasOutage ? 2 : 0;
+  const found = status === 'ok' ? undefined : { status, headlines, weight };
+  return { what: 'writes', trouble: found, rests: roomAssumptions(script.start) };
+}
+
+/** Returns the condition that every operation ends, and that the data of a scale-in is known to fit. */
+function operationCheck(ending: Ending, { operations }: Simulated): Check {
+  const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
+  const check = { what: 'operations', rests: movesData ? roomAssumptions(ending.script.start) : [] };
+  if (operations.some(({ endsMs }) => endsMs === null))
+    return { ...check, trouble: trouble('failed', message(messages.open)) };
+  return movesData && !knowsFill(ending)
+    ? { ...check, trouble: trouble('unknown', message(messages.room)) }
+    : check;
 }
 
 /** Returns how long applications wait, with the figures that the summary has as the downtime. */

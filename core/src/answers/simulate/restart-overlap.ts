@@ -20,7 +20,7 @@ function lastsAt({ fromMs, nodes, endedMs }: Fault, tMs: number): boolean {
 }
 
 /** The periods in which more Regions have no quorum than just before the restart of a store, or just after it. */
-export function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
+function periodsHurtByRestart({ faults, periods }: Stage): Period[] {
   if (periods.every(({ noQuorum }) => noQuorum === 0)) return [];
   return faults.all.flatMap((fault) => {
     const isOfStore = fault.failure.named.some(({ role }) => role === 'tikv');

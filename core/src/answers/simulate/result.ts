@@ -13,6 +13,7 @@ import type { Absence } from '../../model/results/absences';
 import { bucketPath } from '../../model/results/bucket';
 import type { NextStep } from '../../model/results/next-step';
 import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import { verdictSentence } from '../../model/results/verdict';
 import { roomUpTo } from '../../simulator/pd/any-room';
 import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
@@ -23,20 +24,20 @@ import { undecidedRoles } from './after-play';
 import { assumptionsOf } from './assumptions';
 import { type Ending, namesOf } from './ending';
 import { timeline } from './events';
-import { expectationResults, unmetMessages } from './expectations';
+import { expectationResults } from './expectations';
 import { rtoOf, unavailableOf } from './leaderless';
 import { loadMessages, loadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf } from './outage';
-import { simulateOutcome } from './outcome';
+import { type Objectives, type Simulated, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { recoveredOf, recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { restartCause } from './restart-overlap';
 import { onS3 } from './s3/tiflash-result';
-import { lossMessages } from './sentence';
+import { failureMessage, lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
 
 /** `rtoMs`: the plan's objective. `tried`: further steps, each simulated with its gain. */
@@ -72,24 +73,24 @@ export function resultOf(
     [...objectives, ...expect].every((one) => one.ok) &&
     operations.every(({ endsMs }) => endsMs !== null);
   const s3 = onS3(ending, client);
-  const sentences = [
+  const cause = restartCause(stage);
+  const outage = outageOf(ending, unavailable);
+  const details = [
+    ...(cause ? [cause] : []),
     ...operationMessages(ending),
     ...recoveryMessages(ending),
     ...partialFailureMessages(ending),
-    ...lossMessages(ending, stores, fill),
+    ...lossMessages(ending, fill),
     ...(s3?.tiflash.notes ?? []),
     ...replicationMessages(ending),
     ...writeMessages(ending, written, stores),
     ...loadMessages(load),
-    ...unmetMessages(expect),
   ];
   const drAutoSync = drAutoSyncOf(ending);
   const recovery = recoveredOf(ending);
-  const cause = restartCause(stage);
   const lost = failures.filter(silences).flatMap(({ domains }) => domains);
-  const outage = outageOf(ending, unavailable);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
-  const result: Omit<Unrendered<SimulateResult>, 'outcome'> = {
+  const result: Simulated = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
     path: cluster.path,
@@ -104,13 +105,7 @@ export function resultOf(
     unplaced: undecidedRoles(ending).map(roleName),
     lost: ending.worst.lost,
     ...(outage && { outage }),
-    verdict: {
-      ok,
-      sentence: paragraph(sentences),
-      ...(cause && { cause }),
-      objectives,
-      next: withSetup([...nextStepsOf(ending), ...tried]),
-    },
+
     expect,
     operations,
     rtoMs: rtoOf(ending),
@@ -133,7 +128,15 @@ export function resultOf(
     ...written,
     assumptions: [...assumptionsOf(ending), ...(s3?.assumptions ?? [])],
   };
-  return withOutageFirst({ ...result, outcome: simulateOutcome(ending, result) }, script.start);
+  const outcome = simulateOutcome(ending, result, objectives);
+  const verdict = {
+    ok,
+    sentence: paragraph([failureMessage(ending), verdictSentence(outcome), ...details]),
+    ...(cause && { cause }),
+    objectives,
+    next: withSetup([...nextStepsOf(ending), ...tried]),
+  };
+  return withOutageFirst({ ...result, verdict, outcome }, script.start);
 }
 
 function idsOf(nodes: readonly Node[]): string[] {
@@ -224,10 +227,7 @@ function absencesOf({ stage, operations }: Ending): Absence[] {
   return [...ofFaults, ...ofBucket, ...ofOperations];
 }
 
-function objectivesOf(
-  wanted: number | undefined,
-  recoveredMs: number,
-): Unrendered<SimulateResult>['verdict']['objectives'] {
+function objectivesOf(wanted: number | undefined, recoveredMs: number): Objectives {
   if (wanted === undefined) return [];
   return [
     {

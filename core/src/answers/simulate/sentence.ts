@@ -1,13 +1,12 @@
-/** Sentences on lost nodes and copies: first the service, then the repair. Times count from the first event. */
+/** The sentences around the verdict: what fails, and what becomes of leaders, TiFlash and the repair. Times count from the first event. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, type Template, tr } from '../../base/messages/message';
+import type { Role } from '../../base/facts/roles';
+import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
-import type { SimulatedStore } from '../../model/results/results';
-import { type Service, stoppedPart } from '../../model/results/service';
 import { togetherMessage } from '../../simulator/pd/together';
 import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulation/pd-leader';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
@@ -16,34 +15,20 @@ import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
 import { type Ending, namesOf, regionsAtEnd } from './ending';
 import { electionsOf, rtoOf } from './leaderless';
 import { limitMessage } from './operations';
-import { recoveredOf } from './recovery';
 import { repairSoFar } from './repair-result';
-import { periodsHurtByRestart, restartCause } from './restart-overlap';
 
 const messages = {
   fails: tr('{failure} fails.'),
   failTogether: tr('{failure} fail together.'),
   inTurn: tr('{failure} fail one after another.'),
   repeated: tr('{subject} ({count} times)'),
-  nothing: tr('No store is lost.'),
-  serves: tr('Every Region keeps a quorum.'),
-  outage: tr('{share} of the Regions have no quorum and stay unavailable until the stores return.'),
-  meanwhile: tr('Meanwhile up to {share} of the Regions have no quorum.'),
-  noCompute: tr('No Compute Node is left, so queries cannot use TiFlash.'),
   noColumns: tr(
     '{share} of the Regions in TiFlash have no copy there, so queries on their tables cannot use TiFlash.',
   ),
   limit: tr('It is limited by {limit}.'),
-  lost: tr('{share} of the Regions have no copy left to restore them from.'),
   leads: tr('{share} of the Regions lose their leader, and are without one for up to {max}.'),
-  pd: tr('PD has no majority. Without its timestamps the whole cluster stops.'),
-  pdBack: tr('PD loses its majority, and the whole cluster stops until PD has it again after {time}.'),
-  tidbBack: tr('No TiDB server runs queries until one is back after {time}.'),
   pdUnknown: tr('Whether PD keeps a majority is not known: {why}.'),
-  tiproxy: tr('No TiProxy is left to take connections.'),
-  tiproxyBack: tr('No TiProxy takes connections until one is back after {time}.'),
   tidbUnknown: tr('Whether a TiDB server is left is not known: {why}.'),
-  tidb: tr('No TiDB server is left to run queries.'),
   tiflash: tr('{share} of TiFlash is left. TiKV does not depend on it.'),
   tiflashStays: tr('{share} of the Regions stay one TiFlash replica short. {why}'),
   back: tr('The stores are back after {time}. PD has not marked them Down, so it moves no data.'),
@@ -53,7 +38,6 @@ const messages = {
   rebuilding: tr(
     'The repair starts after {start} and copies {bytes}. It is not done within the simulated time.',
   ),
-  full: tr('The disk of {address} is {ratio} full after {time}.'),
 };
 
 const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
@@ -66,37 +50,14 @@ const pdHits: Readonly<Record<Exclude<PdHit, 'perhaps'>, Template>> = {
   ),
 };
 
-/** `roomUpTo`: how full the disks may be for all copies to find room, where the amount of data is not known. */
-export function lossMessages(
-  ending: Ending,
-  stores: readonly SimulatedStore[],
-  roomUpTo: number | undefined,
-): Message[] {
-  const { cluster } = ending;
-  const [full] = stores
-    .filter(({ fullAtMs }) => fullAtMs !== null)
-    .sort((a, b) => (a.fullAtMs ?? 0) - (b.fullAtMs ?? 0));
-  const ratio = printShare(cluster.view.config.schedule.lowSpaceRatio);
-  return [
-    ...quorums(ending),
-    ...pdLeaderMessages(ending),
-    ...services(ending),
-    ...healing(ending),
-    ...(full === undefined
-      ? []
-      : [message(messages.full, { address: full.address, ratio, time: printDuration(full.fullAtMs ?? 0) })]),
-    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
-  ];
-}
-
-/** What a cluster survives one after the other, it may not survive at once. In a series, `a + b` fail together. */
-function failureMessage(ending: Ending): Message | undefined {
+/** Names what fails, and whether it fails at once or in turn. Returns an empty text where nothing goes silent. */
+export function failureMessage(ending: Ending): Wording {
   const { failures } = ending;
   const moments = [...groupBy(failures.filter(silences), ({ atMs }) => atMs).values()].map((together) => [
     ...new Set(together.flatMap(({ subject }) => namesOf(ending, subject))),
   ]);
   const [first] = moments;
-  if (first === undefined) return undefined;
+  if (first === undefined) return '';
   if (moments.length === 1)
     return message(first.length === 1 ? messages.fails : messages.failTogether, { failure: listOf(first) });
   const subjects = [...groupBy(moments, (together) => together.join(' + '))].map(
@@ -106,35 +67,24 @@ function failureMessage(ending: Ending): Message | undefined {
   return message(subjects.length === 1 ? messages.fails : messages.inTurn, { failure: listOf(subjects) });
 }
 
-function quorums(ending: Ending): Message[] {
-  const { worst, stage } = ending;
-  const failure = failureMessage(ending);
-  const restart = restartCause(stage);
-  const ofRestart = new Set(periodsHurtByRestart(stage));
-  const noQuorum = stage.periods.reduce(
-    (most, period) => (ofRestart.has(period) ? most : Math.max(most, period.noQuorum)),
-    0,
-  );
-  const parts = failure === undefined ? [] : [failure];
-  if (noQuorum > 0)
-    parts.push(
-      message(failure && recoveredOf(ending) === undefined ? messages.outage : messages.meanwhile, {
-        share: printShare(noQuorum),
-      }),
-    );
-  else if (failure !== undefined && restart === undefined)
-    parts.push(
-      message(stage.periods.some(({ degraded }) => degraded > 0) ? messages.serves : messages.nothing),
-    );
-  if (restart !== undefined) parts.push(restart);
-  if (worst.lost > 0) parts.push(message(messages.lost, { share: printShare(worst.lost) }));
-  const rto = rtoOf(ending);
-  if (rto === null) return parts;
-  const share = printShare(
-    Math.min(1, sum([...new Map(electionsOf(ending).map((gap) => [gap.region, gap.share])).values()])),
-  );
+/** Returns the sentences that follow the verdict. Where the amount of data is unknown, `roomUpTo` is the fill up to which all copies find room. */
+export function lossMessages(ending: Ending, roomUpTo: number | undefined): Message[] {
+  return [
+    ...leaderMessages(ending),
+    ...pdLeaderMessages(ending),
+    ...locationMessages(ending),
+    ...tiflashMessages(ending),
+    ...healing(ending),
+    ...(roomUpTo === undefined ? [] : [message(repairWords.room, { fill: printShare(roomUpTo) })]),
+  ];
+}
 
-  return [...parts, message(messages.leads, { share, max: printDuration(rto.max) })];
+function leaderMessages(ending: Ending): Message[] {
+  const rto = rtoOf(ending);
+  if (rto === null) return [];
+  const shares = new Map(electionsOf(ending).map((gap) => [gap.region, gap.share]));
+  const share = printShare(Math.min(1, sum([...shares.values()])));
+  return [message(messages.leads, { share, max: printDuration(rto.max) })];
 }
 
 /** One sentence for each way in which failures hit PD while it keeps its majority. */
@@ -152,33 +102,24 @@ function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   );
 }
 
-function services({ worst, cluster, stage }: Ending): Message[] {
-  const { service, domains, members, serving } = worst;
-  const why = (role: 'pd' | 'tidb') => ({ why: unknownLocation(cluster, perhapsFailed(domains, role)) });
-  const parts: Message[] = [];
-  const outage = (isOut: (service: Service) => boolean, lasting: Template, over: Template) => {
-    const at = stage.periods.findLastIndex((period) => isOut(period.service));
-    if (at < 0) return;
-    const backMs = stage.periods[at + 1]?.tMs;
-    parts.push(backMs === undefined ? message(lasting) : message(over, { time: printDuration(backMs) }));
-  };
-  outage(({ pd }) => pd === 'lost', messages.pd, messages.pdBack);
-  if (service.pd === 'unknown') parts.push(message(messages.pdUnknown, why('pd')));
-  outage(
-    ({ tidb, tidbUnknown }) => tidb === 0 && tidbUnknown === undefined,
-    messages.tidb,
-    messages.tidbBack,
-  );
-  outage((after) => stoppedPart(after) === 'tiproxy', messages.tiproxy, messages.tiproxyBack);
-  if (service.tidb === 0 && service.tidbUnknown !== undefined)
-    parts.push(message(messages.tidbUnknown, why('tidb')));
-  const isPlaced = !domains.some(({ perhaps }) => perhaps.some(({ role }) => role === 'tiflash'));
-  if (service.tiflash !== undefined && service.tiflash < 1 && isPlaced)
-    parts.push(message(messages.tiflash, { share: printShare(service.tiflash) }));
-  const computes = (nodes: typeof members) => nodes.some(({ tiflashMode }) => tiflashMode === 'compute');
-  if (computes(members) && !computes(serving)) parts.push(message(messages.noCompute));
+/** Names the PD members and TiDB servers whose unknown location decides the answer, and how to find it out. */
+function locationMessages({ worst: { service, domains }, cluster }: Ending): Message[] {
+  const why = (role: Role) => ({ why: unknownLocation(cluster, perhapsFailed(domains, role)) });
+  const isTidbOpen = service.tidb === 0 && service.tidbUnknown !== undefined;
+  return [
+    ...(service.pd === 'unknown' ? [message(messages.pdUnknown, why('pd'))] : []),
+    ...(isTidbOpen ? [message(messages.tidbUnknown, why('tidb'))] : []),
+  ];
+}
+
+function tiflashMessages({ worst: { service, domains }, stage }: Ending): Message[] {
+  const { tiflash = 1 } = service;
+  const isPlaced = perhapsFailed(domains, 'tiflash').length === 0;
   const noColumns = stage.periods.reduce((most, period) => Math.max(most, period.noColumns), 0);
-  return noColumns === 0 ? parts : [...parts, message(messages.noColumns, { share: printShare(noColumns) })];
+  return [
+    ...(tiflash < 1 && isPlaced ? [message(messages.tiflash, { share: printShare(tiflash) })] : []),
+    ...(noColumns > 0 ? [message(messages.noColumns, { share: printShare(noColumns) })] : []),
+  ];
 }
 
 function healing(ending: Ending): Message[] {

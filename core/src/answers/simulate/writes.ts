@@ -9,7 +9,7 @@ import type { SimulatedStore } from '../../model/results/results';
 import type { WritesResult, WrittenResult } from '../../model/results/writes-result';
 import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
-import { growthHeadline, growthLimit } from './growth';
+import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
 import { writeNotes } from './write-notes';
 
 const limits: Readonly<Record<Cause, Template>> = {
@@ -175,7 +175,7 @@ export function losesWrites({
 export function writesHeadline(
   ending: Ending,
   { writes, series = [] }: Partial<Unrendered<WrittenResult>>,
-): { readonly status: OutcomeStatus; readonly headlines: readonly Message[] } | undefined {
+): WritesHeadline | undefined {
   const { stage } = ending;
   if (writes === undefined || stage.writing === undefined) return undefined;
   const { disks, garbage, record } = stage.writing.writes;

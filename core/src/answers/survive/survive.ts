@@ -1,13 +1,15 @@
-import { type Language, message, tr } from '../../base/messages/message';
+import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
+import type { FailureLevel } from '../../model/description/failures/levels';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
+import { verdictSentence } from '../../model/results/verdict';
 import { breachesOf, worstBreachFirst } from '../conditions/breaches';
 import { afterLoss, type Models } from '../judge/after-loss';
 import { failureKeyOf, judge } from '../judge/damage';
@@ -20,13 +22,12 @@ import { ruleWords } from '../judge/rule-text';
 import { judgingAlone } from './alone';
 import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
-import { type Judge, judgingLevel, levelResult, type MatrixOptions } from './matrix';
+import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
 import { locationSteps } from './next';
 import { surviveOutcome, unknownOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
 import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
-import { type JudgedLevel, verdictMessages } from './verdict';
 
 export interface SurviveOptions extends MatrixOptions {
   readonly language: Language;
@@ -35,6 +36,7 @@ export interface SurviveOptions extends MatrixOptions {
 }
 
 const messages = {
+  noStores: tr('The cluster has no TiKV store.'),
   nowhere: tr('No store matches the rule “{rule}”.'),
   refused: tr(
     'No store matches the rule “{rule}”. PD refuses such a rule, and the data stays where other rules put it.',
@@ -111,12 +113,14 @@ function* judgingFailures(
   const others: Unrendered<DataClassResult>[] = [];
   for (const model of models.others) others.push(yield* classResult(model, options));
   const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question);
+  const outcome = yield* surviveOutcome(toJudge, safety);
   return {
     schema,
-    outcome: yield* surviveOutcome(toJudge, safety),
+    outcome,
     ...(safety && { safety }),
     ...result,
     replicas: models.main.replicas,
+    verdict: verdictWords(models.main, outcome),
     ...main,
     ...(others.length === 0 ? {} : { classes: others }),
     next: locationSteps(models.main),
@@ -149,17 +153,13 @@ function* judgingModels(
   depth: Depth,
 ): Generator<unknown, SafetyJudgement> {
   const models = acceptedModels(all)?.[depth];
-  if (models !== undefined) return yield* judgingSafety(models, question);
-  const refused = refusedPart(all.main);
-  return unknownSafety(
-    message(messages.refused, { rule: refused === undefined ? '' : ruleWords(refused.rule) }),
-  );
+  return models === undefined ? unknownSafety(refusal(all.main)) : yield* judgingSafety(models, question);
 }
 
 /** How much of the time has passed when the Regions are laid out, and when every level is judged: measured on 1,000 stores. */
 const [settledShare, judgedShare] = [0.4, 0.9];
 
-type Answer = Pick<Unrendered<SurviveResult>, 'verdict' | 'levels' | 'cuts' | 'alone'>;
+type Answer = Pick<Unrendered<SurviveResult>, 'levels' | 'cuts' | 'alone'>;
 
 /** `whole`: the models of all data, which decide the marks of a drawing. */
 function* answering(
@@ -168,28 +168,21 @@ function* answering(
   whole: Models = [model],
 ): Generator<unknown, Answer> {
   const { all, top } = options;
-  const refused = refusedPart(model);
-  if (refused !== undefined) {
-    const verdict = message(messages.refused, { rule: ruleWords(refused.rule) });
-    return { verdict, levels: [], cuts: [] };
-  }
+  if (refusedPart(model) !== undefined) return { levels: [], cuts: [] };
   yield* model.settling();
   yield* model.refilling();
   yield settledShare;
   const keyOf = failureKeyOf(model);
-  const judged: JudgedLevel[] = [];
+  const judged = new Map<FailureLevel, JudgedClass[]>();
   for (const level of model.levels) {
     const answer = judgeOf([model]);
-    judged.push({ level, classes: yield* judgingLevel(level, model.equivalence, answer, options, keyOf) });
-    yield settledShare + ((judgedShare - settledShare) * judged.length) / model.levels.length;
+    judged.set(level, yield* judgingLevel(level, model.equivalence, answer, options, keyOf));
+    yield settledShare + ((judgedShare - settledShare) * judged.size) / model.levels.length;
   }
-  const levels = judged.map(({ level, classes }) => levelResult(level, classes, options));
+  const levels = [...judged].map(([level, classes]) => levelResult(level, classes, options));
   const alone = options.alone === true ? yield* judgingAlone(model, judgeOf(whole), keyOf) : undefined;
-  const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
-  const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
-  const cuts = yield* cutsOf(model, new Map(judged.map(({ level, classes }) => [level, classes])));
+  const cuts = yield* cutsOf(model, judged);
   return {
-    verdict: paragraph([...verdictMessages(model, judged), ...nowhere, ...refusals]),
     levels,
     cuts: all === true ? cuts : cuts.slice(0, top ?? cutsMax),
     ...(alone === undefined ? {} : { alone }),
@@ -216,7 +209,22 @@ function* classResult(
     names,
     rules: rules.map(ruleWords),
     replicas: model.replicas,
+    verdict: verdictWords(model, yield* surviveOutcome([model], undefined)),
     ...(yield* answering(model, { ...options, alone: false })),
     assumptions: refusedPart(model) === undefined ? placementAssumptions(model) : [],
   };
+}
+
+/** Returns the JSON key `verdict`: the outcome in sentences, and the rules of the model's data that PD does not follow. */
+function verdictWords(model: SurvivalModel, outcome: Unrendered<AnswerOutcome>): Message {
+  if (model.where.stores.length === 0) return message(messages.noStores);
+  if (refusedPart(model) !== undefined) return refusal(model);
+  const nowhere = model.nowhere.map((rule) => message(messages.nowhere, { rule: ruleWords(rule) }));
+  const refusals = model.data.parts.has(0) ? model.cluster.refusedRules : [];
+  return paragraph([verdictSentence(outcome), ...nowhere, ...refusals]);
+}
+
+function refusal(model: SurvivalModel): Message {
+  const refused = refusedPart(model);
+  return message(messages.refused, { rule: refused === undefined ? '' : ruleWords(refused.rule) });
 }

@@ -195,7 +195,7 @@ export interface SurviveResult extends Warned {
   readonly stores: number;
   /** The ids of the nodes that a file shows as down. Every failure comes on top of theirs. Absent without any. */
   readonly down?: readonly string[];
-  /** A few sentences: what the cluster survives, whether it repairs itself, and what it does not survive. */
+  /** `outcome` as whole sentences, and the placement rules that PD does not follow. */
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];

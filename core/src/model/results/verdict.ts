@@ -1,7 +1,7 @@
 /** Makes the verdict of every answer from its conditions. */
 
-import { type Message, message, tr, withoutRepeats } from '../../base/messages/message';
-import { joined } from '../../base/messages/punctuation';
+import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
+import { joined, paragraph, punctuation } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
 
@@ -74,6 +74,15 @@ export function withCheck(
   if (!takesOver || status === 'ok') return { ...outcome, conditions };
   const kept = status !== 'failed' && outcome.assumes !== undefined && { assumes: outcome.assumes };
   return { ...headlineOf(status, ...headlines), conditions, ...kept };
+}
+
+/** Returns a verdict as whole sentences: the reason of each failed condition, or the headline where none has failed. */
+export function verdictSentence({ headline, conditions }: Unrendered<AnswerOutcome>): Message {
+  const reasons = conditions.flatMap(({ status, reason }) => (status === 'failed' && reason) || []);
+  const clauses = withoutRepeats(reasons.length === 0 ? [headline] : reasons);
+  return paragraph(
+    clauses.map((clause) => localized((language) => render(clause, language) + punctuation(language).stop)),
+  );
 }
 
 function conditionOf({ what, trouble, rests = [] }: Check): Unrendered<Condition> {

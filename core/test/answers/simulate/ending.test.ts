@@ -59,13 +59,13 @@ describe('the fullest disk of a simulation', () => {
 
 describe('a simulation gives the state at its end', () => {
   const [twoPd, bothTidb] = ['"machine=10.0.1.1,machine=10.0.1.2"', '"machine=10.0.2.1,machine=10.0.2.2"'];
-  const lost = /PD has no majority|No TiDB server is left/;
+  const lost = /offline: PD has no majority|fail: no TiDB is left/;
   const rows = [
     ['PD stays lost', twoPd, undefined, lost],
-    ['both members return', twoPd, twoPd, /PD has it again after 5 min/],
-    ['one member returns', twoPd, 'pd=10.0.1.1:2379', /PD has it again after 5 min/],
+    ['both members return', twoPd, twoPd, /offline for .*: PD has no majority/],
+    ['one member returns', twoPd, 'pd=10.0.1.1:2379', /offline for .*: PD has no majority/],
     ['TiDB stays lost', bothTidb, undefined, lost],
-    ['one TiDB returns', bothTidb, 'machine=10.0.2.1', /one is back after 5 min/],
+    ['one TiDB returns', bothTidb, 'machine=10.0.2.1', /fail for .*: no TiDB is left/],
   ] as const;
   for (const [name, fail, heal, expected] of rows)
     it(name, () => {

@@ -70,10 +70,11 @@ describe('the cause of an outage', () => {
     ['two failures', [crash('10.0.1.2'), crash('10.0.2.2')], false, true],
   ] as const) {
     it(name, () => {
-      const { sentence, cause = '' } = simulated([`0 s, ${events[0]}`, `15 s, ${events[1]}`]).verdict;
+      const { verdict, outage } = simulated([`0 s, ${events[0]}`, `15 s, ${events[1]}`]);
+      const { sentence, cause = '' } = verdict;
       assert.equal(cause.startsWith('The restart takes down another copy'), isRestart, sentence);
       assert.ok(sentence.includes(cause));
-      assert.equal(sentence.includes('until the stores return'), isFailure, sentence);
+      assert.equal(outage?.toMs === null, isFailure, sentence);
     });
   }
 });

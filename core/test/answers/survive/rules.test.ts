@@ -150,7 +150,7 @@ for the others.',
     assert.deepEqual(
       result.classes?.map(({ names, replicas, verdict }) => [names.join(), replicas, verdict]),
       [
-        ['near', 2, 'Losing host h1 (z1) makes 100 % of the Regions unavailable.'],
+        ['near', 2, 'Losing one host can stop the cluster.'],
         [
           'nowhere',
           3,

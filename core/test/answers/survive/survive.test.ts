@@ -18,10 +18,7 @@ describe('survive: what the issue of two stores on each of three machines is abo
       'machine=10.0.0.1 ×3 | unavailable 20 % (0 % … 50 %) | lost 0 % | degraded 60 % | PD quorum, TiDB 100 % | does not serve | does not heal: no-quorum, 3 copies',
       'machine=10.0.0.1 + machine=10.0.0.2 ×3 | unavailable 80 % (50 % … 100 %) | lost 20 % | degraded 20 % | PD quorum, TiDB 100 % | does not serve | does not heal: no-quorum, 2 copies',
     ]);
-    assert.equal(
-      result.verdict,
-      'Survives the loss of any one store, but the repair can put two copies on one machine. Losing machine 10.0.0.1 makes 20 % of the Regions unavailable.',
-    );
+    assert.equal(result.verdict, 'Losing one machine can take 20 % of the data offline.');
   });
 
   const labelled = topology({
@@ -42,18 +39,12 @@ describe('survive: what the issue of two stores on each of three machines is abo
       'There is no spare machine. After 30 min, PD rebuilds the missing copies on machines that already \
 have a copy of the Region, so that the loss of one more machine takes two copies.',
     );
-    assert.equal(
-      result.verdict,
-      'Survives the loss of any one host, but the repair can put two copies on one machine. Losing host m1 and host m2 makes 100 % of the Regions unavailable.',
-    );
+    assert.equal(result.verdict, 'Survives the loss of any one host.');
   });
 
   it('says the same in Chinese', () => {
     const { verdict } = surviveCluster(describedBy(labelled), { language: 'zh-cn' });
-    assert.equal(
-      verdict,
-      '可承受任意 1 个 host 故障，但补齐后两个副本可能位于同一台机器。若 host m1 和 host m2 故障，100% 的 Region 不可用。',
-    );
+    assert.equal(verdict, '可承受任意 1 个 host 故障。');
   });
 
   it('a room is lost with all of its racks, though PD was told of racks first', () => {
@@ -102,10 +93,7 @@ describe('survive: three zones', () => {
       'zone=z1 + zone=z2 ×3 | unavailable 100 % | lost 0 % | degraded 0 % | PD lost, TiDB 33.3 % | does not serve | does not heal: blocked, 1 copies',
     ]);
     assert.equal(failure(result, 'zone=z1/host=z1h2', 'zone=z2/host=z2h2').unavailable, 0.111111111111);
-    assert.equal(
-      result.verdict,
-      'Survives the loss of any one zone or host and repairs itself. Losing host z1h1 (z1) and host z2h1 (z2) makes 11.1 % of the Regions unavailable.',
-    );
+    assert.equal(result.verdict, 'Survives the loss of any one zone.');
   });
 
   it('isolation-level zone: two of three copies stay, and the reason says why', () => {
@@ -122,7 +110,7 @@ describe('survive: three zones', () => {
 cannot rebuild the rest, so 2 of 3 copies remain.',
       },
     );
-    assert.match(result.verdict, /one zone, but cannot repair itself\. .* one host and repairs itself/);
+    assert.equal(failure(result, 'zone=z1/host=z1h2').heals, true);
   });
 
   it('an isolation level that is no location label, case included, is none', () => {
@@ -167,7 +155,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
       'zone=z2 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
       'zone=z3 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
     ]);
-    assert.match(result.verdict, /Losing zone z1 stops the service, because PD loses its majority/);
+    assert.equal(result.verdict, 'Losing one zone can stop the cluster.');
     assert.deepEqual(result.cuts[0]?.domains, ['zone=z1']);
     assert.ok(result.cuts.slice(1).every(({ domains }) => !domains.includes('zone=z1')));
   });
@@ -248,10 +236,8 @@ describe('survive: what the file does not say', () => {
         'The zone of TiDB 10.9.9.9:4000 is unknown, so it is not assumed to survive.',
       ],
     );
-    assert.match(
-      result.verdict,
-      /Whether PD and TiDB survive is not known: the zone of pd-10\.9\.9\.9-2379 and 10\.9\.9\.9:4000 is unknown\. Add labels/,
-    );
+    assert.equal(result.verdict, 'Survives the loss of a zone, if the 3 PD are in 3 zones.');
+    assert.match(result.next[0]?.title ?? '', /^Add the zone of 1 PD and 1 TiDB to the plan/);
   });
 
   it('a store without a zone counts as failed with each; the range says what else can be', () => {
@@ -263,7 +249,7 @@ describe('survive: what the file does not say', () => {
     const result = survive(topology({ pd, tidb, pdConfig, stores: [...stores, '10.0.0.7 host=h7'] }));
     assert.match(table(result, 'zone')[0] ?? '', /^zone=z1 ×2 \| unavailable 100 % \(0 % … 100 %\)/);
     assert.ok(result.assumptions.some((line) => /^10\.0\.0\.7:20164 has no label zone/.test(line)));
-    assert.match(result.verdict, /Losing .*z1.* makes up to 100 % of the Regions unavailable/);
+    assert.equal(result.verdict, 'Cannot tell whether it survives the loss of one zone.');
   });
 
   it('Pods stand on machines of their own, in zones that nobody knows', () => {

@@ -42,7 +42,7 @@ describe('the load on the survivors', () => {
 
   it('is named in the verdict and the headline', () => {
     const result = survived(unequal);
-    assert.match(result.verdict, /10.0.3.2 overloads the rest: TiDB needs 120 % of its CPU/);
+    assert.equal(result.verdict, 'Losing one host can overload TiDB.');
     assert.equal(formatOutcome(result.outcome), '✕ Losing one host can overload TiDB');
   });
 

@@ -239,8 +239,8 @@ describe('a scenario that cannot be played', () => {
 
 describe('the sentence about two failures', () => {
   const rows = [
-    ['0 s', /z1h2 and z2h2 fail together\. .* no quorum/],
-    ['5 h', /z1h2 and z2h2 fail one after another\. Every Region keeps/],
+    ['0 s', /z1h2 and z2h2 fail together\. .* of the data is offline/],
+    ['5 h', /z1h2 and z2h2 fail one after another\. Service returns/],
   ] as const;
   for (const [at, expected] of rows) {
     it(`tells their order, with the second at ${at}`, () => {
