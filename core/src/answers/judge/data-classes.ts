@@ -1,5 +1,5 @@
 import type { Rule } from '../../engines/placement/model/rule';
-import { type DataClass, isForTiflash } from '../../model/description/classes';
+import { type DataClass, isForTiflash, tikvRulesKey } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 
 /** Data under equal rules for TiKV. */
@@ -16,7 +16,7 @@ export function survivalClasses({ classes }: Description): readonly SurvivalClas
   >();
   for (const [index, own] of classes.entries()) {
     const rules = own.rules.filter((rule) => !isForTiflash(rule));
-    const key = JSON.stringify(rules.map(contentOf));
+    const key = tikvRulesKey(own);
     const known = found.get(key) ?? { rules, names: new Set(), parts: new Set() };
     for (const name of own.names) known.names.add(name);
     known.parts.add(index);
@@ -27,8 +27,4 @@ export function survivalClasses({ classes }: Description): readonly SurvivalClas
     names: parts.has(0) ? [] : [...names].filter((name) => name !== 'tiflash'),
     parts,
   }));
-}
-
-function contentOf({ role, isWitness, count, labelConstraints, locationLabels, isolationLevel }: Rule) {
-  return [role, isWitness, count, labelConstraints, locationLabels, isolationLevel];
 }

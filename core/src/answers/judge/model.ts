@@ -22,6 +22,7 @@ import { Copysets } from './copies/copysets';
 import { copysetsOf } from './copies/gathered';
 import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
 import { isExact, isolationIndexOf, type RulePart, rulePart } from './copies/rule-parts';
+import { isRegular } from './copies/spread';
 import { type Steady, sampledStoresMax, settling, steadyOf } from './copies/steady';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
@@ -186,10 +187,13 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
   const voting = parts.filter(({ votes }) => votes);
   // Without a dump, what else is on a disk is an estimate. It limits a repair, but is no reason to give up exact shares.
   const compared = cluster.dumps.includes('store') ? engine.stores : engine.stores.map(withFreeDisk);
-  const isSampled = copysets === undefined && !labelsUnknown && !isClosed(parts, compared, counts);
-  const { stores, dataBytes, peers } = engine;
+  // On unequal domains the formulas give stores different shares, which a dump with equal counts contradicts.
+  const fitsCounts = engine.peers === undefined || parts.every((part) => isRegular(part.tree.root.shape));
+  const isSampled =
+    copysets === undefined && !labelsUnknown && !(fitsCounts && isClosed(parts, compared, counts));
+  const { stores, dataBytes, peers, isAllData } = engine;
   const canSample = isSampled && stores.length > 0 && stores.length <= sampledStoresMax;
-  const sample = { config, stores, rules, dataBytes, peers, down };
+  const sample = { config, stores, rules, dataBytes, peers, isAllData, down };
   return {
     cluster,
     data,

@@ -141,3 +141,18 @@ export function voterCount(rules: readonly Rule[]): number {
 export function tikvCopies(rules: readonly Rule[]): number {
   return rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
 }
+
+/** Returns a key that is equal for classes whose copies PD places alike on TiKV. */
+export function tikvRulesKey({ rules }: DataClass): string {
+  const tikv = rules.filter((rule) => !isForTiflash(rule));
+  return JSON.stringify(
+    tikv.map((rule) => [
+      rule.role,
+      rule.isWitness,
+      rule.count,
+      rule.labelConstraints,
+      rule.locationLabels,
+      rule.isolationLevel,
+    ]),
+  );
+}

@@ -2,26 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { runs } from '../../../../tools/mocha/runs';
 import { contradictions } from './one-judge';
-import { type Realistic, realistic } from './realistic';
-
-const usual: Realistic = {
-  platform: 'tiup',
-  zones: [2, 2, 2],
-  storesPerMachine: 1,
-  replicas: 3,
-  isolation: false,
-  setting: '',
-  fill: 0.7,
-  largeMachine: undefined,
-  dump: undefined,
-  cpu: { tidb: 0.2, tikv: 0.2 },
-  tidb: [0, 1, 2],
-  tiflash: [],
-  analyticCores: 0,
-  tiproxy: [],
-  objective: 'zone',
-  pick: 0,
-};
+import { type Realistic, realistic, usual } from './realistic';
 
 const rare: Readonly<Record<string, Partial<Realistic>>> = {
   'one disk is twice as large': { zones: [3, 3], fill: 0.65, largeMachine: 0 },
@@ -55,6 +36,15 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     dump: { other: 0.05, last: 'full' },
     objective: 'host',
     pick: 1279857721,
+  },
+  'the dump shows more copies in one zone than PD would leave there': {
+    zones: [3, 1, 1],
+    storesPerMachine: 2,
+    replicas: 5,
+    fill: 0.43,
+    dump: { other: 0.05, last: 'Up' },
+    objective: undefined,
+    pick: 2077202977,
   },
   'only PD’s checkers find that there is no room': {
     zones: [4, 3, 2],

@@ -30,6 +30,26 @@ export interface Realistic {
   readonly pick: number;
 }
 
+/** A cluster that tests vary by hand. */
+export const usual: Realistic = {
+  platform: 'tiup',
+  zones: [2, 2, 2],
+  storesPerMachine: 1,
+  replicas: 3,
+  isolation: false,
+  setting: '',
+  fill: 0.7,
+  largeMachine: undefined,
+  dump: undefined,
+  cpu: { tidb: 0.2, tikv: 0.2 },
+  tidb: [0, 1, 2],
+  tiflash: [],
+  analyticCores: 0,
+  tiproxy: [],
+  objective: 'zone',
+  pick: 0,
+};
+
 const placed = (...layouts: number[][]) => fc.constantFrom(...layouts);
 
 export const realistic: fc.Arbitrary<Realistic> = fc.record({

@@ -10,28 +10,11 @@ import type { OutcomeStatus } from '#core/model/results/outcome';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
-import { filesOf, type Realistic, realistic } from '../agreement/realistic';
+import { filesOf, type Realistic, realistic, usual as usualCluster } from '../agreement/realistic';
 
 const options = { language: 'en' } as const;
 
-const usual: Realistic = {
-  platform: 'tiup',
-  zones: [2, 2, 2],
-  storesPerMachine: 1,
-  replicas: 3,
-  isolation: true,
-  setting: '',
-  fill: 0.3,
-  largeMachine: undefined,
-  dump: undefined,
-  cpu: { tidb: 0.3, tikv: 0.3 },
-  tidb: [0, 1, 2],
-  tiflash: [],
-  analyticCores: 0,
-  tiproxy: [],
-  objective: 'zone',
-  pick: 0,
-};
+const usual: Realistic = { ...usualCluster, isolation: true, fill: 0.3, cpu: { tidb: 0.3, tikv: 0.3 } };
 
 /** Replaces text in the files of a cluster. */
 type Edit = (text: string) => string;

@@ -131,7 +131,7 @@ export class Spreads {
 }
 
 /** All stores are alike: domains of one shape on every level. */
-function isRegular(shape: Shape | undefined): boolean {
+export function isRegular(shape: Shape | undefined): boolean {
   if (shape === undefined || shape.kind === 'pool') return true;
   return shape.groups.length <= 1 && isRegular(shape.groups[0]?.shape);
 }

@@ -69,9 +69,18 @@ export function* settling(spec: SteadySpec): Generator<void, Steady> {
   return made;
 }
 
-function keyOf({ config, stores, rules, dataBytes, peers, down }: SteadySpec): string {
+function keyOf({ config, stores, rules, dataBytes, peers, isAllData, down }: SteadySpec): string {
   const placed = stores.map((store) => [store.labels, kindOf(store), store.leaderWeight]);
-  return JSON.stringify([config.schedule, config.labelProperty, placed, rules, dataBytes, peers, [...down]]);
+  return JSON.stringify([
+    config.schedule,
+    config.labelProperty,
+    placed,
+    rules,
+    dataBytes,
+    peers,
+    isAllData,
+    [...down],
+  ]);
 }
 
 function* makeSteady(spec: SteadySpec): Generator<void, Steady> {

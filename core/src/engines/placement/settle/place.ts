@@ -66,8 +66,8 @@ export class Placer {
   }
 }
 
-/** Moves the slot's copy there, or puts one. */
-function setStore(rows: Rows, load: Load, row: number, slot: number, storeIndex: number): void {
+/** Puts the slot's copy on a store, and takes it off the store where it was. */
+export function setStore(rows: Rows, load: Load, row: number, slot: number, storeIndex: number): void {
   const old = rows.at(row, slot);
   rows.put(row, slot, storeIndex);
   if (isLight(rows, slot)) return;

@@ -11,6 +11,7 @@ import type { ClusterView } from '../model/cluster-view';
 import type { Rule } from '../model/rule';
 import type { Store } from '../model/store';
 import type { Dice } from './dice';
+import { followCounts } from './follow-counts';
 import { lead } from './lead';
 import { level } from './level';
 import { Load } from './load';
@@ -29,6 +30,8 @@ export interface SampleSpec {
   readonly count: number;
   /** Copies that each store has, where PD has counted them; the sample then has them in the same proportion. */
   readonly peers?: readonly number[] | undefined;
+  /** Whether all data that `peers` counts has these rules. The counts then outrank PD's best placement. */
+  readonly isAllData?: boolean | undefined;
   readonly dice: Dice;
 }
 
@@ -63,6 +66,7 @@ export function* sampling(spec: SampleSpec): Generator<void, Sample> {
   const placer = new Placer(rows, load, dice);
   yield* placeAll(rows, load, placer, dice);
   yield* level(rows, load, dice);
+  if (spec.peers !== undefined && spec.isAllData === true) followCounts(rows, load, spec.peers);
   yield* mix(rows, dice);
   // What moved may have made room.
   for (let row = 0; row < count; row++) placer.place(row);

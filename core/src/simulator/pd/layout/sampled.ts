@@ -10,6 +10,7 @@ import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
 import { type Sample, sampling } from '../../../engines/placement/settle/sample';
+import { tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
 
@@ -26,10 +27,15 @@ export interface EmptyStores {
   readonly disks: 'known' | 'equal' | 'assumed';
   /** Copies that PD has counted on each, where dumps tell. */
   readonly peers: readonly number[] | undefined;
+  /** Whether all data has the same rules on TiKV, so that `peers` describes each sample. */
+  readonly isAllData: boolean;
 }
 
 /** `described`: the stores that the data may be on. */
-export function emptyStores({ data, dumps }: Description, described: readonly DescribedStore[]): EmptyStores {
+export function emptyStores(
+  { data, dumps, classes }: Description,
+  described: readonly DescribedStore[],
+): EmptyStores {
   const known = described.map(({ store }) => store);
   // Disks of which only some are known compare with nothing: then all count as equal.
   const knowsDisks = known.every(({ capacityBytes }) => capacityBytes > 0);
@@ -41,6 +47,7 @@ export function emptyStores({ data, dumps }: Description, described: readonly De
     dataBytes: usedBytes > 0 ? usedBytes : capacityBytes * assumedFill.mid,
     disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
     peers: isCounted ? known.map(({ regionCount }) => regionCount) : undefined,
+    isAllData: new Set(classes.map(tikvRulesKey)).size === 1,
   };
 }
 
@@ -74,10 +81,10 @@ const seed = 1;
 /** Places `count` Regions under these rules, in steps of some milliseconds. */
 export function samplingOf(
   config: Config,
-  { stores, dataBytes, peers }: Omit<EmptyStores, 'disks'>,
+  { stores, dataBytes, peers, isAllData }: Omit<EmptyStores, 'disks'>,
   rules: readonly Rule[],
   count: number,
 ): Generator<void, Sample> {
   const dice = randomStream(seed, 'steady');
-  return sampling({ view: clusterView({ stores, config }), rules, dataBytes, count, dice, peers });
+  return sampling({ view: clusterView({ stores, config }), rules, dataBytes, count, dice, peers, isAllData });
 }
