@@ -41,6 +41,8 @@ const settings = {
   'testing.automaticallyOpenTestResults': 'neverOpen',
   'update.mode': 'none',
   'workbench.colorTheme': 'Default Light Modern',
+  // A webview that has just loaded takes the focus, which would close the list that a step is about to use.
+  'workbench.quickOpen.closeOnFocusLost': false,
   'workbench.reduceMotion': 'on',
   'workbench.secondarySideBar.defaultVisibility': 'hidden',
   'workbench.startupEditor': 'none',

@@ -76,6 +76,8 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   });
 
   await tally.step('the page of a rule opens beside the text', async () => {
+    // The list offers the rules that have findings, so those must have arrived.
+    await workbench.page.locator('.squiggly-warning, .squiggly-error').first().waitFor({ state: 'attached' });
     await workbench.runCommand('Regionwise: Explain Rule…');
     await workbench.pick('labels/value-slip');
     await workbench.webview().getByText('rack-a').first().waitFor();
