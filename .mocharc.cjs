@@ -6,11 +6,12 @@ module.exports = {
   require: process.env.TESTS_FOLDER ? ['./tools/mocha/bundled.cjs'] : ['tsx/cjs', './tools/mocha/seed.ts'],
   // The limit finds a test that hangs. Properties with more than their usual fifth of cases get as much more time.
   timeout: 60_000 * Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
-  // The engines make many short-lived objects. V8's compiler has no idle core here, and inlining is most of its work.
+  // The engines make many short-lived objects. V8's compiler has no idle core here, and inlining is most of its work:
+  // it pays off only in the slow tests.
   // With a larger budget it leaves more of the functions that run only a few times alone.
   'node-option': [
     'max-semi-space-size=64',
-    'no-turbo-inlining',
+    ...(process.env.TESTS_ARE_SLOW ? [] : ['no-turbo-inlining']),
     'interrupt-budget=600000',
     'no-flush-bytecode',
   ],

@@ -35,6 +35,7 @@ try {
     ...(flags.all && { PROPERTY_FACTOR: '1' }),
     ...process.env,
     TESTS_FOLDER: folder,
+    TESTS_ARE_SLOW: files.some(isSlow) ? '1' : undefined,
     // Node reads these certificates at each start, which then takes twice as long. No test needs them.
     NODE_EXTRA_CA_CERTS: undefined,
   };

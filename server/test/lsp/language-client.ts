@@ -117,10 +117,9 @@ export class LanguageClient {
   static spawn(options: ClientOptions = {}): LanguageClient {
     const { script = serverBundle, args = [] } = options;
     if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-    // Mocha's flag for busy cores serves the servers that tests start too. A packed server gets none.
-    const flags = process.env.REGIONWISE_SERVER
-      ? []
-      : process.execArgv.filter((flag) => flag === '--no-turbo-inlining');
+    // The servers of tests live too briefly to gain from inlining (see .mocharc.cjs).
+    // Benchmarks and a packed server run without flags, as users do.
+    const flags = process.env.TESTS_FOLDER && !process.env.REGIONWISE_SERVER ? ['--no-turbo-inlining'] : [];
     const child = spawn(process.execPath, [...flags, script, ...args, '--stdio'], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
