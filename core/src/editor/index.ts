@@ -2,8 +2,8 @@
 
 export { commentCompletions } from './completion/comments';
 export { topologyCompletions } from './completion/complete';
-export { withoutTabStops } from './completion/offer';
-export { type Completion, completionsAt } from './completion/own-files';
+export { type Completion, withoutTabStops } from './completion/offer';
+export { completionsAt } from './completion/own-files';
 export { holdsNothing, invitesTopology, wholeTopologies } from './completion/whole-topologies';
 export { configParagraphs } from './context/config-text';
 export { contextAt, isTopologyToBe } from './context/context-at';

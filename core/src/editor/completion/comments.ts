@@ -6,7 +6,7 @@ import { absolute } from '../../base/text/tree/place';
 import { lineEnd, lineStart } from '../../base/text/yaml/lexical';
 import type { Analysis } from '../../check/analyse';
 import { documented } from '../../rules/documented';
-import type { Completion } from './own-files';
+import { type Completion, completionOf, type Offer, valueOffer } from './offer';
 
 /** What a comment line says up to the cursor. */
 const comment = /^[ \t]*#[ \t]*(regionwise.*|r[a-z]*)$/;
@@ -23,11 +23,6 @@ const about = {
   'regionwise-disable-file': tr('Silences findings of the whole file'),
 } as const;
 
-interface Word {
-  readonly label: string;
-  readonly detail: string;
-}
-
 /** Nothing where the cursor is in no comment of ours. Codes that the line below has come first. */
 export function commentCompletions(
   analysis: Analysis,
@@ -40,38 +35,33 @@ export function commentCompletions(
   if (sentence === undefined) return [];
   const { typed, words } = wordsFor(sentence, language, () => codesBelow(analysis, path, text, offset));
   const range = { from: offset - typed.length, to: offset };
-  return words.map(({ label, detail }) => ({
-    ...{ ...range, label, detail, kind: 'value', newText: label, documentation: '' },
-  }));
+  return words.map((word) => completionOf(word, range));
 }
 
 function wordsFor(
   text: string,
   language: Language,
   stated: () => readonly string[],
-): { readonly typed: string; readonly words: readonly Word[] } {
+): { readonly typed: string; readonly words: readonly Offer[] } {
   const silenced = silence.exec(text);
   if (silenced !== null) return { typed: silenced[2] ?? '', words: codes(stated(), language) };
   const [, typedVersion] = version.exec(text) ?? [];
   if (typedVersion !== undefined) {
-    return { typed: typedVersion, words: ltsReleases.map((label) => ({ label, detail: '' })) };
+    return { typed: typedVersion, words: ltsReleases.map((label) => valueOffer(label)) };
   }
   const [, typedName] = setting.exec(text) ?? [];
-  const all = Object.entries(about).map(([label, row]) => ({ label, detail: translate(row, language) }));
+  const all = Object.entries(about).map(([label, row]) => valueOffer(label, translate(row, language)));
   if (typedName === undefined) return { typed: text, words: all };
   const names = all.filter(({ label }) => label.startsWith('regionwise: '));
   return {
     typed: typedName,
-    words: names.map(({ label, detail }) => ({ label: label.replace('regionwise: ', ''), detail })),
+    words: names.map(({ label, detail }) => valueOffer(label.replace('regionwise: ', ''), detail)),
   };
 }
 
-function codes(texts: readonly string[], language: Language): Word[] {
+function codes(texts: readonly string[], language: Language): Offer[] {
   const known = new Map(documented.map(({ code, title }) => [code, translate(title, language)]));
-  return [...new Set([...texts, ...known.keys()])].map((label) => ({
-    label,
-    detail: known.get(label) ?? '',
-  }));
+  return [...new Set([...texts, ...known.keys()])].map((label) => valueOffer(label, known.get(label)));
 }
 
 /** The codes of what is told of the next line that says something, then of all lines further below. */

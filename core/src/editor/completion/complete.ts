@@ -1,7 +1,10 @@
 /** What may stand at a place of a topology that is being typed. */
 
 import { stringText } from '../../base/text/edit/render';
+import { lineStart } from '../../base/text/yaml/lexical';
 import { configHelp } from '../../input/config/help';
+import type { ConfigComponent } from '../../input/schemas/config/catalogue';
+import type { ServerSection } from '../../input/schemas/tiup/field';
 import type { CursorContext } from '../context/context';
 import { isOperatorsToBe, type ObjectHead, objectAt, operatorSpot } from '../context/operator-spot';
 import { configRoot, keyOf, type Spot, tiupSpot } from '../context/spot';
@@ -10,9 +13,8 @@ import { configValueOffers } from './config-values';
 import { fieldValueOffers } from './field-values';
 import { fieldOffers, metaOffers, sectionOffers } from './fields';
 import { instanceOffers } from './instance-snippet';
-import { distinct, type Offer } from './offer';
+import { type Completion, completionOf, distinct, type Offer } from './offer';
 import { schemaKeyOffers, schemaValueOffers, topValueOffers } from './operator-offers';
-import type { Completion } from './own-files';
 import { sectionSnippets, specialInstances } from './section-snippets';
 
 /** The likeliest first. Offsets are of the whole text. */
@@ -47,14 +49,14 @@ function keyOffers(context: CursorContext, spot: Spot): Offer[] {
     case 'top':
       return [...sectionOffers(context), ...(cursor.isFlow ? [] : sectionSnippets(context))];
     case 'instances':
-      return cursor.isFlow ? [] : wholeInstances(context, spot, true);
+      return cursor.isFlow ? [] : wholeInstances(context, spot.server, true);
     case 'fields': {
       const fields = fieldOffers(context, spot.section, spot.fields, spot.server);
       const { server } = spot;
       const isNew =
         server !== undefined && cursor.isItem && cursor.present.length === 0 && cursor.path.at(-1) === '[]';
       return isNew
-        ? [...fields.slice(0, 1), ...wholeInstances(context, { server }, false), ...fields.slice(1)]
+        ? [...fields.slice(0, 1), ...wholeInstances(context, server, false), ...fields.slice(1)]
         : fields;
     }
     case 'value':
@@ -63,11 +65,7 @@ function keyOffers(context: CursorContext, spot: Spot): Offer[] {
   }
 }
 
-function wholeInstances(
-  context: CursorContext,
-  { server }: Pick<Extract<Spot, { kind: 'instances' }>, 'server'>,
-  dash: boolean,
-): Offer[] {
+function wholeInstances(context: CursorContext, server: ServerSection, dash: boolean): Offer[] {
   return [...instanceOffers(context, server, dash), ...specialInstances(context, server.name, dash)];
 }
 
@@ -87,7 +85,7 @@ function operatorOffers(context: CursorContext, head: ObjectHead): Offer[] {
 
 function configOffers(
   context: CursorContext,
-  component: Parameters<typeof configKeyOffers>[1],
+  component: ConfigComponent,
   key: string,
   root: number,
 ): Offer[] {
@@ -106,30 +104,20 @@ interface Insertion {
 }
 
 function insertionAt({ cursor, text }: CursorContext): Insertion {
-  const lineStart = cursor.from === 0 ? 0 : text.lastIndexOf('\n', cursor.from - 1) + 1;
   const gap = /[:-]/.test(text.charAt(cursor.from - 1)) && cursor.quote === '' ? ' ' : '';
   // Editors indent the lines of an insertion like the line that it begins in.
-  const deeper = ' '.repeat(Math.max(0, cursor.from - lineStart - cursor.column));
+  const deeper = ' '.repeat(Math.max(0, cursor.from - lineStart(text, cursor.from) - cursor.column));
   return { gap, indent: deeper + gap };
 }
 
 /** An offer at the word of the cursor, as the language around it wants it written. */
 function placed(offer: Offer, context: CursorContext, { gap, indent }: Insertion): Completion {
   const { cursor } = context;
-  const newText = gap + written(offer, context).replaceAll('\n', `\n${indent}`);
-  return {
-    label: offer.label,
-    kind: offer.kind,
-    newText,
-    from: cursor.from,
-    to: cursor.from + cursor.typed.length,
-    end: cursor.to,
-    detail: offer.detail ?? '',
-    documentation: offer.documentation ?? '',
-    ...(offer.isSnippet === true ? { isSnippet: true as const } : {}),
-    ...(offer.deprecated === true ? { deprecated: true as const } : {}),
-    ...(offer.config === undefined ? {} : { config: offer.config }),
-  };
+  const text = gap + written(offer, context).replaceAll('\n', `\n${indent}`);
+  return completionOf(
+    { ...offer, text },
+    { from: cursor.from, to: cursor.from + cursor.typed.length, end: cursor.to },
+  );
 }
 
 function written({ kind, text, isString }: Offer, { cursor }: CursorContext): string {

@@ -1,5 +1,6 @@
 /** Keys of a component's configuration, for its version, and not those that are set already. */
 
+import { cached } from '../../base/collections/maps';
 import { newestLts } from '../../base/facts/versions';
 import { translate } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
@@ -57,16 +58,13 @@ const known = new Map<string, readonly ConfigHelp[]>();
 
 /** All of a component, likeliest first. Made once for a version. */
 function candidates(component: ConfigComponent, version: string): readonly ConfigHelp[] {
-  const id = `${component} ${version}`;
-  const made = known.get(id);
-  if (made !== undefined) return made;
-  const usual = new Map(usualKeys[component].map((key, index) => [key, index]));
-  const rank = ({ key }: ConfigHelp) => usual.get(key) ?? usual.size;
-  const all = [...configCandidates(component, '', version)].sort(
-    (one, other) => rank(one) - rank(other) || (one.key < other.key ? -1 : 1),
-  );
-  known.set(id, all);
-  return all;
+  return cached(known, `${component} ${version}`, () => {
+    const usual = new Map(usualKeys[component].map((key, index) => [key, index]));
+    const rank = ({ key }: ConfigHelp) => usual.get(key) ?? usual.size;
+    return configCandidates(component, '', version).toSorted(
+      (one, other) => rank(one) - rank(other) || (one.key < other.key ? -1 : 1),
+    );
+  });
 }
 
 function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, version: string): Offer {
@@ -87,11 +85,9 @@ function withLabels(offer: Offer, context: CursorContext): Offer {
   const keys = labelKeys(context).filter(({ stores }) => stores > 0 || peers(context).length > 0);
   if (keys.length === 0 || context.cursor.toml || context.cursor.isFlow) return offer;
   const parts = keys.map(({ key }, index) => {
-    const values = labelValueOffers(context, key, new Map()).slice(0, 9);
-    return `${stringText(key)}: ${choice(
-      index + 1,
-      values.map(({ text }) => stringText(text)),
-    )}`;
+    const offers = labelValueOffers(context, key, new Map()).slice(0, 9);
+    const values = offers.map(({ text }) => stringText(text));
+    return `${stringText(key)}: ${choice(index + 1, values)}`;
   });
   return { ...offer, kind: 'snippet', isSnippet: true, text: `${offer.label}: { ${parts.join(', ')} }` };
 }

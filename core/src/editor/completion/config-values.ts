@@ -9,9 +9,9 @@ import type { ConfigComponent, ConfigType } from '../../input/schemas/config/cat
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { labelMap, versionFor } from './config-keys';
-import { booleanOffers } from './field-values';
+import { booleanOffers, defaultOffer } from './field-values';
 import { commonKeys, isolationOffers, labelValueOffers, levelOffers } from './labels';
-import { distinct, type Offer } from './offer';
+import { distinct, type Offer, stringOffer, valueOffer } from './offer';
 
 /** `root` is the step of the path where the configuration begins. */
 export function configValueOffers(
@@ -33,8 +33,8 @@ export function configValueOffers(
   return distinct([
     ...inUnits(help, context.cursor.typed),
     ...elsewhere(context, component, key, help),
-    ...(help.allowed ?? []).map(
-      (text): Offer => ({ ...value(text, help), ...isDefault(text, help, context) }),
+    ...(help.allowed ?? []).map((text) =>
+      value(text, help, text === help.fallback ? formatMessage('defaultValue', context.language) : undefined),
     ),
     ...fallbackOffer(help, context),
   ]);
@@ -56,11 +56,11 @@ function locationOffers(context: CursorContext): Offer[] {
   const keys = commonKeys(context);
   if (keys.length === 0) return [];
   const text = cursor.toml ? `[${keys.map((key) => JSON.stringify(key)).join(', ')}]` : flowText(keys);
-  return [{ label: text, kind: 'value', text, detail: formatMessage('allLevels', language) }];
+  return [valueOffer(text, formatMessage('allLevels', language))];
 }
 
-function value(text: string, { type }: ConfigHelp): Offer {
-  return { label: text, kind: 'value', text, ...(isText(type) ? { isString: true } : {}) };
+function value(text: string, { type }: ConfigHelp, detail?: string): Offer {
+  return (isText(type) ? stringOffer : valueOffer)(text, detail);
 }
 
 function isText(type: ConfigType): boolean {
@@ -69,29 +69,13 @@ function isText(type: ConfigType): boolean {
   );
 }
 
-function isDefault(
-  text: string,
-  { fallback }: ConfigHelp,
-  { language }: CursorContext,
-): Pick<Offer, 'detail'> {
-  return fallback === text ? { detail: formatMessage('defaultValue', language) } : {};
-}
-
 function fallbackOffer({ component, type, fallback }: ConfigHelp, context: CursorContext): Offer[] {
-  if (fallback === null || fallback === '' || typeof fallback === 'object') return [];
+  if (typeof fallback === 'object') return [];
   // PD does not read an integer where it wants a float.
   const needsPoint = component === 'pd' && type === 'float' && Number.isInteger(fallback);
-  const text = needsPoint ? `${fallback}.0` : String(fallback);
-  const isString = typeof fallback === 'string' ? { isString: true as const } : {};
-  return [
-    {
-      label: text,
-      kind: 'value',
-      text,
-      ...isString,
-      detail: formatMessage('defaultValue', context.language),
-    },
-  ];
+  return needsPoint
+    ? [valueOffer(`${fallback}.0`, formatMessage('defaultValue', context.language))]
+    : defaultOffer(fallback, context);
 }
 
 const units: Readonly<Partial<Record<ConfigType, readonly string[]>>> = {
@@ -114,17 +98,15 @@ function elsewhere(
   help: ConfigHelp,
 ): Offer[] {
   if (context.cluster === undefined) return [];
-  const found = new Map<string, number>();
+  const found = new Set<string>();
   for (const config of configMapsOf(context.cluster)) {
     if (config.component !== component) continue;
     for (const entry of configEntries(config.map)) {
       if (entry.key !== key || entry.value?.kind !== 'scalar' || entry.value.text === '') continue;
       if (holdsSecret(key, entry.value.text)) continue;
-      found.set(entry.value.text, (found.get(entry.value.text) ?? 0) + 1);
+      found.add(entry.value.text);
     }
   }
   found.delete(context.cursor.typed);
-  return [...found.keys()]
-    .slice(0, 5)
-    .map((text) => ({ ...value(text, help), detail: formatMessage('tuned', context.language) }));
+  return [...found].slice(0, 5).map((text) => value(text, help, formatMessage('tuned', context.language)));
 }

@@ -5,8 +5,9 @@ import { textOf } from '../../input/formats/tiup/effective';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, ownValues, peersOn } from '../context/context';
 import { formatMessage } from '../context/messages';
-import { valuesOf } from './habits';
-import type { Offer } from './offer';
+import { countsBy, valuesOf } from './habits';
+import { type Offer, stringOffer } from './offer';
+import { defaultMainPort } from './ports';
 
 const dirFields = ['deploy_dir', 'data_dir', 'log_dir'];
 
@@ -31,11 +32,9 @@ export function dirsAt(
   port: number,
 ): string[] {
   const taken = takenDirs(context, host);
-  const counts = new Map<string, number>();
-  for (const { text, port: from, count } of valuesOf(context, server, field)) {
-    const dir = withPort(text, from, port);
-    counts.set(dir, (counts.get(dir) ?? 0) + count);
-  }
+  const counts = countsBy(valuesOf(context, server, field), (value) =>
+    withPort(value.text, value.port, port),
+  );
   // A relative directory lies in the instance's own.
   const isFree = (dir: string) =>
     !dir.startsWith('/') || dir.split(',').every((one) => !taken.has(one.trim()));
@@ -48,18 +47,11 @@ export function dirsAt(
 /** The main port of the instance at the cursor. */
 function ownPort(context: CursorContext, server: ServerSection): number {
   const written = Number(ownValues(context).get(server.mainPort));
-  const fallback = server.fields.find(({ name }) => name === server.mainPort)?.fallback;
-  return written > 0 ? written : typeof fallback === 'number' ? fallback : 0;
+  return written > 0 ? written : defaultMainPort(server);
 }
 
 export function dirOffers(context: CursorContext, server: ServerSection, field: string): Offer[] {
   const host = ownValues(context).get('host') ?? '';
   const dirs = dirsAt(context, server, field, host, ownPort(context, server));
-  return dirs.slice(0, 8).map((dir) => ({
-    label: dir,
-    kind: 'value',
-    isString: true,
-    text: dir,
-    detail: formatMessage('asNeighbours', context.language),
-  }));
+  return dirs.slice(0, 8).map((dir) => stringOffer(dir, formatMessage('asNeighbours', context.language)));
 }

@@ -6,9 +6,9 @@ import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { dirOffers, isDirField } from './dirs';
-import { valuesOf } from './habits';
+import { countsBy, valuesOf } from './habits';
 import { hostOffers } from './hosts';
-import { distinct, type Offer } from './offer';
+import { distinct, type Offer, stringOffer, valueOffer } from './offer';
 import { portOffers } from './ports';
 
 /** What TiUP or the component knows for a field; the default first. */
@@ -50,76 +50,51 @@ export function fieldValueOffers(
     ...dirs,
     ...names,
     ...used,
-    ...known.map((word): Offer => ({ label: word, kind: 'value', isString: true, text: word })),
-    ...defaultOffer(field, context),
+    ...known.map((word) => stringOffer(word)),
+    ...defaultOffer(field.fallback, context),
   ]);
 }
 
-function defaultOffer({ fallback }: Field, { language }: CursorContext): Offer[] {
+/** Offers a default value. An empty one is no offer. */
+export function defaultOffer(
+  fallback: string | number | boolean | undefined,
+  { language }: CursorContext,
+): Offer[] {
   if (fallback === undefined || fallback === '') return [];
-  const text = String(fallback);
-  const isString = typeof fallback === 'string' ? { isString: true as const } : {};
-  return [{ label: text, kind: 'value', text, ...isString, detail: formatMessage('defaultValue', language) }];
+  const offer = typeof fallback === 'string' ? stringOffer : valueOffer;
+  return [offer(String(fallback), formatMessage('defaultValue', language))];
 }
 
 /** The one that changes something first. */
 export function booleanOffers(byDefault: boolean, { language }: Pick<CursorContext, 'language'>): Offer[] {
-  return [!byDefault, byDefault].map((value) => ({
-    label: String(value),
-    kind: 'value',
-    text: String(value),
-    ...(value === byDefault ? { detail: formatMessage('defaultValue', language) } : {}),
-  }));
+  return [
+    valueOffer(String(!byDefault)),
+    valueOffer(String(byDefault), formatMessage('defaultValue', language)),
+  ];
 }
 
 /** What the other instances of the section say in a field, the commonest first. */
 function peerValues(context: CursorContext, server: ServerSection, name: string): Offer[] {
-  const counts = new Map<string, number>();
-  for (const { text, count } of valuesOf(context, server, name)) {
-    counts.set(text, (counts.get(text) ?? 0) + count);
-  }
+  const counts = countsBy(valuesOf(context, server, name), ({ text }) => text);
   const sorted = [...counts].sort((one, other) => other[1] - one[1] || compareNatural(one[0], other[0]));
-  return sorted.slice(0, 10).map(([text, count]) => ({
-    label: text,
-    kind: 'value',
-    isString: true,
-    text,
-    detail: formatMessage('inUse', context.language, { count }),
-  }));
+  return sorted
+    .slice(0, 10)
+    .map(([text, count]) => stringOffer(text, formatMessage('inUse', context.language, { count })));
 }
 
 /** `pd-4` behind `pd-1` to `pd-3`. */
 function nextNames(context: CursorContext, server: ServerSection, field: string): Offer[] {
   const text = following(valuesOf(context, server, field).map((value) => value.text));
   if (text === undefined) return [];
-  return [
-    { label: text, kind: 'value', isString: true, text, detail: formatMessage('next', context.language) },
-  ];
+  return [stringOffer(text, formatMessage('next', context.language))];
 }
 
 /** That of the cluster, then the newest of each long-term line. */
 export function versionOffers({ cluster, language }: CursorContext): Offer[] {
   const stated = cluster?.version.origin === 'default' ? undefined : cluster?.version.value;
-  const own: Offer[] =
-    stated === undefined || stated === ''
-      ? []
-      : [
-          {
-            label: stated,
-            kind: 'value',
-            isString: true,
-            text: stated,
-            detail: formatMessage('clusterVersion', language),
-          },
-        ];
-  const releases = ltsReleases.map(
-    (text): Offer => ({
-      label: text,
-      kind: 'value',
-      isString: true,
-      text,
-      detail: formatMessage(text === newestLts ? 'newestLts' : 'lts', language),
-    }),
+  const own = stated ? [stringOffer(stated, formatMessage('clusterVersion', language))] : [];
+  const releases = ltsReleases.map((text) =>
+    stringOffer(text, formatMessage(text === newestLts ? 'newestLts' : 'lts', language)),
   );
   return distinct([...own, ...releases]);
 }

@@ -51,7 +51,7 @@ function fieldOffer(field: Field, section: string, { language, cursor }: CursorC
     kind: 'key',
     text: opens ? `${name}:\n  ` : name,
     detail: detail.filter((part) => part !== undefined).join(' · '),
-    ...(meaning === undefined ? {} : { documentation: translate(meaning, language) }),
+    documentation: translate(meaning, language),
     ...(deprecated === true ? { deprecated } : {}),
   };
 }
@@ -112,6 +112,6 @@ function sectionOffer(name: string, { language }: CursorContext): Offer {
     kind: 'key',
     text: isServers ? `${name}:\n  - host: ` : `${name}:\n  `,
     detail: formatMessage('section', language),
-    ...(meaning === undefined ? {} : { documentation: translate(meaning, language) }),
+    documentation: translate(meaning, language),
   };
 }

@@ -1,6 +1,8 @@
 /** What the instances of a section write in their fields: counted once, for all that depends on it. */
 
+import { cached, groupBy } from '../../base/collections/maps';
 import { rememberedOver } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { holdsSecret } from '../../base/secrets/in-tree';
 import { asScalar, entries } from '../../base/text/tree/walk';
 import { type EffectiveInstance, numberOf } from '../../input/formats/tiup/effective';
@@ -55,11 +57,17 @@ export function valuesOf(
   field: string,
 ): readonly HabitValue[] {
   const { all, values } = habitsOf(context, server);
-  const before = values.get(field);
-  if (before !== undefined) return before;
-  const made = countValues(all, server.mainPort, field);
-  values.set(field, made);
-  return made;
+  return cached(values, field, () => countValues(all, server.mainPort, field));
+}
+
+/** Counts the instances that have each of the keys that `keyOf` gives their values. */
+export function countsBy<Key>(
+  values: readonly HabitValue[],
+  keyOf: (value: HabitValue) => Key,
+): Map<Key, number> {
+  return new Map(
+    [...groupBy(values, keyOf)].map(([key, alike]) => [key, sum(alike.map(({ count }) => count))]),
+  );
 }
 
 interface Counted extends HabitValue {
@@ -76,8 +84,7 @@ function countValues(
     const scalar = asScalar(entries(node).find(({ key }) => key.text === field)?.value);
     if (scalar === undefined || scalar.text === '' || holdsSecret(field, scalar.text)) continue;
     const port = numberOf(values, mainPort);
-    const texts = byPort.get(port) ?? new Map<string, Counted>();
-    byPort.set(port, texts);
+    const texts = cached(byPort, port, () => new Map<string, Counted>());
     const found = texts.get(scalar.text);
     if (found !== undefined) found.count += 1;
     else {

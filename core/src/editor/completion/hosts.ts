@@ -6,7 +6,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, peers } from '../context/context';
 import { formatMessage } from '../context/messages';
-import type { Offer } from './offer';
+import { type Offer, stringOffer } from './offer';
 
 export interface KnownHost {
   readonly host: string;
@@ -64,18 +64,9 @@ export function hostOffers(context: CursorContext, server: ServerSection): Offer
       roles.length === 0
         ? formatMessage('hostPlanned', context.language)
         : formatMessage('hostHas', context.language, { roles: roles.join(', ') });
-    return { label: host, kind: 'value', isString: true, text: host, detail };
+    return stringOffer(host, detail);
   });
   const next = nextHost(context, server);
   if (next === undefined) return known;
-  return [
-    ...known,
-    {
-      label: next,
-      kind: 'value',
-      isString: true,
-      text: next,
-      detail: formatMessage('newHost', context.language),
-    },
-  ];
+  return [...known, stringOffer(next, formatMessage('newHost', context.language))];
 }

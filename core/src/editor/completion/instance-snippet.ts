@@ -8,12 +8,12 @@ import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, sectionPeers } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { dirsAt, isDirField } from './dirs';
-import { isUsual, valuesOf } from './habits';
+import { countsBy, isUsual, valuesOf } from './habits';
 import { knownHosts, nextHost } from './hosts';
-import { LabelBook } from './label-book';
+import { labelValuesFor } from './label-book';
 import { labelKeys, levelsOf } from './labels';
-import { choice, literal, type Offer } from './offer';
-import { portFields, takenPorts } from './ports';
+import { choice, literal, type Offer, snippetOffer } from './offer';
+import { defaultMainPort, portFields, takenPorts } from './ports';
 
 /** Machines that get a snippet of their own; more are a list of hosts. */
 const hostsMost = 4;
@@ -26,21 +26,17 @@ export function instanceOffers(context: CursorContext, server: ServerSection, da
   const fresh = snippet(context, server, labels, undefined, dash);
   const lead = dash ? '- ' : '';
   return [
-    {
-      label: `${lead}host: … (${server.component})`,
-      kind: 'snippet',
-      isSnippet: true,
-      text: fresh,
-      detail: formatMessage('instance', language, { section: server.name }),
-    },
-    ...known.map(
-      ({ host }): Offer => ({
-        label: `${lead}host: ${host}`,
-        kind: 'snippet',
-        isSnippet: true,
-        text: snippet(context, server, labels, host, dash),
-        detail: formatMessage('instanceOn', language, { host }),
-      }),
+    snippetOffer(
+      `${lead}host: … (${server.component})`,
+      fresh,
+      formatMessage('instance', language, { section: server.name }),
+    ),
+    ...known.map(({ host }) =>
+      snippetOffer(
+        `${lead}host: ${host}`,
+        snippet(context, server, labels, host, dash),
+        formatMessage('instanceOn', language),
+      ),
     ),
   ];
 }
@@ -87,12 +83,10 @@ function freePorts(context: CursorContext, server: ServerSection, host: string):
 
 function usualPort(context: CursorContext, server: ServerSection, name: string, fallback: number) {
   const isWritten = isUsual(context, server, name);
-  const counts = new Map<number, number>();
-  for (const { text, count } of valuesOf(context, server, name)) {
-    const port = Number(text);
-    if (port > 0) counts.set(port, (counts.get(port) ?? 0) + count);
-  }
-  const [port = fallback] = [...counts].sort((one, other) => other[1] - one[1] || one[0] - other[0])[0] ?? [];
+  const counts = [...countsBy(valuesOf(context, server, name), ({ text }) => Number(text))].filter(
+    ([port]) => port > 0,
+  );
+  const [port = fallback] = counts.sort((one, other) => other[1] - one[1] || one[0] - other[0])[0] ?? [];
   return { port: isWritten ? port : fallback, isWritten };
 }
 
@@ -103,7 +97,7 @@ function fieldLines(
   host: string,
   ports: ReadonlyMap<string, number>,
 ): string[] {
-  const main = ports.get(server.mainPort) ?? defaultOf(server, server.mainPort);
+  const main = ports.get(server.mainPort) ?? defaultMainPort(server);
   return server.fields.flatMap(({ name, type, derived }) => {
     const port = ports.get(name);
     if (port !== undefined) return [`${name}: ${port}`];
@@ -127,10 +121,6 @@ function fieldLines(
 /** What is each instance's own. */
 const notCopied = new Set(['host', 'manage_host', 'patched', 'offline']);
 
-function defaultOf(server: ServerSection, name: string): number {
-  return portFields(server).find((field) => field.name === name)?.fallback ?? 0;
-}
-
 type Style = 'flow' | 'block' | 'dotted';
 
 /** What the stores of a section carry, and how they spell it. */
@@ -138,7 +128,7 @@ interface Labels {
   readonly home: string;
   readonly keys: readonly string[];
   readonly style: Style;
-  readonly book: LabelBook;
+  readonly valuesFor: (key: string, host: string | undefined) => readonly string[];
 }
 
 function labelsOf(context: CursorContext, server: ServerSection): Labels | undefined {
@@ -148,19 +138,20 @@ function labelsOf(context: CursorContext, server: ServerSection): Labels | undef
     stores > 0 || levels.includes(key) ? [key] : [],
   );
   const home = server.role === 'tikv' ? 'config' : 'learner_config';
-  const book = new LabelBook(context, server, keys.at(-1));
-  return keys.length === 0 ? undefined : { home, keys, style: styleOf(context, server, home), book };
+  const valuesFor = (key: string, host: string | undefined) =>
+    labelValuesFor(context, server, key, key === keys.at(-1), host);
+  return keys.length === 0 ? undefined : { home, keys, style: styleOf(context, server, home), valuesFor };
 }
 
 /** Labels as stores of the section carry them, in the same spelling; the machine's own where it has some. */
 function labelLines(
-  { home, keys, style, book }: Labels,
+  { home, keys, style, valuesFor }: Labels,
   host: string | undefined,
   places: TabStops,
 ): string[] {
   const labels = keys.map((key) => ({
     key: stringText(key),
-    value: places.choose(book.values(key, host).map(stringText)),
+    value: places.choose(valuesFor(key, host).map(stringText)),
   }));
   switch (style) {
     case 'flow':

@@ -16,24 +16,20 @@ interface Page {
   readonly elsewhere: readonly string[];
 }
 
-export class LabelBook {
-  constructor(
-    private readonly scene: CursorContext,
-    private readonly server: ServerSection,
-    /** The key of which every machine may have a value of its own. */
-    private readonly finest: string | undefined,
-  ) {}
-
-  /** What the machine's other stores say; else the likeliest first. */
-  values(key: string, host: string | undefined): readonly string[] {
-    const page = this.read(key);
-    const own = host === undefined ? undefined : page.byHost.get(host);
-    return own === undefined ? page.elsewhere : [own];
-  }
-
-  private read(key: string): Page {
-    return pageOf(peers(this.scene), JSON.stringify([key, this.server.name, key === this.finest]));
-  }
+/**
+ * Returns the value that the other stores of `host` give a label, or else the likeliest values first.
+ * `isFinest`: every machine may have a value of its own.
+ */
+export function labelValuesFor(
+  context: CursorContext,
+  server: ServerSection,
+  key: string,
+  isFinest: boolean,
+  host: string | undefined,
+): readonly string[] {
+  const page = pageOf(peers(context), JSON.stringify([key, server.name, isFinest]));
+  const own = host === undefined ? undefined : page.byHost.get(host);
+  return own === undefined ? page.elsewhere : [own];
 }
 
 /** `given`: the key, the section, and whether it is the finest key. */

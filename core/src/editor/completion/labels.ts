@@ -6,7 +6,7 @@ import { rememberedOver } from '../../base/collections/remembered';
 import { type Instance, isTiKV, type Label } from '../../input/cluster/cluster';
 import { type CursorContext, ownValues, peers } from '../context/context';
 import { formatMessage } from '../context/messages';
-import type { Offer } from './offer';
+import { type Offer, stringOffer } from './offer';
 
 /** Keys that stores carry, those of `location-labels` first and in its order, then by how many carry them. */
 export function labelKeys(
@@ -67,24 +67,16 @@ export function levelOffers(context: CursorContext): Offer[] {
   const written = levelsOf(context).filter((key) => key !== here);
   return labelKeys(context)
     .filter(({ key }) => !written.includes(key))
-    .map(({ key, stores }) => ({
-      label: key,
-      kind: 'value',
-      isString: true,
-      text: key,
-      detail: formatMessage('labelOfStores', context.language, { count: stores }),
-    }));
+    .map(({ key, stores }) =>
+      stringOffer(key, formatMessage('labelOfStores', context.language, { count: stores })),
+    );
 }
 
 /** Levels for `isolation-level`: those of `location-labels`, coarse to fine. */
 export function isolationOffers(context: CursorContext): Offer[] {
-  return levelsOf(context).map((key, index) => ({
-    label: key,
-    kind: 'value',
-    isString: true,
-    text: key,
-    detail: formatMessage('levelOf', context.language, { level: index + 1 }),
-  }));
+  return levelsOf(context).map((key, index) =>
+    stringOffer(key, formatMessage('levelOf', context.language, { level: index + 1 })),
+  );
 }
 
 interface Candidate {
@@ -125,15 +117,14 @@ export function labelValueOffers(
       other.count - one.count ||
       compareNatural(one.value, other.value),
   );
-  return sorted.map(({ value, count, sameHost }) => ({
-    label: value,
-    kind: 'value',
-    isString: true,
-    text: value,
-    detail: sameHost
-      ? formatMessage('sameHost', context.language, { host })
-      : formatMessage('inUse', context.language, { count }),
-  }));
+  return sorted.map(({ value, count, sameHost }) =>
+    stringOffer(
+      value,
+      sameHost
+        ? formatMessage('sameHost', context.language, { host })
+        : formatMessage('inUse', context.language, { count }),
+    ),
+  );
 }
 
 /** The instances that carry a label, by its value. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/collections/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 
 /** Something to be written at a cursor; where it goes and how it is quoted is not its business yet. */
@@ -9,22 +10,53 @@ export interface Offer {
   /** The text has places to fill in, `${1:name}`. */
   readonly isSnippet?: true;
   /** The text is a string, to be quoted where the place needs that; else it is written as it is. */
-  readonly isString?: true;
-  readonly detail?: string;
-  readonly documentation?: string;
+  readonly isString?: boolean;
+  readonly detail?: string | undefined;
+  readonly documentation?: string | undefined;
   readonly deprecated?: true;
   /** The documentation is that of a configuration key, made when it is asked for. */
   readonly config?: { readonly component: ConfigComponent; readonly key: string; readonly version: string };
 }
 
+/** An offer with its place in the file. */
+export interface Completion extends Omit<Offer, 'text' | 'isString'> {
+  /** What to put in place of the range `from`..`to` of the file. */
+  readonly newText: string;
+  readonly from: number;
+  /** Where the cursor is. */
+  readonly to: number;
+  /** Where the word ends of which a part stands behind the cursor, for editors that replace it. */
+  readonly end?: number;
+  readonly detail: string;
+  readonly documentation: string;
+}
+
+/** Returns the completion that writes an offer's text over a range of the file. */
+export function completionOf(
+  { text, isString, detail = '', documentation = '', ...offer }: Offer,
+  range: Pick<Completion, 'from' | 'to' | 'end'>,
+): Completion {
+  return { ...offer, ...range, newText: text, detail, documentation };
+}
+
+/** Offers a value that is written as it is, such as a number. */
+export function valueOffer(text: string, detail?: string): Offer {
+  return { label: text, kind: 'value', text, detail };
+}
+
+/** Offers a string, which is quoted where its place needs that. */
+export function stringOffer(text: string, detail?: string): Offer {
+  return { label: text, kind: 'value', text, isString: true, detail };
+}
+
+/** Offers text with places to fill in. */
+export function snippetOffer(label: string, text: string, detail?: string): Offer {
+  return { label, kind: 'snippet', isSnippet: true, text, detail };
+}
+
 /** Each text once, the first of each. */
 export function distinct(offers: readonly Offer[]): Offer[] {
-  const seen = new Set<string>();
-  return offers.filter(({ label }) => {
-    if (seen.has(label)) return false;
-    seen.add(label);
-    return true;
-  });
+  return [...groupBy(offers, ({ label }) => label).values()].map(([first]) => first);
 }
 
 /** A text as it must stand in a snippet to mean itself. */

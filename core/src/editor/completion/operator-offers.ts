@@ -8,7 +8,7 @@ import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';
 import type { ObjectHead } from '../context/operator-spot';
 import { booleanOffers, versionOffers } from './field-values';
-import type { Offer } from './offer';
+import { type Offer, stringOffer, valueOffer } from './offer';
 
 /** Likeliest first; the rest by name. */
 const usual = [
@@ -72,7 +72,7 @@ export function schemaKeyOffers(context: CursorContext, schema: Schema): Offer[]
       kind: 'key',
       text: cursor.isFlow ? name : opening(name, field),
       detail: detail.filter((part) => part !== undefined).join(' · '),
-      ...(meaning === undefined ? {} : { documentation: translate(meaning, language) }),
+      documentation: translate(meaning, language),
     };
   });
 }
@@ -107,9 +107,7 @@ export function schemaValueOffers(context: CursorContext, schema: Schema): Offer
   const isScalar = fallback !== undefined && fallback !== null && typeof fallback !== 'object';
   const all = isScalar && !listed.includes(String(fallback)) ? [String(fallback), ...listed] : listed;
   return all.map((word) =>
-    isScalar && word === String(fallback)
-      ? { ...text(word), detail: formatMessage('defaultValue', language) }
-      : text(word),
+    isScalar && word === String(fallback) ? text(word, formatMessage('defaultValue', language)) : text(word),
   );
 }
 
@@ -119,14 +117,14 @@ export function topValueOffers(name: string, head: ObjectHead): Offer[] {
   const known = Object.keys(kinds).map((key) => key.split(' '));
   const ofKind = known.filter(([, kind]) => kind === head.kind);
   const versions = (ofKind.length > 0 ? ofKind : known).map(([version = '']) => version);
-  if (name === 'apiVersion') return [...new Set(versions)].map(text);
+  if (name === 'apiVersion') return [...new Set(versions)].map((version) => text(version));
   if (name !== 'kind') return [];
   return known.flatMap(([version, kind = '']) =>
     apiVersion === '' || version === apiVersion ? [text(kind)] : [],
   );
 }
 
-function text(word: string): Offer {
+function text(word: string, detail?: string): Offer {
   const isNumber = /^-?\d+(?:\.\d+)?$/.test(word);
-  return { label: word, kind: 'value', text: word, ...(isNumber ? {} : { isString: true }) };
+  return (isNumber ? valueOffer : stringOffer)(word, detail);
 }

@@ -3,27 +3,8 @@
 import { type Language, translate } from '../../base/messages/message';
 import { dimensions } from '../../base/units/dimension';
 import { childOf, type KeyNode, type ValueType } from '../../input/formats/schema/key-spec';
-import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 import { cursorAt } from '../cursor/find';
-
-export interface Completion {
-  readonly label: string;
-  readonly kind: 'key' | 'value' | 'snippet';
-  /** What to put in place of the range `from`..`to` of the file. */
-  readonly newText: string;
-  readonly from: number;
-  /** Where the cursor is. */
-  readonly to: number;
-  /** Where the word ends of which a part stands behind the cursor, for editors that replace it. */
-  readonly end?: number;
-  readonly detail: string;
-  readonly documentation: string;
-  /** The text has places to fill in, `${1:name}`. */
-  readonly isSnippet?: true;
-  readonly deprecated?: true;
-  /** The documentation is that of a configuration key, made when it is asked for. */
-  readonly config?: { readonly component: ConfigComponent; readonly key: string; readonly version: string };
-}
+import { type Completion, completionOf, valueOffer } from './offer';
 
 /** What may stand at an offset of a plan or scenario that is being typed. Offsets are of the whole text. */
 export function completionsAt(text: string, offset: number, tree: KeyNode, language: Language): Completion[] {
@@ -47,14 +28,10 @@ export function completionsAt(text: string, offset: number, tree: KeyNode, langu
   }
   const { spec } = node;
   if (spec === undefined) return [];
-  return valuesOf(spec.type, cursor.typed, spec.example).map((value) => ({
-    ...range,
-    label: value,
-    kind: 'value',
-    newText: value,
-    detail: '',
-    documentation: translate(spec.description, language),
-  }));
+  const documentation = translate(spec.description, language);
+  return valuesOf(spec.type, cursor.typed, spec.example).map((value) =>
+    completionOf({ ...valueOffer(value), documentation }, range),
+  );
 }
 
 /** Words to choose from; behind a number, its units; else the example. */

@@ -6,7 +6,7 @@ import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
 import { type CursorContext, monitoredValues, ownValues, peersOn } from '../context/context';
 import { formatMessage } from '../context/messages';
-import type { Offer } from './offer';
+import { type Offer, valueOffer } from './offer';
 
 const portMost = 65_535;
 /** Instances of one component on one machine; more are nowhere. */
@@ -52,6 +52,11 @@ export function portFields(server: ServerSection): PortField[] {
   });
 }
 
+/** Returns the port by which an instance of the section is known, unless it names another. */
+export function defaultMainPort(server: ServerSection): number {
+  return portFields(server).find(({ name }) => name === server.mainPort)?.fallback ?? 0;
+}
+
 /** A port that is neither taken nor another component's by default. */
 function isOpen(port: number, fallback: number, taken: ReadonlyMap<number, string>): boolean {
   return port <= portMost && !taken.has(port) && (port === fallback || !defaultPorts.has(port));
@@ -74,17 +79,8 @@ export function portOffers(context: CursorContext, server: ServerSection, field:
   const wanted = [...shifts, portShift(context, server, host)].map((shift) => fallback + shift);
   for (let port = fallback; wanted.length < 8 && port < fallback + shiftMost; port++) wanted.push(port);
   const free = [...new Set(wanted)].filter((port) => isOpen(port, fallback, taken)).slice(0, 3);
-  return free.map((port) => ({
-    label: String(port),
-    kind: 'value',
-    text: String(port),
-    detail: formatMessage(
-      host === '' ? 'port' : port === fallback ? 'freeDefault' : 'free',
-      context.language,
-      {
-        host,
-        owner: taken.get(fallback) ?? '',
-      },
-    ),
-  }));
+  return free.map((port) => {
+    const word = host === '' ? 'port' : port === fallback ? 'freeDefault' : 'free';
+    return valueOffer(String(port), formatMessage(word, context.language, { host }));
+  });
 }

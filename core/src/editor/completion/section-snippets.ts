@@ -1,7 +1,8 @@
 /** Whole sections and special instances to begin with. Written by us after TiDB's deployment guides. */
+import type { Language } from '../../base/messages/catalogues';
 import { type Template, tr, translate } from '../../base/messages/message';
 import type { CursorContext } from '../context/context';
-import { choice, type Offer } from './offer';
+import { choice, type Offer, snippetOffer } from './offer';
 
 interface Snippet {
   readonly label: Template;
@@ -138,12 +139,6 @@ export function specialInstances({ language }: CursorContext, section: string, d
     );
 }
 
-function offer({ label, detail }: Snippet, text: string, language: CursorContext['language']): Offer {
-  return {
-    label: translate(label, language),
-    kind: 'snippet',
-    isSnippet: true,
-    text,
-    detail: translate(detail, language),
-  };
+function offer({ label, detail }: Snippet, text: string, language: Language): Offer {
+  return snippetOffer(translate(label, language), text, translate(detail, language));
 }

@@ -5,8 +5,7 @@ import { starterTopology } from '../../generate/new/files';
 import type { Wishes } from '../../generate/new/wishes';
 import { isTopologyToBe } from '../context/context-at';
 import { cursorAt } from '../cursor/find';
-import { literal } from './offer';
-import type { Completion } from './own-files';
+import { type Completion, completionOf, literal, snippetOffer } from './offer';
 
 interface Row {
   readonly label: Template;
@@ -57,16 +56,9 @@ export function wholeTopologies(
   return rows.map(({ label, detail, wishes: { machines, zones, ...others } }) => {
     const wishes = { ...others, machines: { count: machines }, zones: { count: zones }, data: '500 GB' };
     const whole = starterTopology(wishes, name, language);
-    return {
-      label: translate(label, language),
-      kind: 'snippet',
-      isSnippet: true,
-      newText: withTabStops(whole),
-      from: cursor.from,
-      to: offset,
-      detail: translate(detail, language),
-      documentation: `\`\`\`yaml\n${whole}\`\`\``,
-    };
+    const offer = snippetOffer(translate(label, language), withTabStops(whole), translate(detail, language));
+    const documentation = `\`\`\`yaml\n${whole}\`\`\``;
+    return completionOf({ ...offer, documentation }, { from: cursor.from, to: offset });
   });
 }
 

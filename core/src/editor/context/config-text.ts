@@ -1,14 +1,8 @@
 /** A configuration key in words, for completion and hover. */
 
+import { roleName } from '../../base/facts/roles';
 import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
-import {
-  type Arguments,
-  type Language,
-  render,
-  type Template,
-  tr,
-  translate,
-} from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { ConfigHelp } from '../../input/config/help';
 import {
@@ -39,71 +33,58 @@ const words = {
   source: tr('Source: the configuration of {component} as its releases read it (v5.0 to v8.5)'),
 };
 
-const names: Readonly<Record<ConfigComponent, string>> = {
-  pd: 'PD',
-  tidb: 'TiDB',
-  tikv: 'TiKV',
-  tiflash: 'TiFlash',
-  'tiflash-learner': 'TiFlash',
-  tiproxy: 'TiProxy',
-  ticdc: 'TiCDC',
-};
+function nameOf(component: ConfigComponent): string {
+  return roleName(component === 'tiflash-learner' ? 'tiflash' : component);
+}
 
 /** Paragraphs of Markdown: meaning, facts, what a change takes, source. */
 export function configParagraphs(help: ConfigHelp, version: string, language: Language): string[] {
-  const format = (word: keyof typeof words, args: Arguments = {}) =>
-    render({ template: words[word], args }, language);
-  const component = names[help.component];
+  const format = formatIn(language);
+  const component = nameOf(help.component);
   const presence =
     help.presence === 'not-yet'
-      ? [format('notYet', { version: escapeMarkdown(version) })]
+      ? [format(words.notYet, { version: escapeMarkdown(version) })]
       : help.presence === 'removed'
-        ? [format('gone', { version: escapeMarkdown(version) })]
+        ? [format(words.gone, { version: escapeMarkdown(version) })]
         : [];
   return [
     ...presence,
     ...(help.meaning === undefined ? [] : [meaningIn(help.meaning, language)]),
-    factsOf(help, language, format).join(' · '),
-    [...changeOf(help, language, format), ...(help.hidden ? [format('hidden')] : [])].join(' '),
-    format('source', { component }),
+    factsOf(help, language).join(' · '),
+    [...changeOf(help, language), ...(help.hidden ? [format(words.hidden)] : [])].join(' '),
+    format(words.source, { component }),
   ];
 }
 
-function changeOf(
-  { change, persisted, component, key }: ConfigHelp,
-  language: Language,
-  format: (word: keyof typeof words, args?: Arguments) => string,
-): string[] {
+function changeOf({ change, persisted, component, key }: ConfigHelp, language: Language): string[] {
   if (change === undefined) return [];
+  const format = formatIn(language);
   const sentences = (...templates: (Template | undefined)[]) =>
-    templates.flatMap((template) =>
-      template ? render({ template, args: { subject: codeSpan(key) } }, language) : [],
-    );
+    templates.flatMap((template) => (template ? format(template, { subject: codeSpan(key) }) : []));
   const exception = change.except && directionWords[change.except];
   if (change.how === 'never') return sentences(dependenceWords[change.because], exception);
   if (change.how === 'procedure') return sentences(procedureWords[change.procedure], exception);
   if (change.isDoubtful) return sentences(doubtWords, exception);
-  return [format(persisted ? 'bootstrap' : change.how, { component: names[component] })];
+  return [format(words[persisted ? 'bootstrap' : change.how], { component: nameOf(component) })];
 }
 
-function factsOf(
-  help: ConfigHelp,
-  language: Language,
-  format: (word: keyof typeof words, args?: Arguments) => string,
-): string[] {
+function factsOf(help: ConfigHelp, language: Language): string[] {
   const { since, deprecated, removed, replacedBy, derived, bounds, allowed, unit } = help;
+  const format = formatIn(language);
   const fallback = literalOf(help.fallback);
   const isDerived = fallback === undefined && derived !== undefined;
   return [
     [help.type, translate(unit, language)].filter((part) => part !== undefined).join(', '),
-    ...(fallback === undefined ? [] : [format('fallback', { value: codeSpan(fallback) })]),
-    ...(isDerived ? [format('derived', { value: translate(derived, language) })] : []),
-    ...(allowed === undefined ? [] : [format('allowed', { value: allowed.map(codeSpan).join(', ') })]),
-    ...(bounds === undefined ? [] : [format('bounds', { value: codeSpan(translate(bounds, language)) })]),
-    ...(since === undefined ? [] : [format('since', { version: since })]),
-    ...(deprecated === undefined ? [] : [format('deprecated', { version: deprecated })]),
-    ...(removed === undefined ? [] : [format('removed', { version: removed })]),
-    ...(replacedBy === undefined ? [] : [format('replacedBy', { value: translate(replacedBy, language) })]),
+    ...(fallback === undefined ? [] : [format(words.fallback, { value: codeSpan(fallback) })]),
+    ...(isDerived ? [format(words.derived, { value: translate(derived, language) })] : []),
+    ...(allowed === undefined ? [] : [format(words.allowed, { value: allowed.map(codeSpan).join(', ') })]),
+    ...(bounds === undefined ? [] : [format(words.bounds, { value: codeSpan(translate(bounds, language)) })]),
+    ...(since === undefined ? [] : [format(words.since, { version: since })]),
+    ...(deprecated === undefined ? [] : [format(words.deprecated, { version: deprecated })]),
+    ...(removed === undefined ? [] : [format(words.removed, { version: removed })]),
+    ...(replacedBy === undefined
+      ? []
+      : [format(words.replacedBy, { value: translate(replacedBy, language) })]),
   ];
 }
 

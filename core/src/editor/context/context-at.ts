@@ -1,13 +1,13 @@
 import type { Language } from '../../base/messages/message';
-import { absolute } from '../../base/text/tree/place';
 import type { Analysis } from '../../check/analyse';
 import { isDescribedIn, isIn } from '../../input/cluster/described-in';
 import { mapSections, serverSections } from '../../input/schemas/tiup/topology';
 import { cursorAt } from '../cursor/find';
 import type { CursorContext } from './context';
 import { isOperators, objectAt } from './operator-spot';
+import { holds } from './path-at';
 
-/** The scene at an offset of a file; nothing inside a comment. The cluster is the one whose document holds it. */
+/** Returns what is known at an offset of a file, or undefined inside a comment. */
 export function contextAt(
   analysis: Analysis,
   path: string,
@@ -17,15 +17,19 @@ export function contextAt(
 ): CursorContext | undefined {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return undefined;
-  const own = analysis.clusters.filter((cluster) => isDescribedIn(cluster, path));
-  const around = own.find(({ place }) => {
-    const { from, to } = absolute(place);
-    return isIn(place, path) && from <= offset && offset <= to;
-  });
+  return { path, text, cursor, ...clusterAt(analysis, path, offset), language };
+}
+
+/** Returns the cluster whose document holds an offset of a file, with its plan. */
+export function clusterAt(
+  { clusters, plans }: Analysis,
+  path: string,
+  offset: number,
+): Pick<CursorContext, 'cluster' | 'plan'> {
+  const own = clusters.filter((cluster) => isDescribedIn(cluster, path));
   // A file of TiDB Operator 2 has no cluster of its own.
-  const cluster = around ?? own[0] ?? analysis.clusters[0];
-  const plan = cluster === undefined ? undefined : analysis.plans.get(cluster);
-  return { path, text, cursor, cluster, plan, language };
+  const cluster = own.find(({ place }) => isIn(place, path) && holds(place, offset)) ?? own[0] ?? clusters[0];
+  return { cluster, plan: cluster && plans.get(cluster) };
 }
 
 /**

@@ -1,5 +1,5 @@
-import { groupBy } from '../../base/collections/maps';
-import { rememberedOver } from '../../base/collections/remembered';
+import { cached, groupBy } from '../../base/collections/maps';
+import { remembered, rememberedOver } from '../../base/collections/remembered';
 import type { Language } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
@@ -26,19 +26,10 @@ export function peers(context: CursorContext): readonly Instance[] {
   return otherInstances(context).peers;
 }
 
-/** The same with TiUP's defaults filled in. */
-function effectivePeers(context: CursorContext): readonly EffectiveInstance[] {
-  return otherInstances(context).effective;
-}
-
 /** Those of one section. */
 export function sectionPeers(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
-  const { bySection } = otherInstances(context);
-  const known = bySection.get(server);
-  if (known !== undefined) return known;
-  const found = effectivePeers(context).filter(({ section }) => section === server);
-  bySection.set(server, found);
-  return found;
+  const { bySection, effective } = otherInstances(context);
+  return cached(bySection, server, () => effective.filter(({ section }) => section === server));
 }
 
 /** Those on one machine. */
@@ -59,30 +50,20 @@ interface OtherInstances {
   readonly bySection: Map<ServerSection, readonly EffectiveInstance[]>;
 }
 
-/** Found once for a scene: what is offered asks for them again and again. */
-const known = new WeakMap<CursorContext, OtherInstances>();
+const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]) => groupBy(all, hostOf));
 
-function otherInstances(context: CursorContext): OtherInstances {
-  const before = known.get(context);
-  if (before !== undefined) return before;
-  const { cluster, cursor, path } = context;
-  const all = (cluster?.instances ?? []).filter(({ place }) => !isBeingWritten(place, path, cursor));
+/** Finds them once for a context, because the offers ask for them again and again. */
+const otherInstances = remembered(({ cluster, cursor, path }: CursorContext): OtherInstances => {
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
   const effective = (topology?.instances ?? []).filter(({ node }) => !isBeingWritten(node, path, cursor));
-  const made: OtherInstances = {
-    peers: all,
+  return {
+    peers: (cluster?.instances ?? []).filter(({ place }) => !isBeingWritten(place, path, cursor)),
     effective,
     byHost: groupedByHost(effective),
     monitored: topology?.monitored ?? {},
     bySection: new Map(),
   };
-  known.set(context, made);
-  return made;
-}
-
-type ByHost = ReadonlyMap<string, readonly EffectiveInstance[]>;
-
-const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]): ByHost => groupBy(all, hostOf));
+});
 
 function isBeingWritten(place: Place, path: string, { item }: FoundCursor): boolean {
   if (item === undefined || place.block.path !== path) return false;

@@ -8,74 +8,62 @@ import { tomlOf } from '../../input/formats/operator/config/config';
 export interface PathAt {
   /** Keys, and `[]` for an item of a list. */
   readonly path: readonly string[];
-  /** The innermost pair; absent where an item of a list is none. */
-  readonly pair: Pair | undefined;
+  /** The innermost pair. */
+  readonly pair: Pair;
   /** The offset is in the key of the pair, else in its value or in an item of that. */
   readonly onKey: boolean;
   /** The scalar at the offset that is no key. */
   readonly scalar: ScalarNode | undefined;
   /** The maps on the way, the document's first. */
   readonly maps: readonly MapNode[];
-  /** The document's root. */
-  readonly root: YamlNode;
 }
 
+/** Returns the way to an offset, or undefined if no pair holds it. */
 export function pathAt(parsed: ParsedFile, offset: number): PathAt | undefined {
-  const document = parsed.documents.find(({ root }) => root !== undefined && holds(root, offset));
-  const root = document?.root;
-  if (root === undefined) return undefined;
-  const way = new Way(offset);
-  way.into(root);
-  return way.pair === undefined ? undefined : { ...way.found(), root };
+  const root = parsed.documents.find(({ root }) => root !== undefined && holds(root, offset))?.root;
+  const steps = stepsTo(root, offset);
+  const pair = steps.findLast((step) => step.pair)?.pair;
+  if (pair === undefined) return undefined;
+  const last = contentOf(steps.at(-1)?.node);
+  return {
+    path: steps.map((step) => step.pair?.key.text ?? '[]'),
+    pair,
+    onKey: holds(pair.key, offset),
+    scalar: last?.kind === 'scalar' ? last : undefined,
+    maps: steps.flatMap(({ map }) => map ?? []),
+  };
 }
 
-class Way {
-  private readonly path: string[] = [];
-  private readonly maps: MapNode[] = [];
-  pair: Pair | undefined;
-  private onKey = false;
-  private scalar: ScalarNode | undefined;
+/** A step into a pair of a map, or into an item of a list. */
+interface Step {
+  readonly map?: MapNode;
+  readonly pair?: Pair;
+  /** The value or the item. Undefined if the offset is in the key. */
+  readonly node: YamlNode | undefined;
+}
 
-  constructor(private readonly offset: number) {}
-
-  found(): Omit<PathAt, 'root'> {
-    const { path, pair, onKey, scalar, maps } = this;
-    return { path, pair, onKey, scalar, maps };
+/** Returns the steps from a node down to an offset. They lead into texts of TOML, but not through aliases. */
+export function stepsTo(from: YamlNode | undefined, offset: number): Step[] {
+  const content = contentOf(from);
+  if (content?.kind === 'sequence') {
+    const node = content.items.find((item) => holds(item, offset));
+    return node === undefined ? [] : [{ node }, ...stepsTo(node, offset)];
   }
+  if (content?.kind !== 'map') return [];
+  // The last one counts: in TOML the place of a table may hold what stands before its end.
+  const pair = content.pairs.findLast((candidate) => holds(candidate, offset));
+  if (pair === undefined) return [];
+  const node = holds(pair.key, offset) ? undefined : pair.value;
+  return [{ map: content, pair, node }, ...stepsTo(node, offset)];
+}
 
-  into(node: YamlNode | undefined): void {
-    const found = node?.kind === 'alias' ? undefined : resolve(node);
-    switch (found?.kind) {
-      case 'map':
-        this.intoMap(found);
-        return;
-      case 'sequence': {
-        const item = found.items.find((one) => holds(one, this.offset));
-        if (item === undefined) return;
-        this.path.push('[]');
-        this.into(item);
-        return;
-      }
-      case 'scalar':
-        if (isToml(found)) this.intoMap(tomlOf(found).root);
-        else this.scalar = found;
-    }
-  }
-
-  private intoMap(map: MapNode): void {
-    // The last one counts: in TOML the place of a table may hold what stands before its end.
-    const pair = map.pairs.findLast((candidate) => holds(candidate, this.offset));
-    if (pair === undefined) return;
-    this.maps.push(map);
-    this.path.push(pair.key.text);
-    this.pair = pair;
-    this.onKey = holds(pair.key, this.offset);
-    if (!this.onKey) this.into(pair.value);
-  }
+function contentOf(node: YamlNode | undefined): YamlNode | undefined {
+  const found = node?.kind === 'alias' ? undefined : resolve(node);
+  return found?.kind === 'scalar' && isToml(found) ? tomlOf(found).root : found;
 }
 
 /** Several lines, or what looks like a key of TOML: a configuration in a manifest. */
-export function isToml({ style, text }: ScalarNode): boolean {
+function isToml({ style, text }: ScalarNode): boolean {
   const isBlock = style === 'literal' || style === 'folded';
   return (isBlock || text.includes('\n')) && /^\s*(?:\[|[\w."-]+\s*=)/m.test(text);
 }

@@ -1,6 +1,7 @@
 /** What a configuration key means, and what is in force. */
 
 import { codeSpan } from '../../base/messages/markdown';
+import { formatIn } from '../../base/messages/message';
 import { secretsIn } from '../../base/secrets/in-tree';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { find } from '../../base/text/tree/walk';
@@ -11,7 +12,7 @@ import { type ConfigComponent, configKeys } from '../../input/schemas/config/cat
 import { versionFor } from '../completion/config-keys';
 import { configParagraphs } from '../context/config-text';
 import type { HoverContext } from './context';
-import { formatIn } from './messages';
+import { messages } from './messages';
 
 /** Keys of PD that the door explains at length, with what is in force. */
 const explainedElsewhere = /^replication\.(?:max-replicas|location-labels|isolation-level)$/;
@@ -41,7 +42,7 @@ export function configHover(
 /** A section of the configuration, such as `raftstore`. */
 function tableHover({ language }: HoverContext, component: ConfigComponent, key: string): string[] {
   const count = [...configKeys(component).keys()].filter((known) => known.startsWith(`${key}.`)).length;
-  return count === 0 ? [] : [`**${key}** — ${formatIn(language)('table', { count })}`];
+  return count === 0 ? [] : [`**${key}** — ${formatIn(language)(messages.table, { count })}`];
 }
 
 function inForceHere(
@@ -56,7 +57,7 @@ function inForceHere(
   const same = configEntries(map).filter((entry) => entry.key === key);
   const last = same.at(-1);
   if (last !== undefined && last.pair !== pair)
-    return [format('overwritten', { line: lineOf(last.pair.key) })];
+    return [format(messages.overwritten, { line: lineOf(last.pair.key) })];
   const value = valueText(last);
   if (value === undefined || cluster === undefined) return [];
   const maps = configMapsOf(cluster).filter((config) => config.component === component);
@@ -66,16 +67,16 @@ function inForceHere(
     const own = instances.filter((config) => configEntries(config.map).some((entry) => entry.key === key));
     const all = cluster.instances.filter(({ role }) => role === component).length;
     return own.length === 0
-      ? [format('setHere', { value })]
-      : [format('setBelow', { value, count: own.length, all: Math.max(all, own.length) })];
+      ? [format(messages.setHere, { value })]
+      : [format(messages.setBelow, { value, count: own.length, all: Math.max(all, own.length) })];
   }
   const outranked = shared && configEntries(shared.map).findLast((entry) => entry.key === key);
   const other = valueText(outranked);
   const line = outranked === undefined ? 0 : lineOf(outranked.pair.key);
   return [
     [
-      format('setHere', { value }),
-      ...(other === undefined ? [] : [format('overShared', { value: other, line })]),
+      format(messages.setHere, { value }),
+      ...(other === undefined ? [] : [format(messages.overShared, { value: other, line })]),
     ].join(' '),
   ];
 }

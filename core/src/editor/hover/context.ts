@@ -4,8 +4,8 @@ import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
 import type { Analysis } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
-import { isDescribedIn, isIn } from '../../input/cluster/described-in';
 import type { Plan } from '../../input/formats/plan/plan';
+import { clusterAt } from '../context/context-at';
 
 /** What is known where somebody points. */
 export interface HoverContext {
@@ -28,16 +28,11 @@ export function hoverContextAt(
 ): HoverContext | undefined {
   const file = analysis.files.find((candidate) => candidate.path === path);
   if (file === undefined) return undefined;
-  const own = analysis.clusters.filter((cluster) => isDescribedIn(cluster, path));
-  const here = own.find(({ place }) => {
-    const { from, to } = absolute(place);
-    return isIn(place, path) && from <= offset && offset <= to;
-  });
-  const cluster = here ?? own[0] ?? analysis.clusters[0];
+  const { cluster, plan } = clusterAt(analysis, path, offset);
   return {
     parsed: file.parsed,
     cluster,
-    plan: cluster === undefined ? undefined : analysis.plans.get(cluster),
+    plan,
     topology: cluster?.kind.startsWith('tiup') ? asMap(cluster.root) : undefined,
     language,
     lineOf: (place) => (analysis.lines.get(place.block.path)?.position(absolute(place).from).line ?? 0) + 1,

@@ -1,7 +1,7 @@
 /** Hover on what TiUP types: sections and fields. */
 
 import { codeSpan } from '../../base/messages/markdown';
-import { translate } from '../../base/messages/message';
+import { formatIn, translate } from '../../base/messages/message';
 import { holdsSecret } from '../../base/secrets/in-tree';
 import type { MapNode } from '../../base/text/tree/node';
 import { topologyOf } from '../../input/formats/tiup/of-cluster';
@@ -9,7 +9,7 @@ import type { Field } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
 import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import type { HoverContext } from './context';
-import { derivations, formatIn, mutabilities } from './messages';
+import { derivations, messages, mutabilities } from './messages';
 
 /** A field of a section; `item` is the instance that has it. */
 export function fieldHover(
@@ -22,18 +22,18 @@ export function fieldHover(
   const meaning = meaningIn(section, field.name, context);
   if (meaning === undefined) return [];
   const facts = [...factsOf(field, context), ...valueInForce(context, field, item)];
-  return [`**${field.name}** — ${meaning}`, facts.join(' · '), formatIn(language)('tiupSource')];
+  return [`**${field.name}** — ${meaning}`, facts.join(' · '), formatIn(language)(messages.tiupSource)];
 }
 
 function meaningIn(section: string, name: string, { language }: HoverContext): string | undefined {
   const format = formatIn(language);
   switch (section) {
     case 'component_versions':
-      return format('componentVersion', { component: name });
+      return format(messages.componentVersion, { component: name });
     case 'component_sources':
-      return format('componentSource', { component: name });
+      return format(messages.componentSource, { component: name });
     case 'server_configs':
-      return format('componentConfig', { component: name });
+      return format(messages.componentConfig, { component: name });
     default:
       return translate(meaningOf(section, name), language);
   }
@@ -45,7 +45,7 @@ export function sectionHover({ cluster, language }: HoverContext, section: strin
   if (meaning === undefined) return [];
   const here = (cluster?.instances ?? []).filter((instance) => instance.section === section);
   const hosts = new Set(here.map(({ host }) => host?.value));
-  const count = formatIn(language)('instances', { count: here.length, hosts: hosts.size });
+  const count = formatIn(language)(messages.instances, { count: here.length, hosts: hosts.size });
   return [`**${section}** — ${meaning}`, ...(here.length === 0 ? [] : [count])];
 }
 
@@ -53,13 +53,13 @@ function factsOf(field: Field, { language }: HoverContext): string[] {
   const format = formatIn(language);
   const { required, deprecated, managed, fallback, derived, mutability, since } = field;
   return [
-    ...(required ? [format('required')] : []),
-    ...(deprecated ? [format('deprecated')] : []),
-    ...(managed ? [format('managed')] : []),
-    ...(fallback === undefined ? [] : [format('fallback', { value: String(fallback) })]),
+    ...(required ? [format(messages.required)] : []),
+    ...(deprecated ? [format(messages.deprecated)] : []),
+    ...(managed ? [format(messages.managed)] : []),
+    ...(fallback === undefined ? [] : [format(messages.fallback, { value: String(fallback) })]),
     translate(mutabilities[mutability], language),
     ...(derived === undefined ? [] : [translate(derivations[derived], language)]),
-    ...(since === undefined ? [] : [format('since', { version: since })]),
+    ...(since === undefined ? [] : [format(messages.since, { version: since })]),
   ];
 }
 
@@ -70,5 +70,5 @@ function valueInForce(context: HoverContext, { name }: Field, item: MapNode | un
   const instance = topologyOf(cluster).instances.find(({ node }) => node === item);
   const value = instance?.values[name];
   if (value === undefined || holdsSecret(name, String(value))) return [];
-  return [formatIn(language)('inForce', { value: codeSpan(String(value)) })];
+  return [formatIn(language)(messages.inForce, { value: codeSpan(String(value)) })];
 }

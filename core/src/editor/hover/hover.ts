@@ -1,6 +1,6 @@
 /** What stands at an offset of a topology or of an object of TiDB Operator means. */
 
-import { translate } from '../../base/messages/message';
+import { formatIn, translate } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
@@ -13,7 +13,7 @@ import { configRoot, keyOf, tiupSpot } from '../context/spot';
 import { configHover } from './config';
 import type { HoverContext } from './context';
 import { fieldHover, sectionHover } from './field';
-import { formatIn } from './messages';
+import { messages } from './messages';
 import { hostHover, labelKeyHover, labelValueHover, versionHover } from './names';
 
 /** Paragraphs of Markdown, in the scene's language; nothing where nothing is known. */
@@ -55,7 +55,7 @@ function inConfig(context: HoverContext, at: PathAt, component: ConfigComponent,
   const { path, pair, scalar } = at;
   const key = keyOf(path.slice(root));
   const map = mapAt(at, root);
-  if (pair === undefined || map === undefined) return [];
+  if (map === undefined) return [];
   const labels = `${labelMap(component)}.`;
   const ofStores = component === 'tikv' || component === 'tiflash-learner';
   if (key.startsWith(labels)) {
@@ -107,11 +107,11 @@ function operatorHover(context: HoverContext, at: PathAt, { head, depth }: Objec
   const hasDefault = schema?.default !== undefined && typeof schema.default !== 'object';
   const facts = [
     ...(schema?.type === undefined ? [] : [schema.type]),
-    ...(isRequired ? [format('required')] : []),
-    ...(hasDefault ? [format('fallback', { value: String(schema.default) })] : []),
+    ...(isRequired ? [format(messages.required)] : []),
+    ...(hasDefault ? [format(messages.fallback, { value: String(schema.default) })] : []),
   ];
   if (meaning === undefined && facts.length === 0) return [];
-  const source = format('operatorSource');
+  const source = format(messages.operatorSource);
   const title = meaning === undefined ? `**${name}**` : `**${name}** — ${meaning}`;
   return [title, ...(facts.length === 0 ? [] : [facts.join(' · ')]), source];
 }

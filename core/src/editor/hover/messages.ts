@@ -1,6 +1,6 @@
 /** The words of hovers. */
 
-import { type Arguments, type Language, render, type Template, tr } from '../../base/messages/message';
+import { type Template, tr } from '../../base/messages/message';
 import type { Derivation, Mutability } from '../../input/schemas/tiup/field';
 
 export const mutabilities: Readonly<Record<Mutability, Template>> = {
@@ -23,7 +23,7 @@ export const derivations: Readonly<Record<Derivation, Template>> = {
   'ng-port': tr('default: 12020, since v5.4.0'),
 };
 
-const messages = {
+export const messages = {
   deprecated: tr('deprecated'),
   since: tr('since TiUP {version}'),
   required: tr('required'),
@@ -55,9 +55,3 @@ const messages = {
   componentConfig: tr('Configuration for all instances of {component}. An instance’s own keys override it.'),
   table: tr('A table of {count} known keys.'),
 };
-
-export type Format = (word: keyof typeof messages, args?: Arguments) => string;
-
-export function formatIn(language: Language): Format {
-  return (word, args = {}) => render({ template: messages[word], args }, language);
-}

@@ -3,10 +3,11 @@
 import { compareNatural } from '../../base/collections/natural';
 import { newestLts, parseVersion, releaseOfLine } from '../../base/facts/versions';
 import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
+import { formatIn } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import type { HoverContext } from './context';
-import { formatIn } from './messages';
+import { messages } from './messages';
 
 /** Names that are listed; more are only counted. */
 const listedMost = 8;
@@ -27,9 +28,9 @@ export function hostHover({ cluster, plan, language }: HoverContext, host: strin
   ].filter((part) => part !== undefined);
   return [
     `**${escapeMarkdown(host)}**`,
-    format('onHost', { list: limited(list) }),
+    format(messages.onHost, { list: limited(list) }),
     ...(labels.length === 0 ? [] : [limited(labels.map(codeSpan))]),
-    ...(hardware.length === 0 ? [] : [format('planned', { list: hardware.join(', ') })]),
+    ...(hardware.length === 0 ? [] : [format(messages.planned, { list: hardware.join(', ') })]),
   ];
 }
 
@@ -43,12 +44,16 @@ export function labelKeyHover(context: HoverContext, key: string, ofStores: bool
   const values = [...new Set(carriers(context, key).map(({ value }) => value))].sort(compareNatural);
   const place =
     level < 0
-      ? format('noLevel')
-      : format('level', { level: level + 1, levels: levels.length, list: escapeMarkdown(levels.join(', ')) });
+      ? format(messages.noLevel)
+      : format(messages.level, {
+          level: level + 1,
+          levels: levels.length,
+          list: escapeMarkdown(levels.join(', ')),
+        });
   return [
-    `**${escapeMarkdown(key)}** — ${format(ofStores ? 'labelKey' : 'labelOfTiDB')}`,
+    `**${escapeMarkdown(key)}** — ${format(ofStores ? messages.labelKey : messages.labelOfTiDB)}`,
     ...(ofStores ? [place] : []),
-    ...(values.length === 0 ? [] : [format('labelValues', { values: limited(values.map(codeSpan)) })]),
+    ...(values.length === 0 ? [] : [format(messages.labelValues, { values: limited(values.map(codeSpan)) })]),
   ];
 }
 
@@ -59,7 +64,7 @@ export function labelValueHover(context: HoverContext, key: string, value: strin
   const hosts = new Set(stores.map(({ instance }) => instance.host?.value ?? instance.id));
   const list = limited(stores.map(({ instance }) => codeSpan(instance.id)));
   const args = { count: stores.length, hosts: hosts.size, label: codeSpan(`${key}=${value}`), list };
-  return [formatIn(context.language)('carriers', args)];
+  return [formatIn(context.language)(messages.carriers, args)];
 }
 
 function carriers({ cluster }: HoverContext, key: string): { instance: Instance; value: string }[] {
@@ -71,11 +76,13 @@ function carriers({ cluster }: HoverContext, key: string): { instance: Instance;
 
 export function versionHover({ language }: HoverContext, version: string): string[] {
   const format = formatIn(language);
-  if (parseVersion(version) === undefined) return [format('version')];
+  if (parseVersion(version) === undefined) return [format(messages.version)];
   const newest = releaseOfLine(version);
   const line =
-    newest === undefined ? format('noLts', { version: newestLts }) : format('ltsLine', { version: newest });
-  return [`**${escapeMarkdown(version)}** — ${format('version')}`, line];
+    newest === undefined
+      ? format(messages.noLts, { version: newestLts })
+      : format(messages.ltsLine, { version: newest });
+  return [`**${escapeMarkdown(version)}** — ${format(messages.version)}`, line];
 }
 
 function limited(list: readonly string[]): string {

@@ -71,7 +71,7 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
   // Counted shares have no steps: they are what the Regions say.
   const hasSteps = model.copysets === undefined && steady === undefined && model.parts.length === 1;
   const telling = hasSteps ? exampleFailure(result) : undefined;
-  const steps = telling === undefined ? undefined : stepsOf(model, telling.domains, language);
+  const steps = telling === undefined ? undefined : deriveFailure(model, telling.domains, language);
   const example =
     telling === undefined || steps === undefined ? undefined : { domains: telling.domains, steps };
   return { placement, example };
@@ -93,15 +93,6 @@ function ruleLines({ parts, placed }: SurvivalModel, language: Language): readon
   ];
 }
 
-/** How the share of one failure comes about, step by step; undefined where a path names no failure domain. */
-export function deriveFailure(
-  cluster: Description,
-  domains: readonly string[],
-  language: Language,
-): readonly string[] | undefined {
-  return stepsOf(survivalModel(cluster), domains, language);
-}
-
 /** The single failure that takes most Regions, else the pair of the finest level. */
 function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
   for (const size of [1, 2]) {
@@ -113,7 +104,8 @@ function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
   return undefined;
 }
 
-function stepsOf(
+/** Returns how the share of one failure comes about, step by step. Undefined if a path names no failure domain. */
+export function deriveFailure(
   model: SurvivalModel,
   domains: readonly string[],
   language: Language,

@@ -2,7 +2,6 @@
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { usableBytes } from '../../answers/size/usable';
-import { sum } from '../../base/collections/sum';
 import { type Template, tr } from '../../base/messages/message';
 import { printBytes, printPart, printShare, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
@@ -16,7 +15,7 @@ import type { OutcomeStatus } from '../../model/results/outcome';
 import { familiesOf } from '../../model/sizing/families';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { OwnBudget } from '../../model/sizing/own-budget';
-import { namedParts, tightestOf } from '../../present/summaries/size-budgets';
+import { namedParts, tightestOf, usedBytesOf } from '../../present/summaries/size-budgets';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
@@ -92,8 +91,7 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
     return [
       { titles: [titles.diskNeeded, titles.diskLeast].map((words) => format(words, { bytes })), explain },
     ];
-  const held = today.parts.filter(({ name }) => name !== 'repair' && name !== 'reserve');
-  const used = sum(held.map((part) => part.bytes.mid));
+  const used = usedBytesOf(today);
   const own = shareTitles(context, [titles.disk, titles.diskTight, titles.diskShare], used, totalBytes);
   return [{ status: statusOf(today, later), titles: own, explain }];
 }

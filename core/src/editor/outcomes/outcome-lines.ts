@@ -1,4 +1,5 @@
-import { type Language, message, render, type Template, tr } from '../../base/messages/message';
+import { append } from '../../base/collections/maps';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
 import { idsIn } from '../../model/results/absences';
@@ -38,10 +39,7 @@ export function outcomeLines(
 ): LineOutcome[] {
   const found = outcomesOf(result, instances, language);
   const byHead = new Map<Place, Outcome[]>();
-  instances.forEach(({ head }, index) => {
-    const outcome = found[index];
-    if (outcome !== undefined) byHead.set(head, [...(byHead.get(head) ?? []), outcome]);
-  });
+  for (const [index, { head }] of instances.entries()) if (found[index]) append(byHead, head, found[index]);
   const failed = idsIn(result.absences, 'failed', Number.POSITIVE_INFINITY);
   const downOf = (outcomes: readonly Outcome[]) =>
     outcomes.map(({ id }) => id).filter((id) => failed.has(id));
@@ -65,8 +63,7 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
     // The hover has what the mark leaves out.
     return fitMark(text) === text || detail === text ? only : { ...only, detail: `${text}  \n${detail}` };
   }
-  const format = (template: Template, args: Readonly<Record<string, string | number>>) =>
-    render(message(template, args), language);
+  const format = formatIn(language);
   const count = outcomes.length;
   const gone = outcomes.filter(({ state }) => state === 'failed');
   const other = outcomes.find(({ state, text }) => state !== 'failed' && text !== '');

@@ -1,4 +1,5 @@
 import { majority } from '../../base/facts/majority';
+import { roleName } from '../../base/facts/roles';
 import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
@@ -55,13 +56,6 @@ const nearlyFull = 0.75;
 const nearlyAll = 0.95;
 
 const endMs = Number.POSITIVE_INFINITY;
-
-/** How the roles without data are called. */
-const roleNames: Readonly<Partial<Record<Instance['role'], string>>> = {
-  pd: 'PD',
-  tidb: 'TiDB',
-  tiproxy: 'TiProxy',
-};
 
 /** One outcome an instance, in their order. */
 export function outcomesOf(
@@ -153,7 +147,7 @@ function serverOutcomes(
       const members = all.filter((each) => !outside.has(each.id));
       return { count: members.length, left: members.filter((each) => !failed.has(each.id)).length };
     };
-    const name = roleNames[role];
+    const name = ['pd', 'tidb', 'tiproxy'].includes(role) ? roleName(role) : undefined;
     if (end.failed.has(id)) {
       return stated(
         id,

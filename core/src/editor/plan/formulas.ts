@@ -2,12 +2,13 @@
 
 import { type Language, translate } from '../../base/messages/message';
 import type { ParsedFile } from '../../base/text/tree/node';
-import { absolute } from '../../base/text/tree/place';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import { allInputs, formulasOf, profiles } from '../../engines/formula/catalogue';
 import type { Formula } from '../../engines/formula/formula';
 import { planTree } from '../../input/formats/plan/keys';
-import { type Completion, completionsAt } from '../completion/own-files';
+import type { Completion } from '../completion/offer';
+import { completionsAt } from '../completion/own-files';
+import { holds } from '../context/path-at';
 import { cursorAt } from '../cursor/find';
 import { type Hover, hoverAt } from '../hover/own-files';
 
@@ -40,10 +41,7 @@ export function planCompletions(text: string, offset: number, language: Language
 /** What stands at an offset of a plan means. */
 export function planHover(parsed: ParsedFile, offset: number, language: Language): Hover | undefined {
   const formulas = asMap(find(asMap(parsed.documents[0]?.root), 'formulas')?.value);
-  const pair = (formulas === undefined ? [] : entries(formulas)).find((one) => {
-    const { from, to } = absolute(one);
-    return offset >= from && offset <= to;
-  });
+  const pair = (formulas === undefined ? [] : entries(formulas)).find((one) => holds(one, offset));
   const formula = everyFormula().find(({ name }) => name === pair?.key.text);
   if (pair === undefined || formula === undefined) return hoverAt(parsed, offset, planTree, language);
   const source = typeof formula.source === 'string' ? formula.source : translate(formula.source, language);

@@ -3,15 +3,22 @@
 import { sortedNaturally } from '../../base/collections/natural';
 import { advisedShapes, databaseRoles, type SizedRole } from '../../base/facts/hardware';
 import { ltsReleases } from '../../base/facts/versions';
-import { type Language, message, render, type Template, tr, translate } from '../../base/messages/message';
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
-import { choice, literal, type Offer } from '../completion/offer';
-import type { Completion } from '../completion/own-files';
+import {
+  type Completion,
+  choice,
+  completionOf,
+  literal,
+  type Offer,
+  snippetOffer,
+  valueOffer,
+} from '../completion/offer';
 import type { Cursor } from '../cursor/cursor';
 import { cursorAt } from '../cursor/find';
 import { planCompletions } from './formulas';
@@ -40,17 +47,8 @@ export function planOffers(
   const general = planCompletions(text, offset, language);
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return general;
-  const own = offersAt(cursor, cluster, language).map(
-    (offer): Completion => ({
-      label: offer.label,
-      kind: offer.kind,
-      newText: offer.text,
-      from: cursor.from,
-      to: offset,
-      detail: offer.detail ?? '',
-      documentation: offer.documentation ?? '',
-      ...(offer.isSnippet === true ? { isSnippet: true } : {}),
-    }),
+  const own = offersAt(cursor, cluster, language).map((offer) =>
+    completionOf(offer, { from: cursor.from, to: offset }),
   );
   const known = new Set(own.map(({ label }) => label));
   // An example is only better than nothing; behind a number its units are wanted.
@@ -68,8 +66,7 @@ function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Langua
       ({ label }) => !present.includes(label.split(' ')[0] ?? ''),
     );
   }
-  if (section === 'version' && side === 'value')
-    return ltsReleases.map((label) => ({ label, kind: 'value', text: label }));
+  if (section === 'version' && side === 'value') return ltsReleases.map((label) => valueOffer(label));
   if (section === 'hardware') return hardwareOffers(cursor, cluster, language);
   if (cluster === undefined) return [];
   if (section === 'objectives' && name === 'survive') return levelOffers(cluster, language);
@@ -94,13 +91,12 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
   const snippet = (
     section: 'workload' | 'objectives' | 'hardware' | 'prices',
     lines: readonly string[],
-  ): Offer => ({
-    label: `${section} …`,
-    kind: 'snippet',
-    isSnippet: true,
-    text: [`${section}:`, ...lines.map((line) => `  ${line}`)].join('\n'),
-    detail: translate(messages[section], language),
-  });
+  ): Offer =>
+    snippetOffer(
+      `${section} …`,
+      [`${section}:`, ...lines.map((line) => `  ${line}`)].join('\n'),
+      translate(messages[section], language),
+    );
   return [
     snippet('workload', [
       `data: ${choice(1, ['500 GB'])}`,
@@ -133,15 +129,7 @@ function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] 
       `  ${literal(stringText(host))}: { labels: { ${literal(stringText(level))}: ${choice(index + 1, values)} } }`,
   );
   const text = ['hosts:', ...lines].join('\n');
-  return [
-    {
-      label: 'hosts …',
-      kind: 'snippet',
-      isSnippet: true,
-      text,
-      detail: translate(messages.places, language),
-    },
-  ];
+  return [snippetOffer('hosts …', text, translate(messages.places, language))];
 }
 
 /** Components that the topology has first; behind one, the machine that is recommended for it. */
@@ -156,7 +144,12 @@ function hardwareOffers(
       const count = cluster === undefined ? 0 : countOf(cluster, role);
       if (count === 0 || present.includes(role)) return [];
       return [
-        { label: role, kind: 'key', text: `${role}: `, detail: format(messages.count, { count }, language) },
+        {
+          label: role,
+          kind: 'key',
+          text: `${role}: `,
+          detail: formatIn(language)(messages.count, { count }),
+        },
       ];
     });
   }
@@ -169,9 +162,7 @@ function hardwareOffers(
     ...(diskBytes === 0 ? {} : { disk: printBytes(diskBytes) }),
   };
   const text = key === undefined ? advisedMachine(role) : texts[key];
-  return text === undefined
-    ? []
-    : [{ label: text, kind: 'value', text, detail: translate(messages.advised, language) }];
+  return text === undefined ? [] : [valueOffer(text, translate(messages.advised, language))];
 }
 
 /** The levels of which one domain can fail, coarse to fine. */
@@ -179,14 +170,9 @@ function levelOffers(cluster: Cluster, language: Language): Offer[] {
   const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
   const named = levels.map((level): Offer => {
     const count = placeOffers(cluster, level).length;
-    return {
-      label: level,
-      kind: 'value',
-      text: level,
-      detail: format(messages.domains, { count }, language),
-    };
+    return valueOffer(level, formatIn(language)(messages.domains, { count }));
   });
-  return [...named, { label: 'host', kind: 'value', text: 'host' }];
+  return [...named, valueOffer('host')];
 }
 
 /** The values that the stores give a label. */
@@ -216,8 +202,4 @@ function hostOffers({ instances }: Cluster): Offer[] {
 
 function countOf({ instances }: Cluster, role: SizedRole): number {
   return instances.filter((instance: Instance) => instance.role === role).length;
-}
-
-function format(template: Template, args: Readonly<Record<string, number>>, language: Language): string {
-  return render(message(template, args), language);
 }

@@ -1,7 +1,7 @@
 /** What a value of a plan comes to in the cluster at hand: `1.5 TB in all copies`. */
 
 import type { SizeFigures } from '../../answers/size/size';
-import { type Language, message, render, type Template, tr } from '../../base/messages/message';
+import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
 
@@ -60,12 +60,12 @@ export function planHere(
   size: SizeFigures,
   language: Language,
 ): string[] {
-  const format = (template: Template, what = '') => render(message(template, { what }), language);
+  const format = formatIn(language);
   if (key === 'hosts.*') {
     const here = cluster.instances
       .filter(({ host }) => host?.value === name)
       .map(({ role, id }) => `${role} ${id}`);
-    return here.length === 0 ? [] : [format(messages.host, here.join(', '))];
+    return here.length === 0 ? [] : [format(messages.host, { what: here.join(', ') })];
   }
   if (key === 'workload') {
     return size.assumptions.length === 0
@@ -75,9 +75,11 @@ export function planHere(
   if (key === 'workload.growth') return size.growth.map(({ sentence }) => `${sentence}.`);
   const figures = partsOf(key).flatMap(([figure, template]) => {
     const text = size.figures.find((one) => one.name === figure)?.text;
-    return text === undefined ? [] : [render(message(template, { text }), language)];
+    return text === undefined ? [] : [format(template, { text })];
   });
-  return figures.length === 0 ? [] : [format(messages.here, figures.join(punctuation(language).clause))];
+  return figures.length === 0
+    ? []
+    : [format(messages.here, { what: figures.join(punctuation(language).clause) })];
 }
 
 function partsOf(key: string): readonly Part[] {

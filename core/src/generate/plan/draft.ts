@@ -1,17 +1,9 @@
 /** A first plan for a cluster that has none, made from the cluster itself. */
 
 import { databaseRoles } from '../../base/facts/hardware';
-import type { Role } from '../../base/facts/roles';
-import {
-  type Arguments,
-  type Language,
-  message,
-  render,
-  type Template,
-  tr,
-} from '../../base/messages/message';
+import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
+import type { Cluster } from '../../input/cluster/cluster';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { zonesBySubnet } from '../../rules/labels/subnet-zones';
@@ -35,7 +27,7 @@ const messages = {
 
 /** The text of a first plan. Workload, objectives and hardware are comments, so that no answer rests on made-up values. */
 export function planDraft(cluster: Cluster, language: Language): string {
-  const format = (template: Template, args: Arguments = {}) => render(message(template, args), language);
+  const format = formatIn(language);
   const topology = cluster.path.split('/').at(-1) ?? cluster.path;
   const level = zoneLevel(cluster);
   const sections = [
@@ -64,15 +56,13 @@ export function planDraft(cluster: Cluster, language: Language): string {
   return `${sections.flat().join('\n')}\n`;
 }
 
-type Format = (template: Template, args?: Arguments) => string;
-
 function titled(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [title, ...lines];
 }
 
 function hardwareLines(cluster: Cluster, format: Format): string[] {
   return databaseRoles.flatMap((role) => {
-    const nodes = ofRole(cluster, role);
+    const nodes = cluster.instances.filter((instance) => instance.role === role);
     const isTold = nodes.every(({ resources }) => resources.cpuCores !== undefined);
     if (nodes.length === 0 || isTold) return [];
     return [`  # ${role}: ${advisedMachine(role)} # ${format(messages.count, { count: nodes.length })}`];
@@ -86,8 +76,4 @@ function hostLines(cluster: Cluster, level: string, format: Format): string[] {
       ? []
       : `  ${stringText(host)}: ${flowText({ labels: { [level]: zone } })} # ${format(messages.subnet)}`,
   );
-}
-
-function ofRole({ instances }: Cluster, role: Role): readonly Instance[] {
-  return instances.filter((instance) => instance.role === role);
 }

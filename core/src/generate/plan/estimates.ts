@@ -1,6 +1,7 @@
 /** The questions about what sizing estimates when the plan is silent. Only a chip or a key asks them. */
 
 import { unpricedMachines } from '../../answers/size/machines';
+import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { standings } from '../../input/cluster/location';
@@ -235,9 +236,8 @@ function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
 function cpuRows({ demand: { subject } }: Description): Row[] {
   const { plan, shapes, workload } = subject;
   const qps = plan?.observed.qps?.value.mid;
-  const names = { tidb: 'TiDB', tikv: 'TiKV', tiflash: 'TiFlash' } as const;
   return (['tidb', 'tikv', 'tiflash'] as const).map((role) => {
-    const args = { name: names[role], qps: printNumber(qps ?? 0) };
+    const args = { name: roleName(role), qps: printNumber(qps ?? 0) };
     return {
       id: `observed.${role}Cpu`,
       title: filled(qps === undefined ? messages.cpu : messages.cpuAt, args),

@@ -16,7 +16,6 @@ import type { NextStep } from '../../model/results/next-step';
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
-import { largestGuesses, smallerGuesses } from './design/guesses';
 import { comparisonOf, designTitle, factsOf } from './design-comparison';
 import { durationRemark } from './durations';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
@@ -51,8 +50,14 @@ const messages = {
   choose: tr('Write the files of the recommended design. For another, use --choose {names}.'),
   check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
+  guess: tr('Guess: {sentence}'),
+  guesses: tr('Smaller guesses'),
+  guessesContents: tr('smaller guesses'),
   relax: tr('Change the plan as one of the lines above says.'),
 };
+
+/** The largest guesses stay in view, and the others go into a section. */
+const guessesShown = 3;
 
 export interface DesignSummaryOptions extends SummaryOptions {
   /** The arguments that ask for the same design again. */
@@ -76,6 +81,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
     contents: format(messages.rejectedContents),
     items: result.rejected.map((one) => format(messages.reason, one)),
   };
+  const guesses = result.guesses.map(({ sentence }) => sentence);
   const horizon = format(messages.horizon, { horizon: result.horizon });
   const costs = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
   const parts =
@@ -109,7 +115,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
               : []),
             ...result.doubts,
             ...result.instead,
-            ...largestGuesses(result, format),
+            ...guesses.slice(0, guessesShown).map((sentence) => format(messages.guess, { sentence })),
             ...billNotes(first, language),
             ...result.notes.filter((note) => !result.doubts.includes(note)),
             ...result.priceSources.map((one) => format(priceSourceText, { ...one })),
@@ -123,7 +129,12 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             : [],
           sections: [
             ...others.map((one) => otherSection(one, result, language)),
-            smallerGuesses(result, format),
+            {
+              id: 'guesses',
+              title: format(messages.guesses),
+              contents: format(messages.guessesContents),
+              items: guesses.slice(guessesShown),
+            },
             rejected,
           ],
         };

@@ -77,11 +77,9 @@ export function simulateSections(result: SimulateResult, language: Language): Se
     marked(ok ? 'ok' : 'failed', format(messages.objective, args)),
   );
   const time = (ms: number) =>
-    result.writes !== undefined && ms >= clockMostMs
+    scenario === undefined || (result.writes !== undefined && ms >= clockMostMs)
       ? printDuration(ms)
-      : scenario === undefined
-        ? printDuration(ms)
-        : clockTime(ms);
+      : clockTime(ms);
   const storeHeads = [messages.leaders, messages.peers, messages.used, messages.fill, messages.low];
   return [
     detailSection(

@@ -96,6 +96,11 @@ function familyOf({ resource, totalBytes }: Budget): ByteFamily {
   return resource === 'memory' ? 'binary' : 'decimal';
 }
 
+/** Returns the bytes that are in use, without the room that a disk only keeps free. */
+export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
+  return sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
+}
+
 /** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */
 export function useCell(
   result: SizeResult,
@@ -105,14 +110,10 @@ export function useCell(
 ): Cell {
   const budget = tightest(result.budgetsToday, resource, component);
   if (budget === undefined) return '';
-  const { parts, totalBytes } = budget;
   const status = budgetMark(budget);
-  const used = sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
-  const text = amountOf(
-    budget,
-    totalBytes === null ? (atHorizon(result, budget) ?? budget).neededBytes.mid : used,
-    language,
-  );
+  const bytes =
+    budget.totalBytes === null ? (atHorizon(result, budget) ?? budget).neededBytes.mid : usedBytesOf(budget);
+  const text = amountOf(budget, bytes, language);
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
 }
 

@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
-import { withoutTabStops } from '#core/editor/completion/offer';
-import type { Completion } from '#core/editor/completion/own-files';
+import { type Completion, withoutTabStops } from '#core/editor/completion/offer';
 import { planOffers } from '#core/editor/plan/offers';
 
 const topology = `server_configs:
