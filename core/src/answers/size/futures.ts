@@ -5,8 +5,9 @@ import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Fleet } from '../../model/capacity/fleet';
-import { beyondLimits, needsNodes, type Shortfall } from '../../model/capacity/judge';
+import { beyondLimits, exceeds, needsNodes, type Shortfall } from '../../model/capacity/judge';
 import { onStatedDisks } from '../../model/capacity/stated-disks';
+import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
 import type { Component } from '../../model/results/resource';
@@ -26,31 +27,35 @@ export const futuresFor = remembered((demand: Demand) => futuresOf(demand, futur
 
 /** What more or larger machines would mend, with all nodes up or after a failure of the plan. The worst comes first. */
 export function shortfallsOf(fleet: Fleet, demand: Demand, month: number): Shortfall[] {
-  return beyondLimits(fleet, demand, { month, end: 'mid' }).filter(
-    (one) => needsNodes(one) || one.component === 'pd',
-  );
+  return beyondLimits(fleet, demand, { month, end: 'mid' }).filter(needsMachines);
 }
 
-/** For each future, what is not enough in the month. It is judged when it is first asked for. */
-const judgesIn = remembered((cluster: Description, month: string) =>
-  futuresFor(cluster.demand).map((future) =>
-    once(() => shortfallsOf(placedFleetOf(cluster), onStatedDisks(future), Number(month))),
-  ),
+function needsMachines(usage: Usage): boolean {
+  return needsNodes(usage) || usage.component === 'pd';
+}
+
+/** Returns a judge for each future. It works only when it is asked, and `holds` stops at the first shortfall. */
+const judgesIn = remembered((cluster: Description, key: string) =>
+  futuresFor(cluster.demand).map((future) => {
+    const [fleet, demand, month] = [placedFleetOf(cluster), onStatedDisks(future), Number(key)];
+    const holds = once(() => !exceeds(fleet, demand, { month, end: 'mid' }, needsMachines));
+    return { holds, shortfalls: once(() => (holds() ? [] : shortfallsOf(fleet, demand, month))) };
+  }),
 );
 
 function shortIn(cluster: Description, month: number): Shortfall[][] {
-  return judgesIn(cluster, `${month}`).map((judge) => judge());
+  return judgesIn(cluster, `${month}`).map(({ shortfalls }) => shortfalls());
 }
 
 /** Returns whether `holdsOf` reaches this share. It judges no more futures than that takes. */
 export function holdsAtLeast(cluster: Description, horizon: number, share: number): boolean {
   let wanted = futureCount - missesFor(share);
-  return judgesIn(cluster, `${horizon}`).some((judge) => judge().length === 0 && --wanted <= 0);
+  return judgesIn(cluster, `${horizon}`).some(({ holds }) => holds() && --wanted <= 0);
 }
 
 /** The share of the futures in which the nodes are enough for `horizon` months. */
 export function holdsOf(cluster: Description, horizon: number): number {
-  return shortIn(cluster, horizon).filter(({ length }) => length === 0).length / futureCount;
+  return judgesIn(cluster, `${horizon}`).filter(({ holds }) => holds()).length / futureCount;
 }
 
 /** Returns in how many futures the nodes of one component are not enough for `horizon` months. */

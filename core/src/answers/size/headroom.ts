@@ -1,6 +1,7 @@
 /** The most data and the most QPS that the nodes in service take, with the failure that the plan must survive. */
 
-import { remembered } from '../../base/collections/remembered';
+import { cached } from '../../base/collections/maps';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { fleetInService } from '../../model/capacity/in-service';
 import { judgedUsages, type Shortfall } from '../../model/capacity/judge';
 import { onStatedDisks, withUnknownDisks } from '../../model/capacity/stated-disks';
@@ -106,8 +107,15 @@ function useOf(usage: Shortfall | undefined): number {
   return (usage?.component === 'pd' ? usage.use : usage?.scalable) ?? Number.NaN;
 }
 
+/** The searches for the data and for the QPS both begin with today's demand. */
+const usagesByEnd = rememberedPair((_: Description, _demand: Demand) => new Map<End, Tried['usages']>());
+
+function usagesOf(cluster: Description, demand: Demand, end: End): Tried['usages'] {
+  return cached(usagesByEnd(cluster, demand), end, () => knownUsages(cluster, demand, end));
+}
+
 /** Returns the uses on known hardware, by a key that is the same for every demand on these nodes. */
-function usagesOf(cluster: Description, demand: Demand, end: End): Map<string, Shortfall> {
+function knownUsages(cluster: Description, demand: Demand, end: End): Map<string, Shortfall> {
   const { shapes } = demand.subject;
   const known = judgedUsages(fleetInService(cluster), onStatedDisks(demand), { month: 0, end }).filter(
     ({ isAssumed, component }) => !isAssumed || shapes[roleOf(component)].cpuCores !== undefined,

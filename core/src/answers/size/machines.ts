@@ -5,7 +5,7 @@ import { rememberedPair } from '../../base/collections/remembered';
 import { companionRoles, isCompanion } from '../../base/facts/hardware';
 import { exactly } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
-import type { Instance } from '../../input/cluster/cluster';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Component, NodeMachine } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
@@ -21,7 +21,7 @@ interface Machines extends NodeMachine {
 
 /** What all machines together have, and their price where the plan has one for each. */
 export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[]): [string, GivenValue][] {
-  const machines = [...neededMachines(needs, cluster.instances), ...otherMachines(cluster.instances)];
+  const machines = [...neededMachines(needs, cluster), ...otherMachines(cluster.instances)];
   const sum = (of: (one: Machines) => number) =>
     machines.reduce((total, one) => total + one.count * of(one), 0);
   const given = (value: number, what: string): GivenValue => ({
@@ -67,7 +67,7 @@ export function costOf(
 ): number | null {
   const isPriced = plan?.prices.nodes.has('node') || plan?.prices.nodes.has(roleOf(component));
   if (!plan?.prices.nodes.size || (isCompanion(component) && !isPriced)) return null;
-  const machines = neededMachines(needs, cluster.instances);
+  const machines = neededMachines(needs, cluster);
   const costs = costsOf(
     machines,
     needs.map((need) => need.component),
@@ -136,32 +136,32 @@ function costsOf(
 }
 
 /** The totals and the cost of each component ask for the same. */
-const neededMachines = rememberedPair((needs: readonly Order[], instances: readonly Instance[]) => [
-  ...present(instances, needs),
+const neededMachines = rememberedPair((needs: readonly Order[], cluster: Cluster) => [
+  ...present(cluster, needs),
   ...missing(needs),
 ]);
 
-/** Nodes stay where others are needed anyway; what is spare is left out. */
-function present(instances: readonly Instance[], needs: readonly Order[]): Machines[] {
-  const onMachine = new Map<string, Instance[]>();
-  for (const node of instances) {
-    if (componentOf(node) === undefined) continue;
-    const machine = machineOf(node);
-    onMachine.set(machine, [...(onMachine.get(machine) ?? []), node]);
-  }
-  const others = instances.filter((node) => componentOf(node) === undefined).map(machineOf);
+/** Returns the machines of the nodes that are needed. Nodes stay where others are needed anyway, and spare ones are left out. */
+function present(cluster: Cluster, needs: readonly Order[]): Machines[] {
+  const onMachine = groupBy(cluster.instances.filter(componentOf), machineOf);
+  const others = cluster.instances.filter((node) => componentOf(node) === undefined).map(machineOf);
   const chosen = new Set(others.filter((machine) => onMachine.has(machine)));
   // The machine of a companion is needed anyway, so the database's nodes on it stay first.
   const rank = ({ component }: Order) => Number(!isCompanion(component));
   for (const { component, count } of needs.toSorted((a, b) => rank(a) - rank(b))) {
-    const sharers = (node: Instance) => onMachine.get(machineOf(node))?.length ?? 0;
-    const nodes = instances
-      .filter((node) => componentOf(node) === component)
-      .sort((a, b) => sharers(b) - sharers(a) || (a.id < b.id ? -1 : 1));
-    const order = [true, false].flatMap((isChosen) =>
-      nodes.filter((node) => chosen.has(machineOf(node)) === isChosen),
+    const nodes = instancesOf(cluster, component).map((node) => {
+      const machine = machineOf(node);
+      return {
+        id: node.id,
+        machine,
+        isChosen: chosen.has(machine),
+        sharers: onMachine.get(machine)?.length ?? 0,
+      };
+    });
+    nodes.sort(
+      (a, b) => Number(b.isChosen) - Number(a.isChosen) || b.sharers - a.sharers || (a.id < b.id ? -1 : 1),
     );
-    for (const node of order.slice(0, count.mid)) chosen.add(machineOf(node));
+    for (const { machine } of nodes.slice(0, count.mid)) chosen.add(machine);
   }
   return [...chosen].map((machine) => machineUnder(ownersOf(onMachine.get(machine) ?? []), needs));
 }

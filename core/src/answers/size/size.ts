@@ -99,8 +99,11 @@ export function sizeFigures(described: Description, options: SizeOptions): Resul
   const found = figuring(described, options);
   if (!found.ok) return found;
   const growth = found.growth.map((row) => toGrowthLimit(row, options.today));
-  const result = { figures: found.figures, growth, assumptions: withoutRepeats(found.assumptions) };
-  return { ok: true, result: rendered<SizeFigures>(result, options.language) };
+  const words = { growth, assumptions: withoutRepeats(found.assumptions) };
+  return {
+    ok: true,
+    result: { figures: found.figures, ...rendered<Omit<SizeFigures, 'figures'>>(words, options.language) },
+  };
 }
 
 /** Sizes one cluster; without a plan it tells what the disks take, and the counts of the topology. Refuses where no count is enough. */
@@ -159,14 +162,18 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     memoryUse: observedMemory(described).map(({ at: _, seenBytes: __, isRisk: ___, ...use }) => use),
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
-    figures,
+    figures: [],
     growth: growth.map((row) => toGrowthLimit(row, today)),
     forecast: forecastOf(subject, sheet, growth),
     curve: limitCurve(described, counters, needs, { horizon, today }),
     ...(notes.length === 0 ? {} : { notes }),
     assumptions: withoutRepeats(assumptions),
   };
-  return { ok: true, result: rendered(withOutageFirst(result, described), language) };
+  // The figures are in `language` already, and a walk through all their derivations would take long.
+  return {
+    ok: true,
+    result: { ...rendered<SizeResult>(withOutageFirst(result, described), language), figures },
+  };
 }
 
 /** What the figures of `size` assume. */

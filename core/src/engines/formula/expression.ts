@@ -1,5 +1,8 @@
 /** The text of a formula, read and compiled by mathjs. */
+
 import type { MathNode } from 'mathjs/number';
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import type { Column } from './columns';
 import { mathjs } from './mathjs';
 import { type Operand, type Symbolic, withSymbols } from './operands';
@@ -27,17 +30,18 @@ const knownMax = 2000;
 /** Reads a formula, or says where its syntax is wrong. `checkExpression` judges its names and dimensions. */
 export function readExpression(text: string): ReadExpression {
   if (known.size > knownMax) known.clear();
-  const found = known.get(text) ?? read(text);
-  known.set(text, found);
-  return found;
+  return cached(known, text, read);
 }
 
-/** The names that a formula uses, each once; none where it cannot be read. */
+/** Returns the names that a formula uses, each once. A formula that cannot be read has none. */
 export function namesIn(text: string): readonly string[] {
   const found = readExpression(text);
-  const operands = found.ok ? [...found.expression.operands.values()] : [];
-  return [...new Set(operands.flatMap((operand) => ('name' in operand ? [operand.name] : [])))];
+  return found.ok ? namesOf(found.expression) : [];
 }
+
+const namesOf = remembered(({ operands }: Expression) => [
+  ...new Set([...operands.values()].flatMap((operand) => ('name' in operand ? operand.name : []))),
+]);
 
 function read(text: string): ReadExpression {
   const whole = { from: 0, to: text.length };

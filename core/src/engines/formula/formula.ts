@@ -1,3 +1,4 @@
+import { cached } from '../../base/collections/maps';
 import { type Template, tr } from '../../base/messages/message';
 import { dimensionless, type Exponents } from '../../base/units/dimension';
 import type { Interval } from '../../base/units/quantity';
@@ -50,11 +51,15 @@ export interface KnownUnit {
   readonly factor: number;
 }
 
-/** The unit of a formula. A unit that is unknown is a slip in our own data, which a test finds. */
+const knownUnits = new Map<string, KnownUnit>();
+
+/** Returns the unit of a formula. An unknown unit is a mistake in the catalogue, which a test finds. */
 export function unitOf(unit: string): KnownUnit {
-  if (plainNumbers.has(unit)) return { exponents: dimensionless, factor: 1 };
-  const parsed = parseUnit(unit);
-  if ('unknown' in parsed) throw new Error(`no such unit: ${unit}`);
-  const { exponents, numerator, denominator } = parsed.unit;
-  return { exponents, factor: Number(numerator) / Number(denominator) };
+  return cached(knownUnits, unit, () => {
+    if (plainNumbers.has(unit)) return { exponents: dimensionless, factor: 1 };
+    const parsed = parseUnit(unit);
+    if ('unknown' in parsed) throw new Error(`no such unit: ${unit}`);
+    const { exponents, numerator, denominator } = parsed.unit;
+    return { exponents, factor: Number(numerator) / Number(denominator) };
+  });
 }

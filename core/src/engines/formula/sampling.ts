@@ -1,5 +1,7 @@
 /** Ranges as seeded samples, and samples as ranges. A range is the 10th, 50th and 90th percentile. */
+
 import quickselect from 'quickselect';
+import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { randomStream } from '../../base/random';
 import { exactly, type Interval } from '../../base/units/quantity';
@@ -74,10 +76,7 @@ const columnsMax = 300;
 
 function kept(name: string, { samples, seed }: Sampling, make: () => Float64Array): Float64Array {
   if (columns.size > columnsMax) columns.clear();
-  const key = `${samples} ${seed} ${name}`;
-  const column = columns.get(key) ?? make();
-  columns.set(key, column);
-  return column;
+  return cached(columns, `${samples} ${seed} ${name}`, make);
 }
 
 /** The range that holds 80 % of the samples that have a value, and `mid`. */

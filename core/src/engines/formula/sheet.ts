@@ -1,5 +1,7 @@
 /** Formulas and inputs put together: what a name stands for, evaluated once, and how it came about. */
+
 import { cached } from '../../base/collections/maps';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { type Language, render, type Template, tr, verbatim } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { type Column, operators, sampleOf } from './columns';
@@ -55,7 +57,7 @@ const silent = tr('');
  * by zero likewise: a figure that cannot be told is left out, never guessed.
  */
 export class Sheet {
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries: ReadonlyMap<string, Entry>;
   private readonly values = new Map<string, Value | undefined>();
   private readonly columns = { middle: new Map<string, Column>(), samples: new Map<string, Column>() };
   /** The trees that were not cut. Most figures share their branches. */
@@ -68,8 +70,7 @@ export class Sheet {
     private readonly overrides: readonly Override[] = [],
     private readonly sampling: Sampling = usualSampling,
   ) {
-    const own = new Map(overrides.map((override) => [override.name, override]));
-    for (const formula of formulas) this.entries.set(formula.name, entryOf(formula, own.get(formula.name)));
+    this.entries = entriesOf(formulas, overrides);
   }
 
   /** The same formulas with more inputs, or other values for some. */
@@ -231,8 +232,9 @@ export class Sheet {
 
   private ends(name: string, unit: string, of: 'middle' | 'samples'): Column[] {
     const entry = this.entries.get(name);
+    const isMiddle = of === 'middle' && !this.sampling.raised?.has(name);
     if (entry !== undefined) {
-      return entry.parts
+      return (isMiddle && entry.parts.length > 1 ? entry.parts.slice(1, 2) : entry.parts)
         .map(readExpression)
         .map((read) => (read.ok ? read.expression.evaluate((used) => this.column(used, of)) : Number.NaN));
     }
@@ -241,11 +243,22 @@ export class Sheet {
     const { factor } = unitOf(unit);
     if (given === undefined) return [];
     // The ends of a given range may be sampled only when they are read.
-    return of === 'middle' && !this.sampling.raised?.has(name)
-      ? [given.mid * factor]
-      : [given.low * factor, given.mid * factor, given.high * factor];
+    return isMiddle ? [given.mid * factor] : [given.low * factor, given.mid * factor, given.high * factor];
   }
 }
+
+/** A search makes hundreds of sheets from the same formulas, most of them with the same overrides. */
+const entriesOf = rememberedPair((formulas: readonly Formula[], overrides: readonly Override[]) => {
+  const own = new Map(overrides.map((override) => [override.name, override]));
+  const entries = new Map<string, Entry>();
+  for (const formula of formulas) {
+    const override = own.get(formula.name);
+    entries.set(formula.name, override ? entryOf(formula, override) : usualEntryOf(formula));
+  }
+  return entries;
+});
+
+const usualEntryOf = remembered((formula: Formula) => entryOf(formula, undefined));
 
 function entryOf(formula: Formula, override: Override | undefined): Entry {
   const { name, unit, title } = formula;

@@ -21,9 +21,11 @@ export function budgetsOf(described: Description, month: number): readonly OwnBu
   ]);
 }
 
-/** Budgets with equal figures together, in the order of their first. */
+/** Returns budgets with equal figures together, in the order of their first. */
 export function equalBudgets<One extends OwnBudget>(budgets: readonly One[]): [One, ...One[]][] {
-  return [...groupBy(budgets, figuresOf).values()];
+  // Copies of one budget share its `neededBytes`, and most of a thousand budgets are copies.
+  const keys = new Map<Interval, string>();
+  return [...groupBy(budgets, (one) => cached(keys, one.neededBytes, () => figuresOf(one))).values()];
 }
 
 /** The budgets as `size` gives them: equal ones are one, and all figures are whole bytes. */

@@ -71,14 +71,7 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
 
 /** Returns only the `shortfalls` of `judgeCapacity`. */
 export function beyondLimits(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
-  const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const lasting = duringFailures(loads);
-  return [
-    ...usagesBeyond(allUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
-    ...judgedFailures(fleet, demand).flatMap(({ domain, situation }) =>
-      usagesBeyond(situation(), lasting).map((usage) => ({ failure: domain, ...usage })),
-    ),
-  ].sort((a, b) => b.use / b.limit - a.use / a.limit);
+  return judgedUsages(fleet, demand, outlook, usagesBeyond).sort((a, b) => b.use / b.limit - a.use / a.limit);
 }
 
 /** Whether `judgeCapacity` finds a lack that more nodes of these components would mend. It stops at the first. */
@@ -103,9 +96,23 @@ export function lacksRoom(
   outlook: Outlook,
   components: readonly Component[],
 ): boolean {
+  return exceeds(
+    fleet,
+    demand,
+    outlook,
+    (usage) => components.includes(usage.component) && needsNodes(usage),
+  );
+}
+
+/** Returns whether `beyondLimits` has a shortfall that `matters`. It stops at the first. */
+export function exceeds(
+  fleet: Fleet,
+  demand: Demand,
+  outlook: Outlook,
+  matters: (usage: Usage) => boolean,
+): boolean {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const isShort = (situation: Situation, own: readonly Load[]) =>
-    usagesBeyond(situation, own).some((usage) => components.includes(usage.component) && needsNodes(usage));
+  const isShort = (situation: Situation, own: readonly Load[]) => usagesBeyond(situation, own).some(matters);
   const lasting = duringFailures(loads);
   // The widest failure rejects most fleets.
   return (
@@ -114,15 +121,19 @@ export function lacksRoom(
   );
 }
 
-/** What `judgeCapacity` compares with the limits, also where it stays below them. Those with all nodes up come first. */
-export function judgedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
+/** Returns what `judgeCapacity` compares with the limits, also where it stays below them. Those with all nodes up come first. */
+export function judgedUsages(
+  fleet: Fleet,
+  demand: Demand,
+  outlook: Outlook,
+  usagesIn = usagesOf,
+): Shortfall[] {
   const loads = loadsOf(demand.works, coarsened(fleet).groups, outlook);
-  const failures = judgedFailures(fleet, demand);
   const lasting = duringFailures(loads);
   return [
-    ...usagesOf(allUp(fleet), loads).map((usage) => ({ ...usage, failure: undefined })),
-    ...failures.flatMap(({ domain, situation }) =>
-      usagesOf(situation(), lasting).map((usage) => ({ ...usage, failure: domain })),
+    ...usagesIn(allUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
+    ...judgedFailures(fleet, demand).flatMap(({ domain, situation }) =>
+      usagesIn(situation(), lasting).map((usage) => ({ failure: domain, ...usage })),
     ),
   ];
 }

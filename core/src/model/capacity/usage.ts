@@ -3,7 +3,7 @@
  * and after failures. The memory budgets judge the machines that are there.
  */
 
-import { groupBy } from '../../base/collections/maps';
+import { append, cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Resource } from '../results/resource';
@@ -42,16 +42,26 @@ interface Row {
   readonly users: readonly Share[];
 }
 
-/** Not kept: a search tries thousands of situations, and their rows would fill the memory. */
-function rowsOf(situation: Situation, resource: Resource): Row[] {
-  const rows: Row[] = [];
-  for (const { group, shares } of situation)
-    for (const pool of poolsByResource(group.pools).get(resource) ?? [])
-      rows.push({ group, pool, users: those(shares, ({ index }) => pool.users.includes(index)) });
-  return rows;
+/** The futures all ask for the same few situations. A search tries thousands, whose rows would fill the memory. */
+const recentRows = new Map<Situation, ReadonlyMap<Resource, readonly Row[]>>();
+const recentMost = 32;
+
+function rowsOf(situation: Situation, resource: Resource): readonly Row[] {
+  if (recentRows.size > recentMost) recentRows.clear();
+  return cached(recentRows, situation, rowsByResource).get(resource) ?? [];
 }
 
-const poolsByResource = remembered((pools: readonly Pool[]) => groupBy(pools, ({ resource }) => resource));
+function rowsByResource(situation: Situation): Map<Resource, Row[]> {
+  const rows = new Map<Resource, Row[]>();
+  for (const { group, shares } of situation)
+    for (const pool of group.pools)
+      append(rows, pool.resource, {
+        group,
+        pool,
+        users: those(shares, ({ index }) => pool.users.includes(index)),
+      });
+  return rows;
+}
 
 /** `filter`, without a copy where all pass. Most machines run one process. */
 function those(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
@@ -120,7 +130,8 @@ function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
 }
 
 function diskPeaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
-  return peaksOn(rowsOf(situation, 'disk-space'), byResource(loads).get('disk-space') ?? [], 1);
+  const onDisks = byResource(loads).get('disk-space');
+  return onDisks === undefined ? [] : peaksOn(rowsOf(situation, 'disk-space'), onDisks, 1);
 }
 
 /** How near TiKV's fullest disk is to its limit, 0..1. */

@@ -1,5 +1,7 @@
 /** The components whose machines are counted, and those that the topology has of each. */
 
+import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type SizedRole, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { partName } from '../results/names';
@@ -42,6 +44,8 @@ export function roleOf(component: Component): SizedRole {
   return component === 'tiflash-write' || component === 'tiflash-compute' ? 'tiflash' : component;
 }
 
-export function instancesOf({ instances }: Cluster, component: Component): Instance[] {
-  return instances.filter((instance) => componentOf(instance) === component);
+const byComponent = remembered((instances: readonly Instance[]) => groupBy(instances, componentOf));
+
+export function instancesOf({ instances }: Cluster, component: Component): readonly Instance[] {
+  return byComponent(instances).get(component) ?? [];
 }

@@ -98,13 +98,13 @@ function dataWorks(source: Source): Work[] {
   } as const;
   return [
     ...work(source, 'tikv', 'disk-space', sheet.value('stored_copies'), {
-      ...diskSpace(source, 'store_disk'),
       perNode: sheet.value('raft_log') ?? exactly(0),
       copies: measured.usedBytes === undefined ? replicas : copies,
+      ...diskSpace(source, 'store_disk'),
     }),
     ...work(source, 'tikv', 'regions', sheet.value('peers_per_store'), {
-      ...peers,
       usual: sheet.value('peers_most')?.mid,
+      ...peers,
     }),
   ];
 }
@@ -149,9 +149,9 @@ function cpuWorks(source: Source): Work[] {
       factor: tidb.factor * tidb.usual,
     }),
     ...work(source, 'tikv', 'cpu', sheet.value('tikv_cores_needed'), {
-      ...cpu('tikv', plan?.observed.tikvCpu),
       copied: writes / (writes + reads || 1),
       copies: (plan?.observed.tikvCpu && observedOn?.copies) ?? copies,
+      ...cpu('tikv', plan?.observed.tikvCpu),
     }),
     ...work(source, 'pd', 'cpu', sheet.value('pd_cores_needed'), { ...cpu('pd'), usual: undefined }),
     ...work(source, 'pd', 'timestamps', sheet.value('pd_tso_use'), { limit: 1, usual: 1 }),
@@ -252,11 +252,17 @@ function memoryWorks(source: Source): Work[] {
   return [...memoryLoadsByComponent(subject)].map(([component, loads]): Work => {
     const parts = loads.flatMap(({ memory, factor, grows, copies }) => {
       const today = memory === undefined ? undefined : sheet.value(memory);
-      const placed = { limit: 1, copied: copies === undefined ? 0 : 1, copies: copies ?? 1 };
-      return work(source, component, 'memory', today, { ...placed, factor, grows });
+      const copied = copies === undefined ? 0 : 1;
+      return work(source, component, 'memory', today, {
+        limit: 1,
+        copied,
+        copies: copies ?? 1,
+        factor,
+        grows,
+      });
     });
     const idle = { component, amount: () => 0, limit: 1, copied: 0, copies: 1, usual: undefined };
-    return workOfParts(parts, subject)[0] ?? { ...idle, resource: 'memory' };
+    return workOfParts(parts, subject)[0] ?? { resource: 'memory', ...idle };
   });
 }
 

@@ -35,6 +35,7 @@ export function growingOf({ growth, qpsGrowth }: Rates, sheet: Values): Growing 
  */
 export function grown(amount: Interval, growth: Growing[Grower], month: number, end: End): number {
   const factor = growth(month, 'mid');
+  if (end === 'mid') return amount.mid * factor;
   const [ofAmount, ofGrowth] = [Math.log(amount[end] / amount.mid), Math.log(growth(month, end) / factor)];
   if (!(ofAmount * ofGrowth > 0)) return amount[end] * growth(month, end);
   return amount.mid * factor * Math.exp(Math.sign(ofAmount) * Math.hypot(ofAmount, ofGrowth));

@@ -24,16 +24,20 @@ export function add(all: readonly Interval[]): Interval {
   };
 }
 
-/** An interval whose ends are worked out when they are read, because they need samples of the formulas. */
+/** Returns an interval whose ends are worked out when they are first read, because they need samples of the formulas. */
 export function lazily(at: (end: keyof Interval) => number): Interval {
   const mid = at('mid');
+  let low: number | undefined;
+  let high: number | undefined;
   return {
     get low() {
-      return Math.min(mid, at('low'));
+      low ??= Math.min(mid, at('low'));
+      return low;
     },
     mid,
     get high() {
-      return Math.max(mid, at('high'));
+      high ??= Math.max(mid, at('high'));
+      return high;
     },
   };
 }

@@ -1,7 +1,7 @@
 /** What the formulas of storage take from the topology and the plan. */
 
 import { sum } from '../../base/collections/sum';
-import type { Role } from '../../base/facts/roles';
+import type { SizedRole } from '../../base/facts/hardware';
 import { message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { sources } from './assumptions';
@@ -23,8 +23,7 @@ export function storageInputs(subject: Subject): Inputs {
   const { diskIops, diskBytesPerSecond } = subject.shapes.tikv;
   const engine = engineOf(subject);
   const { cluster } = subject;
-  const countOf = (roles: readonly Role[]) =>
-    cluster.instances.filter(({ role }) => roles.includes(role)).length;
+  const countOf = (roles: readonly SizedRole[]) => sum(roles.map((role) => subject.shapes[role].count));
   const rows: readonly (readonly [string, number | undefined, Template])[] = [
     ['block_caches', subject.blockCacheBytes, sources.topology],
     ['tikv_disk_iops', diskIops, sources.plan],

@@ -1,5 +1,6 @@
 /** What sizing reads out of a cluster and its plan, the same for both profiles. */
 
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
@@ -153,9 +154,10 @@ export function hasWorkload({ plan, workload }: Subject): boolean {
   return plan !== undefined || workload.knowsData;
 }
 
-export function isDisaggregated(cluster: Cluster): boolean {
-  return cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute');
-}
+/** Returns whether TiFlash keeps its data in S3. */
+export const isDisaggregated = remembered(({ instances }: Cluster) =>
+  instances.some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute'),
+);
 
 export function hasTiFlashTables(plan: Plan | undefined): boolean {
   return (plan?.workload.tables ?? []).some(({ tiflash }) => (tiflash?.value ?? 0) > 0);

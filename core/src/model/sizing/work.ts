@@ -21,7 +21,7 @@ export interface Work {
   /** Of all nodes together, in a cluster with so many TiKV stores. */
   readonly amount: (outlook: Outlook, stores: number) => number;
   /** What each node needs besides, such as its Raft log. */
-  readonly perNode?: Interval;
+  readonly perNode?: Interval | undefined;
   /** The part of the amount that goes where the copies are. The rest goes where the queries go. */
   readonly copied: number;
   /** The copies of a Region that the amount covers. */
@@ -35,11 +35,11 @@ export interface Work {
   /** The amount is that on nodes of the `usual` size. On a node of another size, its part is so many times larger. */
   readonly costOn?: ((capacity: number) => number) | undefined;
   /** The factor by which the queries have grown, and with them the `growing` part of a pool. */
-  readonly growth?: (month: number, end: End) => number;
+  readonly growth?: Growing[Grower] | undefined;
   /** The amount is needed only for moments, to finish queries in time. It does not add to the other load of the node. */
-  readonly isDeadline?: boolean;
+  readonly isDeadline?: boolean | undefined;
   /** `usual` is a guess about hardware, and the use depends on it. */
-  readonly isUsualAssumed?: boolean;
+  readonly isUsualAssumed?: boolean | undefined;
 }
 
 /** What works are made of. */
@@ -51,23 +51,33 @@ export interface Source {
   readonly whole: Sheet;
 }
 
-/** By default a work follows the queries, and may take 80 %. Nothing where there is none or it is not known. */
+/** Returns the work, or none where there is no load or it is not known. By default it follows the queries, and may take 80 %. */
 export function work(
   { growing, subject }: Source,
   component: Component,
   resource: Resource,
   today: Interval | undefined,
-  {
-    grows = 'queries',
-    factor = 1,
-    ...rest
-  }: Partial<Work> & { readonly grows?: Grower; readonly factor?: number },
+  own: Partial<Work> & { readonly grows?: Grower; readonly factor?: number },
 ): Work[] {
+  const { grows = 'queries', factor = 1 } = own;
   if (today === undefined || !(today.mid * factor > 0)) return [];
-  const amount = ({ month, end }: Outlook) => factor * grown(today, growing[grows], month, end);
-  const place = component === 'tidb' ? subject.application?.place : undefined;
+  // Each field is named, so that all works have one hidden class. The judge reads them for every future.
   return [
-    { component, resource, amount, place, copied: 0, copies: 1, limit: busyShare, usual: undefined, ...rest },
+    {
+      component,
+      resource,
+      amount: own.amount ?? (({ month, end }) => factor * grown(today, growing[grows], month, end)),
+      perNode: own.perNode,
+      copied: own.copied ?? 0,
+      copies: own.copies ?? 1,
+      limit: own.limit ?? busyShare,
+      usual: own.usual,
+      place: component === 'tidb' ? subject.application?.place : undefined,
+      costOn: own.costOn,
+      growth: own.growth,
+      isDeadline: own.isDeadline,
+      isUsualAssumed: own.isUsualAssumed,
+    },
   ];
 }
 

@@ -1,5 +1,6 @@
 /** The disks at hand, and the data that they take. */
 
+import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { databaseRoles } from '../../../base/facts/hardware';
 import { tr, trAs } from '../../../base/messages/message';
@@ -72,9 +73,17 @@ export function capacityFigures(context: FigureContext): Figure[] {
       : domains.map(({ path, machines }) => ({ scope: path, stores: machines.flat() }))),
     ...stores.map((store) => ({ scope: store.id, stores: [store] })),
   ];
+  const bySize = new Map<number, Derivation>();
   return named.flatMap(({ scope, stores: held }) => {
-    const derivation = held.length === 0 ? undefined : capacity(context, held);
-    return derivation === undefined ? [] : [figure(context, 'storage.capacity', scope, derivation)];
+    const own = held.length === 0 ? undefined : capacity(context, held);
+    return own === undefined
+      ? []
+      : figure(
+          context,
+          'storage.capacity',
+          scope,
+          cached(bySize, own.mid, () => own),
+        );
   });
 }
 

@@ -1,5 +1,6 @@
 /** Figures out of derivations, in the reader's language. */
 
+import { remembered } from '../../../base/collections/remembered';
 import { type Language, type Template, translate } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { ByteFamily } from '../../../base/units/unit';
@@ -23,30 +24,21 @@ export function figureContextOf(cluster: Description, language: Language): Figur
   return { cluster, subject, language, families: familiesOf(subject.cluster, subject.plan) };
 }
 
-/** Counts and bytes are whole; shares and rates keep twelve digits, less the noise of the way there. */
+/** Returns a derivation as a figure. */
 export function figure(context: FigureContext, name: string, scope: string, derivation: Derivation): Figure {
-  const { unit } = derivation;
+  return { name, scope, ...printed(derivation, familyOf(context, name)) };
+}
+
+/** Counts and bytes are whole, and all else keeps twelve digits. A thousand stores share a few derivations. */
+const printed = remembered((derivation: Derivation, given: string): Omit<Figure, 'name' | 'scope'> => {
+  const { title, unit } = derivation;
+  const family = given === 'binary' ? 'binary' : 'decimal';
   const clean = (value: number) =>
     unit === 'B' || unit === 'count' ? Math.round(value) : Number(value.toPrecision(12));
-  const interval: Interval = {
-    low: clean(derivation.low),
-    mid: clean(derivation.mid),
-    high: clean(derivation.high),
-  };
-  const family = familyOf(context, name);
-  return {
-    name,
-    scope,
-    title: derivation.title,
-    value: interval.mid,
-    unit,
-    low: interval.low,
-    high: interval.high,
-    text: printFigureInterval(interval, unit, family),
-    ...(family === 'binary' && { family }),
-    derivation,
-  };
-}
+  const [low, mid, high] = [clean(derivation.low), clean(derivation.mid), clean(derivation.high)];
+  const text = printFigureInterval({ low, mid, high }, unit, family);
+  return { title, value: mid, unit, low, high, text, ...(family === 'binary' && { family }), derivation };
+});
 
 /** A derivation that no expression of the catalogue tells. */
 export function computed(

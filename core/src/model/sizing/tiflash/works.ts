@@ -19,17 +19,16 @@ export function tiflashWorks(source: Source): Work[] {
   const nodes = instancesOf(observedOn?.cluster ?? cluster, reader);
   const cores = sheet.value('tiflash_node_cores')?.mid ?? 1;
   const copies = tiflashCopies || 1;
-  const measured = tiflashMeasures.flatMap(([key, resource]) =>
-    work(
-      source,
-      reader,
-      resource,
-      plan?.observed[key]?.value,
-      resource === 'cpu'
-        ? { usual: cores, factor: sum(coresOf(nodes).map((own) => own ?? cores)) }
-        : { usual: 1, factor: nodes.length },
-    ),
-  );
+  const measured = tiflashMeasures.flatMap(([key, resource]) => {
+    const use = plan?.observed[key]?.value;
+    if (use === undefined) return [];
+    return resource === 'cpu'
+      ? work(source, reader, resource, use, {
+          usual: cores,
+          factor: sum(coresOf(nodes).map((own) => own ?? cores)),
+        })
+      : work(source, reader, resource, use, { usual: 1, factor: nodes.length });
+  });
   const cpu = (component: Component, formula: string, rest: Partial<Work> = {}) =>
     work(source, component, 'cpu', sheet.value(formula), { usual: cores, isUsualAssumed: true, ...rest });
   const isMeasured = plan?.observed.tiflashCpu !== undefined;
@@ -46,8 +45,8 @@ export function tiflashWorks(source: Source): Work[] {
       ? [...queries, ...writes]
       : [
           ...work(source, 'tiflash', 'disk-space', sheet.value('tiflash_storage'), {
-            ...diskSpace(source, 'tiflash_node_disk'),
             copies,
+            ...diskSpace(source, 'tiflash_node_disk'),
           }),
           ...workOfParts([...writes, ...queries], subject),
         ]),
