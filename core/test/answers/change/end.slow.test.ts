@@ -264,7 +264,8 @@ function measuredAnew(today: Realistic, changed: State): InputFile[] {
   const perStore = stores(today) / stores(end);
   const cpu = {
     tidb: (today.cpu.tidb * today.tidb.length) / end.tidb.length,
-    tikv: today.cpu.tikv * perStore,
+    // Fewer copies are fewer writes. The share of writes is not known here, so this is the least CPU that the end can need.
+    tikv: today.cpu.tikv * perStore * Math.min(1, copies(end) / copies(today)),
   };
   return filesIn({ ...end, cpu, fill: (today.fill * perStore * copies(end)) / copies(today) });
 }
