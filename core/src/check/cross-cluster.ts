@@ -2,9 +2,9 @@
 
 import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
-import { message } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Violation } from '../rules/rule';
+import { toFinding } from '../rules/run';
 import { crossClusterDirs, crossClusterNesting, crossClusterPorts } from '../rules/tiup/cross-cluster';
 import { type Known, knownOf, neighbours } from '../workspace/coexisting';
 
@@ -32,9 +32,12 @@ export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
 function firstClash(one: Known, others: Iterable<Known>): Finding | undefined {
   for (const other of others) {
     const name = other.cluster.name;
+    const isDeployed = one.cluster.kind === 'tiup-meta' || other.cluster.kind === 'tiup-meta';
+    const severity = isDeployed ? 'warning' : 'information';
     for (const clashes of checksOf(one, other)) {
       for (const refusal of clashes(one.topology, other.topology, name)) {
-        if (isOwn(refusal, one, other)) return toFinding(refusal, one, other);
+        if (isOwn(refusal, one, other))
+          return toFinding({ code: 'tiup/cross-cluster-conflict', severity }, refusal);
       }
     }
   }
@@ -42,8 +45,8 @@ function firstClash(one: Known, others: Iterable<Known>): Finding | undefined {
 }
 
 /**
- * Where the base of a scale-out clashes, the base is told. Of a lone one the base may be the other cluster, and the
- * exporters of a machine those of both.
+ * Returns whether the clash is reported in this cluster's file. A clash of a scale-out file's base is reported in the base. A
+ * scale-out file without a base may extend the other cluster, and then both share the exporters of a machine.
  */
 function isOwn({ at, args }: Violation, one: Known, other: Known): boolean {
   const ofMachine = args?.section === 'monitored';
@@ -59,16 +62,4 @@ function checksOf(one: Known, other: Known): readonly (typeof crossClusterPorts)
 
 function isLone(one: Known, other: Known): boolean {
   return one.cluster.fragment || other.cluster.fragment;
-}
-
-function toFinding({ at, template, args = {}, related = [] }: Violation, one: Known, other: Known): Finding {
-  const isDeployed = one.cluster.kind === 'tiup-meta' || other.cluster.kind === 'tiup-meta';
-  return {
-    code: 'tiup/cross-cluster-conflict',
-    severity: isDeployed ? 'warning' : 'information',
-    message: message(template, args),
-    at,
-    related,
-    fixes: [],
-  };
 }

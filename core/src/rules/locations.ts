@@ -4,10 +4,11 @@
  * (tikv/pd pkg/core/store.go, GetLabelValue and CompareLocation).
  */
 
+import { cached, groupBy } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import { type Group, type Groups, rememberedGroups } from '../base/collections/remembered-groups';
 import { sum } from '../base/collections/sum';
-import { spareMembers } from '../base/facts/majority';
+import { majority, spareMembers } from '../base/facts/majority';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { deepest } from '../model/capacity/spread';
@@ -79,10 +80,17 @@ export function locate(instance: Instance, levels: readonly Level[]): Located {
   return located(instance, levels.map(({ name }) => name).join('\n'));
 }
 
-/** The first level that splits the stores; those above it hold them all in one domain. */
-export function topLevel(locations: Locations): number | undefined {
-  const found = locations.levels.findIndex((_, level) => locations.domains(level).length > 1);
-  return found < 0 ? undefined : found;
+/** A level with its failure domains. */
+export interface TopLevel extends Level {
+  readonly index: number;
+  readonly domains: readonly Domain[];
+}
+
+/** Returns the first level that splits the stores. The levels above it hold them all in one domain. */
+export function topLevel({ levels, domains }: Locations): TopLevel | undefined {
+  const index = levels.findIndex((_, level) => domains(level).length > 1);
+  const level = levels[index];
+  return level && { index, domains: domains(index), ...level };
 }
 
 /** Returns the most copies of a Region that PD puts into one of these places. A store holds only one, so large places get more. */
@@ -114,6 +122,11 @@ export function domainName(locations: Locations, domain: Domain): string {
   return partName(path);
 }
 
+/** Returns where the first store of a domain has its label. */
+export function domainPlace({ level, stores: [first] }: Domain): Place {
+  return first.labels[level]?.valueAt ?? first.instance.head;
+}
+
 /** The stores of each machine, by address; those without one (Pods) are left out. */
 export function byMachine(stores: readonly Instance[]): readonly Group<Instance>[] {
   return machines(stores).all;
@@ -137,10 +150,7 @@ function levelsOf(cluster: Cluster): Level[] {
 
 /** The failure domains of a level, in the order of the stores. Those of one list are made once. */
 export function domainsOf(stores: readonly Located[], level: number): readonly Domain[] {
-  const byLevel = madeOf(stores);
-  const made = byLevel.get(level) ?? grouped(stores, level);
-  byLevel.set(level, made);
-  return made;
+  return cached(madeOf(stores), level, () => grouped(stores, level));
 }
 
 const madeOf = remembered((_: readonly Located[]) => new Map<number, readonly Domain[]>());
@@ -150,4 +160,17 @@ const groupsByLevel: Record<number, (stores: readonly Located[]) => Groups<Locat
 function grouped(all: readonly Located[], level: number): readonly Domain[] {
   groupsByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
   return groupsByLevel[level](all).all.map((stores) => ({ level, stores }));
+}
+
+/** The group without whose members no quorum is left, whatever is true of members in no group. */
+export function majorityGroup(
+  members: readonly Instance[],
+  groupOf: (member: Instance) => string | undefined,
+): readonly [Instance, Instance, ...Instance[]] | undefined {
+  for (const [group, [first, second, ...rest]] of groupBy(members, groupOf)) {
+    if (group === undefined || second === undefined) continue;
+    const left = members.length - rest.length - 2;
+    if (left < majority(members.length)) return [first, second, ...rest];
+  }
+  return undefined;
 }

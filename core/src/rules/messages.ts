@@ -6,31 +6,31 @@ import { removeBranch } from '../base/text/edit/remove-branch';
 import type { MapNode, Place } from '../base/text/tree/node';
 import { find } from '../base/text/tree/walk';
 
-export function related(at: Place, template: Template, args: Arguments = {}): Related {
-  return { at, message: message(template, args) };
+/** Returns another place that a finding is about. It is undefined, and left out, where no file has that place. */
+export function related(
+  at: Place | undefined,
+  template: Template,
+  args: Arguments = {},
+): Related | undefined {
+  return at && { at, message: message(template, args) };
 }
 
 /** More places than that help no reader; the message says how many there are. */
 const relatedMax = 8;
 
-/** One related position an item, as far as a reader wants to see them. */
-export function relatedAll<T>(
-  items: readonly T[],
-  at: (item: T) => Place,
-  template: Template,
-  args: (item: T) => Arguments = () => ({}),
-): Related[] {
-  return items.slice(0, relatedMax).map((item) => related(at(item), template, args(item)));
+/** Returns the related places of the first few items. */
+export function relatedAll<T>(items: readonly T[], relate: (item: T) => Related | undefined): Related[] {
+  return items.slice(0, relatedMax).flatMap((item) => relate(item) ?? []);
 }
 
-/** A fix that changes only what the finding asks for. */
-export function safeFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix {
-  return { title: message(template, args), safe: true, edits };
+/** Returns a fix that changes only what the finding asks for. Without edits, the list is empty. */
+export function safeFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix[] {
+  return edits.length === 0 ? [] : [{ title: message(template, args), safe: true, edits }];
 }
 
-/** A fix that needs the user's eye: it picks one of several ways out. */
-export function choiceFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix {
-  return { title: message(template, args), safe: false, edits };
+/** Returns a fix that the user must choose, because it is one of several ways out. Without edits, the list is empty. */
+export function choiceFix(template: Template, args: Arguments, edits: readonly Edit[]): Fix[] {
+  return edits.length === 0 ? [] : [{ title: message(template, args), safe: false, edits }];
 }
 
 /** A `choiceFix` whose edits are too costly to make on every keystroke. */
@@ -47,23 +47,20 @@ export function deferredFix(template: Template, makeEdits: () => readonly Edit[]
   };
 }
 
-/** A fix that writes another value; an offered one, unless nothing else can be meant. */
-export function valueFix(at: Place, value: string, make: typeof safeFix = choiceFix): Fix {
+/** Returns a fix that writes another value. Pass `safeFix` if no other value can be meant. */
+export function valueFix(at: Place, value: string, make: typeof safeFix = choiceFix): Fix[] {
   return make(tr('Change it to {value}'), { value }, [{ at, newText: value }]);
 }
 
-/** A fix that takes a key out of a map, offered; none where the map does not have it, or is written as none is. */
-export function removalFix(map: MapNode, key: string): readonly Fix[] {
+/** Returns a fix that removes a key from a map, if the map has it and can be edited. */
+export function removalFix(map: MapNode, key: string): Fix[] {
   const pair = find(map, key);
-  const edits = pair === undefined ? [] : removeBranch(map, pair);
-  return edits.length === 0 ? [] : [choiceFix(tr('Remove {key}'), { key }, edits)];
+  return pair === undefined ? [] : choiceFix(tr('Remove {key}'), { key }, removeBranch(map, pair));
 }
 
-/** A fix that sets a value below a map, offered; none where something else stands in the way. */
-export function settingFix(map: MapNode, path: readonly string[], value: string | number): readonly Fix[] {
-  const edits = setPath(map, path, value);
-  const title = tr('Set {key} to {value}');
-  return edits.length === 0 ? [] : [choiceFix(title, { key: path.join('.'), value }, edits)];
+/** Returns a fix that sets a value below a map, if the map can be edited. */
+export function settingFix(map: MapNode, path: readonly string[], value: string | number): Fix[] {
+  return choiceFix(tr('Set {key} to {value}'), { key: path.join('.'), value }, setPath(map, path, value));
 }
 
 /** `z1, z2, z3`; of many the first ones, and how many more. */

@@ -4,11 +4,12 @@
  * newLocationLabelsFromSurvivalPreferences.
  */
 
+import { groupBy } from '../base/collections/maps';
 import type { Rule } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
 import { labelValue } from '../input/cluster/location';
 import type { RuleContext } from './context';
-import { type RuleStore, storesFor } from './placement-stores';
+import { storesFor } from './placement-stores';
 
 /** A level of PD's that a rule does not keep its peers apart by, though its stores could be. */
 export interface LostLevel {
@@ -26,21 +27,12 @@ export function lostLevel(cluster: Cluster, rule: Rule, context: RuleContext): L
   for (const [index, level] of levels.entries()) {
     // A finer level that is kept keeps stores apart that this one would.
     if (kept.has(level.toLowerCase())) continue;
-    const places = storesByDomain(stores, levels.slice(0, index + 1));
-    if (places.size > 1 && Math.max(...places.values()) > 1) return { level, places: places.size };
+    // A store without a value stands with the others that have none.
+    const path = levels.slice(0, index + 1);
+    const domains = groupBy(stores, ({ instance }) =>
+      path.map((key) => labelValue(instance, key).toLowerCase()).join('\n'),
+    );
+    if (domains.size > 1 && domains.size < stores.length) return { level, places: domains.size };
   }
   return undefined;
-}
-
-/** The stores of each place, a path of levels. A store without a value stands with the others that have none. */
-function storesByDomain(
-  stores: readonly RuleStore[],
-  levels: readonly string[],
-): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const { instance } of stores) {
-    const path = levels.map((level) => labelValue(instance, level).toLowerCase()).join('\n');
-    counts.set(path, (counts.get(path) ?? 0) + 1);
-  }
-  return counts;
 }

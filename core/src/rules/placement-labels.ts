@@ -2,7 +2,7 @@
 
 import { remembered } from '../base/collections/remembered';
 import { nearest } from '../base/findings/nearest';
-import { type Template, tr } from '../base/messages/message';
+import { message, type Template, tr } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
 import type { LabelConstraint } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
@@ -59,9 +59,7 @@ export function hasUnknownLabel({ rule }: WrittenRule, stores: readonly RuleStor
   });
 }
 
-const knownLabels = remembered(collectLabels);
-
-function collectLabels(stores: readonly RuleStore[]): KnownLabels {
+const knownLabels = remembered((stores: readonly RuleStore[]): KnownLabels => {
   const known = new Map<string, { key: string; values: Set<string> }>();
   for (const { store } of stores) {
     for (const { key, value } of store.labels) {
@@ -72,7 +70,7 @@ function collectLabels(stores: readonly RuleStore[]): KnownLabels {
     }
   }
   return known;
-}
+});
 
 /** `implied`: the keys that nobody wrote, of those that were told; once is enough, since no place is nearer to mend. */
 function* checkConstraint(
@@ -113,11 +111,11 @@ function unknownKey(
     template: messages.keyNowhere,
     args: {
       key,
-      effect: { template: isExclusion ? messages.nothing : messages.noStore, args: {} },
-      known: names.length === 0 ? { template: messages.none, args: {} } : listed(names),
+      effect: message(isExclusion ? messages.nothing : messages.noStore),
+      known: names.length === 0 ? message(messages.none) : listed(names),
     },
-    fixes: near === undefined ? [] : [write(places.key, near)],
-    ...(isExclusion ? { severity: 'warning' as const } : {}),
+    fixes: near === undefined ? [] : write(places.key, near),
+    severity: isExclusion ? 'warning' : 'error',
   };
 }
 
@@ -145,9 +143,9 @@ function unknownValue(
   return {
     at,
     template: sameButForCase === undefined ? messages.valueNowhere : messages.valueCase,
-    args: { key, value, near: near ?? '', effect: { template: effect, args: {} }, known: listed(values) },
-    fixes: near === undefined ? [] : [write(at, near)],
-    ...(isLost ? {} : { severity: 'warning' as const }),
+    args: { key, value, near: near ?? '', effect: message(effect), known: listed(values) },
+    fixes: near === undefined ? [] : write(at, near),
+    severity: isLost ? 'error' : 'warning',
   };
 }
 
@@ -169,10 +167,10 @@ export function* unknownLevels(
       template,
       args: {
         key,
-        effect: { template: messages.preference, args: {} },
-        known: names.length === 0 ? { template: messages.none, args: {} } : listed(names),
+        effect: message(messages.preference),
+        known: names.length === 0 ? message(messages.none) : listed(names),
       },
-      fixes: near === undefined ? [] : [write(at, near)],
+      fixes: near === undefined ? [] : write(at, near),
     };
   }
 }

@@ -35,13 +35,8 @@ export function* tooFewStores(cluster: Cluster, context: RuleContext, kind: SetK
       isAlone = true;
       const args = { count: rule.count, found: room, stores: stores.length, missing: rule.count - room };
       const [kept] = keptByExclusiveLabel(rule, stores);
-      yield kept === undefined
-        ? { at: countAt, template: messages.few, args }
-        : {
-            at: countAt,
-            template: messages.exclusive,
-            args: { ...args, kept: kept.instance.id, label: kept.label },
-          };
+      if (kept === undefined) yield { at: countAt, template: messages.few, args };
+      else yield { at: countAt, template: messages.exclusive, args: { ...args, ...kept } };
     }
     if (!isAlone && asked.length === set.rules.length) yield* together(set, found);
   }
@@ -68,7 +63,7 @@ function* together(
 }
 
 /** How many peers can have a store of their own: a greatest matching, by augmenting paths. */
-export function mostPlaced(wanted: readonly (readonly number[])[]): number {
+function mostPlaced(wanted: readonly (readonly number[])[]): number {
   const peerOf = new Map<number, number>();
   const place = (peer: number, tried: Set<number>): boolean =>
     (wanted[peer] ?? []).some((store) => {

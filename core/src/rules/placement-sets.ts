@@ -1,12 +1,11 @@
 /** What rules over placement look at: the rules of each file, and those of each policy. */
 import type { Cluster } from '../input/cluster/cluster';
-import type { PlacementPolicy, RuleFile, WrittenRule } from '../input/cluster/placement';
+import type { PlacementPolicy, WrittenRule } from '../input/cluster/placement';
 
 /** Rules that stand together. */
 export interface RuleSet {
   readonly rules: readonly WrittenRule[];
   readonly policy?: PlacementPolicy;
-  readonly file?: RuleFile;
 }
 
 /** Of policies, or of files of PD's rules. */
@@ -16,5 +15,10 @@ export function ruleSets({ placement }: Cluster, kind: SetKind): readonly RuleSe
   if (placement === undefined) return [];
   return kind === 'policies'
     ? placement.policies.map((policy) => ({ rules: policy.rules, policy }))
-    : placement.ruleFiles.map((file) => ({ rules: file.rules, file }));
+    : placement.ruleFiles.map(({ rules }) => ({ rules }));
+}
+
+/** Returns the rules of all files of PD's rules. */
+export function writtenRules({ placement }: Cluster): readonly WrittenRule[] {
+  return placement?.ruleFiles.flatMap(({ rules }) => rules) ?? [];
 }

@@ -33,12 +33,12 @@ export function ruleStoresOf(cluster: Cluster): readonly RuleStore[] {
 export function keptByExclusiveLabel(
   rule: Rule,
   stores: readonly RuleStore[],
-): readonly { readonly instance: Instance; readonly label: string }[] {
+): readonly { readonly kept: string; readonly label: string }[] {
   return stores.flatMap(({ instance, store }) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
     // TiFlash is kept out of rules for TiKV on purpose.
     if (mismatch?.kind !== 'exclusive' || mismatch.key === 'engine') return [];
-    return [{ instance, label: `${mismatch.key}=${mismatch.value}` }];
+    return [{ kept: instance.id, label: `${mismatch.key}=${mismatch.value}` }];
   });
 }
 

@@ -35,7 +35,7 @@ export interface Violation {
   readonly at: Place;
   readonly template: Template;
   readonly args?: Arguments;
-  readonly related?: readonly Related[];
+  readonly related?: readonly (Related | undefined)[];
   readonly fixes?: readonly Fix[];
   /** Only to lower the rule's own severity, where the page says when. */
   readonly severity?: Severity;

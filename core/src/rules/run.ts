@@ -12,11 +12,6 @@ import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
 import { withVersionDoubts } from './version-fixes';
 
-/** Runs every rule over every cluster. The order is the catalogue's, within a rule the file's. */
-export function runRules(clusters: readonly Cluster[], rules: readonly Rule[] = catalogue): Finding[] {
-  return clusters.flatMap((cluster) => runRulesOn(cluster, { clusters }, rules));
-}
-
 /** What stands beside a cluster. */
 export interface Surroundings {
   /** All clusters of the run. */
@@ -68,13 +63,14 @@ function runOne(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] {
 
 const findingCache = new WeakMap<Violation, { readonly rule: Rule; readonly finding: Finding }>();
 
-function toFinding(rule: Rule, found: Violation): Finding {
+/** Returns the finding that a violation of this rule becomes. */
+export function toFinding(rule: Pick<Rule, 'code' | 'severity' | 'perPlace'>, found: Violation): Finding {
   return {
     code: rule.code,
     severity: found.severity ?? rule.severity,
     message: message(found.template, found.args),
     at: found.at,
-    related: found.related ?? [],
+    related: found.related?.filter((one) => one !== undefined) ?? [],
     fixes: found.fixes ?? [],
     ...(found.upstreamPath === undefined ? {} : { upstreamPath: found.upstreamPath }),
     ...(rule.perPlace === undefined ? {} : { perPlace: rule.perPlace }),
@@ -88,14 +84,8 @@ const messages = tr(
 );
 
 /** A rule that throws must not take the others down: it becomes one finding at the start of the file. */
-function ruleFailed(code: string, thrown: unknown, cluster: Place): Finding {
-  const reason = thrown instanceof Error ? thrown.message : String(thrown);
-  return {
-    code: 'internal/rule-failed',
-    severity: 'information',
-    message: message(messages, { code, reason: reason.split('\n', 1)[0] ?? '' }),
-    at: { block: cluster.block, from: cluster.from, to: cluster.from },
-    related: [],
-    fixes: [],
-  };
+function ruleFailed(code: string, thrown: unknown, { block, from }: Place): Finding {
+  const reason = (thrown instanceof Error ? thrown.message : String(thrown)).split('\n', 1)[0] ?? '';
+  const violation = { at: { block, from, to: from }, template: messages, args: { code, reason } };
+  return toFinding({ code: 'internal/rule-failed', severity: 'information' }, violation);
 }

@@ -1,21 +1,20 @@
 /** Settings that stand for all instances of a component, for rules on keys that the model does not carry. */
 
+import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
-import type { MapNode, Place } from '../base/text/tree/node';
+import type { MapNode, Place, ScalarNode } from '../base/text/tree/node';
 import { booleanOf } from '../base/text/tree/scalar';
 import { asMap, asScalar, find } from '../base/text/tree/walk';
-import type { Cluster, Role } from '../input/cluster/cluster';
-import { componentMaps } from '../input/config/component-maps';
+import type { Cluster, Instance, Role } from '../input/cluster/cluster';
+import { componentMaps, sharedConfig } from '../input/config/component-maps';
 import { type ConfigEntry, configEntries } from '../input/config/walk';
 import type { Found } from '../input/formats/keys';
+import { findPath } from '../input/formats/keys';
 import type { RuleContext } from './context';
 
 /** The maps that configure a component, those of single instances first, each once. */
 export function configMaps(cluster: Cluster, context: RuleContext, role: Role): readonly MapNode[] {
-  const known = mapsByRole(context);
-  const maps = known.get(role) ?? componentMaps(cluster, role, context.ofRole(role));
-  known.set(role, maps);
-  return maps;
+  return cached(mapsByRole(context), role, () => componentMaps(cluster, role, context.ofRole(role)));
 }
 
 /** A context belongs to one run over one cluster. */
@@ -28,13 +27,8 @@ export function findSetting(
   role: Role,
   path: string,
 ): readonly Found[] {
-  const byRole = settingsByRole(context);
-  const all = byRole.get(role) ?? settingsIn(configMaps(cluster, context, role));
-  byRole.set(role, all);
-  if (!all.keys.has(path)) return [];
-  const known = all.found.get(path) ?? withKey(all.maps, path);
-  all.found.set(path, known);
-  return known;
+  const all = cached(settingsByRole(context), role, () => settingsIn(configMaps(cluster, context, role)));
+  return all.keys.has(path) ? cached(all.found, path, () => withKey(all.maps, path)) : [];
 }
 
 function withKey(maps: readonly Keyed[], path: string): Found[] {
@@ -72,6 +66,16 @@ function settingsIn(maps: readonly MapNode[]): Settings {
   for (const one of keyed) shapes.set(one.shape, one);
   const keys = new Set([...shapes.values()].flatMap(({ entries }) => entries.map(({ key }) => key)));
   return { maps: keyed, keys, found: new Map() };
+}
+
+/** Returns a setting of one instance: its own, else the one in `server_configs`. */
+export function settingOf(cluster: Cluster, { config, role }: Instance, path: string): Found | undefined {
+  return findPath(asMap(config), path) ?? findPath(sharedConfig(cluster, role), path);
+}
+
+/** Returns the value of that setting, if it is a scalar. */
+export function typedSetting(cluster: Cluster, instance: Instance, path: string): ScalarNode | undefined {
+  return asScalar(settingOf(cluster, instance, path)?.value);
 }
 
 /** TiUP deploys it: a file that TiUP writes or reads. */

@@ -5,7 +5,8 @@ import { analyse } from '#core/check/analyse';
 import { check, toCheckResult } from '#core/check/check';
 import type { Cluster } from '#core/input/cluster/cluster';
 import type { Rule } from '#core/rules/rule';
-import { runRules } from '#core/rules/run';
+import { runRulesOn } from '#core/rules/run';
+
 import { analyseFile } from '#core/workspace/workspace';
 
 const topology = `pd_servers:
@@ -129,7 +130,7 @@ describe('analysis', () => {
       code: 'test/works',
       check: (cluster) => [{ at: cluster.place, template: { en: 'seen' } }],
     };
-    const found = runRules([clusterOf(topology)], [fails, works]);
+    const found = runRulesOn(clusterOf(topology), { clusters: [] }, [fails, works]);
     assert.deepEqual(
       found.map(({ code, severity }) => [code, severity]),
       [

@@ -1,8 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
-import { acrossFiles } from '#core/rules/across-files';
-import { describedBy } from '#core/rules/documented';
+import { acrossFiles, describedBy } from '#core/rules/documented';
 import { pagesOf } from '../examples/pages';
 
 describe('what is told of files that stand together', () => {

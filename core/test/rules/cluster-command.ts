@@ -9,8 +9,8 @@ import { render } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
 import { absolute } from '#core/base/text/tree/place';
 import { readParsed } from '#core/input/formats/read';
-import { runRules } from '#core/rules/run';
 import type { FixtureCommand } from '../fixtures';
+import { runRules } from './run-rules';
 
 const mainPort: Readonly<Record<string, string>> = {
   pd: 'client_port',

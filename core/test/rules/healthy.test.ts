@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
 import { readParsed } from '#core/input/formats/read';
-import { runRules } from '#core/rules/run';
 import { runs } from '../../../tools/mocha/runs';
+import { runRules } from './run-rules';
 
 /** Ways in which people name zones and hosts: numbers, letters, words, addresses. */
 const zoneNames: readonly ((zone: number) => string)[] = [

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { allSettingsOf } from '../../input/config/setting';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { eachMap } from './judge';
 
@@ -19,7 +19,7 @@ export const bootstrapOnly: Rule = {
         'PD read {key} when the cluster was founded ({count} settings in all) and keeps it in etcd: to change it, use `pd-ctl config set` or `SET CONFIG pd`, not this file.',
       ),
       args: { key: first.entry.key, count: kept.length },
-      related: relatedAll(others, ({ entry }) => entry.pair.key, tr('Kept in etcd too.')),
+      related: relatedAll(others, ({ entry }) => related(entry.pair.key, tr('Kept in etcd too.'))),
     };
   }),
 };

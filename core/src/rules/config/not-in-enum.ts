@@ -52,7 +52,7 @@ export const notInEnum: Rule = {
       fixes:
         meant === undefined
           ? []
-          : [safeFix(tr('Change it to {meant}'), { meant }, [...replaceScalar(value, meant)])],
+          : safeFix(tr('Change it to {meant}'), { meant }, [...replaceScalar(value, meant)]),
     };
   }),
 };

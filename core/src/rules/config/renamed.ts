@@ -39,14 +39,12 @@ export function renameFixes(setting: Setting, config: ConfigMap): readonly Fix[]
   if (keepsValue(key, next)) {
     const renamed = renameEdits(entry, to, config);
     const edits = renamed.length > 0 ? renamed : moveEdits(entry, to, undefined, config);
-    return edits.length === 0 ? [] : [safeFix(titles.rename, { key: entry.key, to }, edits)];
+    return safeFix(titles.rename, { key: entry.key, to }, edits);
   }
   const value = convertedValue(setting, next, config);
   if (value === undefined) return [];
   const edits = moveEdits(entry, to, value, config);
-  return edits.length === 0
-    ? []
-    : [choiceFix(titles.replace, { key: entry.key, to, value: `${value}` }, edits)];
+  return choiceFix(titles.replace, { key: entry.key, to, value: `${value}` }, edits);
 }
 
 function isTurnedRound(old: ConfigKey, next: ConfigKey): boolean {

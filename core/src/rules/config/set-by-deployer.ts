@@ -23,13 +23,12 @@ export const setByDeployer: Rule = {
     for (const entry of configEntries(config.map)) {
       const field = fieldBehindFlag(config.component, entry.key);
       if (entry.value?.kind !== 'scalar' || field === undefined) continue;
-      const edits = removeBranch(entry.map, entry.pair);
       yield {
         at: entry.pair.key,
         template: field === '' ? messages.ofTopology : messages.ofField,
         args: { key: entry.key, program: programName(config.component), field },
         tags: ['unnecessary'],
-        fixes: edits.length === 0 ? [] : [choiceFix(tr('Remove {key}'), { key: entry.key }, edits)],
+        fixes: choiceFix(tr('Remove {key}'), { key: entry.key }, removeBranch(entry.map, entry.pair)),
       };
     }
   }),

@@ -45,5 +45,5 @@ export function capacityFixes(
       : setTomlValue(host, entry.key.split('.'), [bytes]);
   const clash = listed.some((one) => renamed.some((other) => editsOverlap(one, other)));
   if (renamed.length === 0 || listed.length === 0 || clash) return [];
-  return [choiceFix(title, { key: entry.key, to, bytes }, [...renamed, ...listed])];
+  return choiceFix(title, { key: entry.key, to, bytes }, [...renamed, ...listed]);
 }

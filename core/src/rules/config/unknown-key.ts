@@ -1,3 +1,4 @@
+import { cached } from '../../base/collections/maps';
 import { oldestKnown } from '../../base/facts/versions';
 import { nearest, surely } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
@@ -49,14 +50,12 @@ function isKnown(component: ConfigComponent, { key, value, above }: ConfigEntry)
 const sections = new Map<ConfigComponent, ReadonlySet<string>>();
 
 function sectionsOf(component: ConfigComponent): ReadonlySet<string> {
-  const known = sections.get(component);
-  if (known !== undefined) return known;
-  const made = new Set<string>();
-  for (const key of namesOf(component)) {
-    for (let dot = key.indexOf('.'); dot > 0; dot = key.indexOf('.', dot + 1)) made.add(key.slice(0, dot));
-  }
-  sections.set(component, made);
-  return made;
+  return cached(sections, component, () => new Set(namesOf(component).flatMap(sectionsAbove)));
+}
+
+/** Returns `a` and `a.b` for `a.b.c`. */
+function sectionsAbove(key: string): string[] {
+  return [...key.matchAll(/\./g)].map(({ index }) => key.slice(0, index));
 }
 
 function namesOf(component: ConfigComponent): string[] {
@@ -102,7 +101,7 @@ function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undef
       version: config.version,
     },
     severity: 'warning',
-    fixes: edits.length === 0 ? [] : [choiceFix(messages.rename, { key, meant }, edits)],
+    fixes: choiceFix(messages.rename, { key, meant }, edits),
   };
 }
 
@@ -128,8 +127,7 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
   const renameFixes = (): readonly Fix[] => {
     if (meant === undefined || other !== undefined || isThere) return [];
     if (capacityDirs !== undefined) return capacityFixes(entry, meant, capacityDirs, config);
-    const edits = renameEdits(entry, meant, config);
-    return edits.length === 0 ? [] : [make(messages.rename, { key, meant }, edits)];
+    return make(messages.rename, { key, meant }, renameEdits(entry, meant, config));
   };
   const fixes = renameFixes();
   return {

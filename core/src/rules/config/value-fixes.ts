@@ -28,7 +28,7 @@ export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
   if (meant === undefined) return [];
   if (typeof meant === 'number' && needsDecimalPoint(setting.key, config)) {
     const newText = withPoint(meant);
-    return [safeFix(change, { value: newText }, [{ at: value, newText }])];
+    return safeFix(change, { value: newText }, [{ at: value, newText }]);
   }
   // In YAML a string of digits needs quotes, so that it is always given some.
   const inYaml = (): readonly Edit[] =>
@@ -36,7 +36,7 @@ export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
       ? [{ at: value, newText: JSON.stringify(meant) }]
       : valueEdits(setting.entry, value, meant);
   const edits = inToml(setting.entry, config, meant) ?? inYaml();
-  return edits.length === 0 ? [] : [safeFix(change, { value: shown(meant) }, edits)];
+  return safeFix(change, { value: shown(meant) }, edits);
 }
 
 function withPoint(value: number): string {
@@ -95,12 +95,12 @@ export function unitFixes({ entry, key }: Setting, config: ConfigMap): readonly 
   const same = (key.type === 'size' ? sizes(number, unit) : durations(number, unit, isRust(config))).find(
     fits,
   );
-  if (same !== undefined) return [safeFix(change, { value: same }, edits(same))];
+  if (same !== undefined) return safeFix(change, { value: same }, edits(same));
   if (unit !== '' || key.type === 'size') return [];
   const usualMs = durationMs(String(key.fallback(config.version)), config);
   return likelyDurations(number, usualMs, config)
     .filter(fits)
-    .map((each) => choiceFix(change, { value: each }, edits(each)));
+    .flatMap((each) => choiceFix(change, { value: each }, edits(each)));
 }
 
 /** A duration this many times longer or shorter than the default was hardly meant. */
@@ -148,10 +148,9 @@ export function boundFixes({ entry, key }: Setting, config: ConfigMap, amount: n
   if (bound === undefined) return [];
   if (needsDecimalPoint(key, config)) {
     const newText = withPoint(bound);
-    return [choiceFix(change, { value: newText }, [{ at: value, newText }])];
+    return choiceFix(change, { value: newText }, [{ at: value, newText }]);
   }
-  const edits = inToml(entry, config, bound) ?? replaceScalar(value, bound);
-  return edits.length === 0 ? [] : [choiceFix(change, { value: bound }, edits)];
+  return choiceFix(change, { value: bound }, inToml(entry, config, bound) ?? replaceScalar(value, bound));
 }
 
 /** A value that mends a finding. `entry` is the line that has the key, if any; a new one goes into `config`. */
@@ -168,17 +167,15 @@ export function changeFixes(
     return config.deployer === 'tiup' ? insertKey(config.map, key, value) : [];
   };
   const edits = host === undefined ? inYaml() : setTomlValue(host, key.split('.'), value);
-  const title = tr('Set {key} to {value}');
-  return edits.length === 0 ? [] : [choiceFix(title, { key, value: String(value) }, edits)];
+  return choiceFix(tr('Set {key} to {value}'), { key, value: String(value) }, edits);
 }
 
 /** Without the setting the default holds. */
 export function removalFixes({ entry }: { readonly entry: ConfigEntry }, config: ConfigMap): readonly Fix[] {
-  const title = tr('Remove {key}');
   if (entry.value?.kind === 'map') return [];
   const host = tomlHostOf(config.map);
   const edits = host === undefined ? without(entry, config) : removeTomlKey(host, entry.key.split('.'));
-  return edits.length === 0 ? [] : [choiceFix(title, { key: entry.key }, edits)];
+  return choiceFix(tr('Remove {key}'), { key: entry.key }, edits);
 }
 
 /** Of two settings of one key, the other one goes. */
@@ -187,8 +184,7 @@ export function keepFixes(kept: ConfigEntry, other: ConfigEntry, config: ConfigM
   if (kept.value?.kind !== 'scalar' || other.value?.kind === 'map') return [];
   if (tomlHostOf(config.map) !== undefined) return [];
   const title = tr('Keep {value} and remove the other spelling');
-  const edits = without(other, config);
-  return edits.length === 0 ? [] : [choiceFix(title, { value: kept.value.text }, edits)];
+  return choiceFix(title, { value: kept.value.text }, without(other, config));
 }
 
 /** TiDB Operator tells an empty `config` from none; TiUP does not. */

@@ -22,16 +22,13 @@ export const labelKey: Rule = {
     const none = without.length === context.tikv.length;
     yield {
       at: key.at,
-      ...(none ? {} : { severity: 'warning' as const }),
+      severity: none ? 'error' : 'warning',
       template: none ? messages.none : messages.some,
       args: { key: key.text, count: without.length, first: without[0]?.id ?? '' },
       related: none
         ? [related(mode.at, messages.mode)]
-        : relatedAll(
-            without,
-            ({ head }) => head,
-            messages.without,
-            ({ id }) => ({ store: id, key: key.text }),
+        : relatedAll(without, ({ head, id }) =>
+            related(head, messages.without, { store: id, key: key.text }),
           ),
     };
   },

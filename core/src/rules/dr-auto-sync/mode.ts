@@ -61,3 +61,11 @@ function settingOf(at: ScalarNode | undefined): Setting | undefined {
 function countOf(at: ScalarNode | undefined): Count | undefined {
   return at === undefined || !/^\d+$/.test(at.text) ? undefined : { value: Number(at.text), at };
 }
+
+/** Returns the sites that have both a name and a number of replicas. */
+export function sitesOf({ primary, primaryReplicas, dr, drReplicas }: DrAutoSync) {
+  return [
+    ...(primary && primaryReplicas ? [{ site: primary, replicas: primaryReplicas }] : []),
+    ...(dr && drReplicas ? [{ site: dr, replicas: drReplicas }] : []),
+  ];
+}

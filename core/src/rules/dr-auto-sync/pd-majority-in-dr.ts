@@ -1,6 +1,6 @@
 import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { drAutoSyncOf } from './mode';
@@ -23,11 +23,8 @@ export const pdMajorityInDr: Rule = {
         '{count} of {members} PD members are in the DR site {site}. When it fails, PD has no majority, and the primary site stops too. Put a majority of PD into the primary site.',
       ),
       args: { count: there.length, members: members.length, site: dr.text },
-      related: relatedAll(
-        others,
-        ({ head }) => head,
-        tr('{member} in {site}, too.'),
-        ({ id }) => ({ member: id, site: dr.text }),
+      related: relatedAll(others, ({ head, id }) =>
+        related(head, tr('{member} in {site}, too.'), { member: id, site: dr.text }),
       ),
     };
   },

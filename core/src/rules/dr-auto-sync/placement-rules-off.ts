@@ -17,7 +17,7 @@ export const placementRulesOff: Rule = {
         'DR auto-sync needs placement rules to put voters into both sites, and they are off. Set it to true.',
       ),
       related: [related(mode.at, tr('The mode.'))],
-      fixes: [safeFix(tr('Set it to true'), {}, [{ at: rules.at, newText: 'true' }])],
+      fixes: safeFix(tr('Set it to true'), {}, [{ at: rules.at, newText: 'true' }]),
     };
   },
 };

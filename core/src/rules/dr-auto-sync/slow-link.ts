@@ -1,7 +1,5 @@
-import { type Template, tr } from '../../base/messages/message';
-import type { Place } from '../../base/text/tree/node';
+import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
-import type { Network } from '../../input/formats/plan/plan';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { drAutoSyncOf } from './mode';
@@ -17,31 +15,18 @@ export const slowLink: Rule = {
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined || context.plan === undefined) return;
-    for (const { at, template, value } of shortcomings(context.plan.network)) {
-      yield {
-        at,
-        template,
-        args: { value },
-        related: [related(mode.at, tr('DR auto-sync is on here.'))],
-      };
+    const { zone, bandwidth } = context.plan.network;
+    const here = [related(mode.at, tr('DR auto-sync is on here.'))];
+    if (zone?.at !== undefined && zone.value.mid > roundTripMaxMs) {
+      const args = { value: printQuantity(zone.value) };
+      yield { at: zone.at, template: messages.roundTrip, args, related: here };
+    }
+    if (bandwidth?.at !== undefined && bandwidth.value.mid < bandwidthMinBytes) {
+      const args = { value: printQuantity(bandwidth.value) };
+      yield { at: bandwidth.at, template: messages.bandwidth, args, related: here };
     }
   },
 };
-
-interface Shortcoming {
-  readonly at: Place;
-  readonly template: Template;
-  readonly value: string;
-}
-
-function shortcomings({ zone, bandwidth }: Network): Shortcoming[] {
-  const found: Shortcoming[] = [];
-  if (zone?.at !== undefined && zone.value.mid > roundTripMaxMs)
-    found.push({ at: zone.at, template: messages.roundTrip, value: printQuantity(zone.value) });
-  if (bandwidth?.at !== undefined && bandwidth.value.mid < bandwidthMinBytes)
-    found.push({ at: bandwidth.at, template: messages.bandwidth, value: printQuantity(bandwidth.value) });
-  return found;
-}
 
 const messages = {
   roundTrip: tr(

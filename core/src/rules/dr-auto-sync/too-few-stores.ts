@@ -1,8 +1,8 @@
 import { tr } from '../../base/messages/message';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
-import { drAutoSyncOf, storesOf } from './mode';
+import { drAutoSyncOf, sitesOf, storesOf } from './mode';
 
 export const tooFewStores: Rule = {
   code: 'dr-auto-sync/too-few-stores',
@@ -12,11 +12,7 @@ export const tooFewStores: Rule = {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey?.text;
     if (mode === undefined || key === undefined || !isTiUP(cluster)) return;
-    for (const [site, replicas] of [
-      [mode.primary, mode.primaryReplicas],
-      [mode.dr, mode.drReplicas],
-    ] as const) {
-      if (site === undefined || replicas === undefined) continue;
+    for (const { site, replicas } of sitesOf(mode)) {
       const stores = storesOf(context.tikv, key, site.text);
       if (stores.length === 0 || stores.length >= replicas.value) continue;
       yield {
@@ -25,12 +21,7 @@ export const tooFewStores: Rule = {
           '{replicas} replicas in {key}={site}, which has {stores} TiKV: the copies that are missing cannot be placed. Add stores.',
         ),
         args: { replicas: replicas.value, key, site: site.text, stores: stores.length },
-        related: relatedAll(
-          stores,
-          ({ head }) => head,
-          tr('{store} is there.'),
-          ({ id }) => ({ store: id }),
-        ),
+        related: relatedAll(stores, ({ head, id }) => related(head, tr('{store} is there.'), { store: id })),
       };
     }
   },

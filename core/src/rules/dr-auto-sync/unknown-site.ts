@@ -60,6 +60,6 @@ function nobody(name: string, site: Setting, key: Setting, stores: readonly Inst
     fixes:
       meant === undefined
         ? []
-        : [safeFix(messages.rename, { value: meant }, [replaceWord(site.at, site.text, meant)])],
+        : safeFix(messages.rename, { value: meant }, [replaceWord(site.at, site.text, meant)]),
   };
 }

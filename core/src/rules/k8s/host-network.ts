@@ -1,12 +1,11 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { booleanOf } from '../../base/text/tree/scalar';
-import { asScalar, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { podSetsOf } from './pod-sets';
+import { podSetsOf, podSetting } from './pod-sets';
 
 export const hostNetwork: Rule = {
   code: 'k8s/host-network',
@@ -18,13 +17,12 @@ export const hostNetwork: Rule = {
     for (const set of podSetsOf(own)) {
       const at = hostNetworkOf(set);
       if (at === undefined || stated.has(at)) continue;
-      const other = context.clusters
+      const [other] = context.clusters
         .filter((cluster) => !isSame(own, cluster))
-        .flatMap((cluster) => podSetsOf(cluster, set.role).map((theirs) => ({ cluster, theirs })))
-        .flatMap(({ cluster, theirs }) => {
-          const theirAt = hostNetworkOf(theirs);
-          return theirAt === undefined ? [] : [{ name: cluster.name, at: theirAt }];
-        })[0];
+        .flatMap((cluster) =>
+          podSetsOf(cluster, set.role).map((theirs) => ({ name: cluster.name, at: hostNetworkOf(theirs) })),
+        )
+        .filter((one) => one.at !== undefined);
       if (other === undefined) continue;
       stated.add(at);
       yield {
@@ -39,14 +37,12 @@ export const hostNetwork: Rule = {
   },
 };
 
-/** A component's own word, else its cluster's. */
-function hostNetworkOf({ pods, spec, instances }: PodSet): ScalarNode | undefined {
-  const scalar = asScalar((find(pods, 'hostNetwork') ?? find(spec, 'hostNetwork'))?.value);
-  return instances.length > 0 && booleanOf(scalar?.text, 'kubernetes') === true ? scalar : undefined;
+/** Returns where these Pods are put on the network of their Nodes. */
+function hostNetworkOf(set: PodSet): ScalarNode | undefined {
+  const scalar = podSetting(set, 'hostNetwork');
+  return set.instances.length > 0 && booleanOf(scalar?.text, 'kubernetes') === true ? scalar : undefined;
 }
 
 function isSame(own: Cluster, other: Cluster): boolean {
-  return (
-    own === other || (own.name === other.name && own.kubernetes?.namespace === other.kubernetes?.namespace)
-  );
+  return own.name === other.name && own.kubernetes?.namespace === other.kubernetes?.namespace;
 }

@@ -2,8 +2,8 @@ import { tr } from '../../base/messages/message';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
+import { usualCacheShare } from '../resources/memory/settings';
 import type { Rule } from '../rule';
-import { usualCacheShare } from '../usual-cache';
 import { podSetsOf } from './pod-sets';
 
 export const noMemoryLimit: Rule = {

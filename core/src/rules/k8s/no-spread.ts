@@ -45,8 +45,7 @@ function spreadFix(cluster: Cluster): Fix[] {
   const constraints = keys.map((topologyKey) => ({ topologyKey }));
   const edits = sets.flatMap(({ pods }) => setPath(pods, ['topologySpreadConstraints'], constraints));
   const name = listed(sets.map((set) => set.name));
-  const title = tr('Spread {name} by {keys}');
-  return edits.length === 0 ? [] : [choiceFix(title, { name, keys: listed(keys) }, edits)];
+  return choiceFix(tr('Spread {name} by {keys}'), { name, keys: listed(keys) }, edits);
 }
 
 /** Spread over zones that are named; or held to one, as a part of a cluster with a part for each. */

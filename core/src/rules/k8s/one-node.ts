@@ -2,7 +2,7 @@ import { groupBy } from '../../base/collections/maps';
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { majorityGroup } from '../majority';
+import { majorityGroup } from '../locations';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
 

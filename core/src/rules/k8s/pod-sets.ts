@@ -31,3 +31,8 @@ export function settingPlaces(cluster: Cluster, key: string): readonly ScalarNod
     return scalar === undefined || scalar.template ? [] : [scalar];
   });
 }
+
+/** Returns a setting of these Pods: their own, else the cluster's. */
+export function podSetting({ pods, spec }: PodSet, key: string): ScalarNode | undefined {
+  return asScalar((find(pods, key) ?? find(spec, key))?.value);
+}

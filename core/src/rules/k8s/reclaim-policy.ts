@@ -18,7 +18,7 @@ export const reclaimPolicy: Rule = {
           'With “Delete” the data is lost for good as soon as a claim is deleted. Use “Retain” if the data matters.',
         ),
         topic: 'k8s/reclaim-policy',
-        fixes: [choiceFix(tr('Keep the volumes: Retain'), {}, replaceScalar(at, 'Retain'))],
+        fixes: choiceFix(tr('Keep the volumes: Retain'), {}, replaceScalar(at, 'Retain')),
       };
     }
   },

@@ -21,7 +21,7 @@ export const requestsBelowLimits: Rule = {
           '{name} reserves {request} of memory and may use {limit}. While it uses more than it reserves, a full Node evicts or kills it before other Pods. Request as much as the limit.',
         ),
         args: { name: set.name, request: request.text, limit: limit.text },
-        fixes: [valueFix(request, limit.text)],
+        fixes: valueFix(request, limit.text),
         related: [related(limit, tr('The limit.'))],
       };
     }

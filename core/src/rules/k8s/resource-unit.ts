@@ -52,8 +52,8 @@ function* slipsOf(set: PodSet, resource: Resource): Iterable<Violation> {
   const edits = [...requestEdits, ...limitEdits];
   const fixes =
     edits.length === 2
-      ? [choiceFix(messages.both, { request: newRequest ?? '', limit: meantLimit ?? '' }, edits)]
-      : edits.map(({ at, newText }) => valueFix(at, newText));
+      ? choiceFix(messages.both, { request: newRequest ?? '', limit: meantLimit ?? '' }, edits)
+      : edits.flatMap(({ at, newText }) => valueFix(at, newText));
   for (const { at, newText: meant } of meantRequest === undefined ? limitEdits : edits) {
     const template = resource === 'memory' && at === request ? messages.request : messages[resource];
     yield { at, template, args: { text: at.text, meant }, fixes };

@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
@@ -21,7 +21,9 @@ export const spreadAcrossParts: Rule = {
           'These {count} Pods and those of the other TidbClusters with the same PD are spread separately: together they may be uneven, or share Nodes. Make each number a multiple of the zones.',
         ),
         args: { count: second.instances.length },
-        related: relatedAll([first, ...others.slice(1)], ({ countAt }) => countAt, tr('The others.')),
+        related: relatedAll([first, ...others.slice(1)], ({ countAt }) =>
+          related(countAt, tr('The others.')),
+        ),
       };
     }
   },

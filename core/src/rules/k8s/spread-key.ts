@@ -1,7 +1,8 @@
+import { groupBy } from '../../base/collections/maps';
 import { nearest } from '../../base/findings/nearest';
 import { type Template, tr } from '../../base/messages/message';
 import type { TopologyKey } from '../../input/cluster/pod-set';
-import { choiceFix, relatedAll } from '../messages';
+import { choiceFix, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { podSetsOf } from './pod-sets';
 
@@ -31,14 +32,10 @@ export const spreadKey: Rule = {
   onFragments: true,
   check: function* (cluster) {
     const all = podSetsOf(cluster).map(({ scheduling }) => scheduling);
-    yield* strangeKeys(
-      all.flatMap(({ spread }) => spread),
-      messages.pending,
-    );
-    yield* strangeKeys(
-      all.flatMap(({ avoided }) => avoided ?? []),
-      messages.together,
-    );
+    const spreadBy = all.flatMap(({ spread }) => spread);
+    const avoidedBy = all.flatMap(({ avoided }) => avoided ?? []);
+    yield* strangeKeys(spreadBy, messages.pending);
+    yield* strangeKeys(avoidedBy, messages.together);
   },
 };
 
@@ -54,10 +51,17 @@ const messages = {
 function* strangeKeys(keys: readonly TopologyKey[], template: Template): Generator<Violation> {
   // What the cluster says holds for every component.
   const written = [...new Map(keys.map((key) => [key.at, key])).values()];
-  for (const key of new Set(written.map(({ topologyKey }) => topologyKey))) {
-    const [first, ...others] = written.filter(({ topologyKey }) => topologyKey === key);
+  for (const [key, [first, ...others]] of groupBy(written, ({ topologyKey }) => topologyKey)) {
     const meant = Object.hasOwn(meantBy, key) ? meantBy[key] : misspelt(key);
-    if (first !== undefined && meant !== undefined) yield violation(first, others, meant, template);
+    if (meant === undefined) continue;
+    const edits = [first, ...others].map(({ at }) => ({ at, newText: meant }));
+    yield {
+      at: first.at,
+      template,
+      args: { key, meant },
+      related: relatedAll(others, ({ at }) => related(at, tr('Here too.'))),
+      fixes: choiceFix(tr('Change it to {meant}'), { meant }, edits),
+    };
   }
 }
 
@@ -65,26 +69,4 @@ function* strangeKeys(keys: readonly TopologyKey[], template: Template): Generat
 function misspelt(key: string): string | undefined {
   if (places.includes(key) || !/^(?:[\w.-]+\.)?kubernetes\.io\//.test(key)) return undefined;
   return nearest(key, places);
-}
-
-function violation(
-  first: TopologyKey,
-  others: readonly TopologyKey[],
-  meant: string,
-  template: Template,
-): Violation {
-  const all = [first, ...others];
-  return {
-    at: first.at,
-    template,
-    args: { key: first.topologyKey, meant },
-    related: relatedAll(others, ({ at }) => at, tr('Here too.')),
-    fixes: [
-      choiceFix(
-        tr('Change it to {meant}'),
-        { meant },
-        all.map(({ at }) => ({ at, newText: meant })),
-      ),
-    ],
-  };
 }

@@ -5,7 +5,7 @@ import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { related, valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { podSetsOf } from './pod-sets';
+import { podSetsOf, podSetting } from './pod-sets';
 
 export const storageLimit: Rule = {
   code: 'k8s/storage-limit',
@@ -28,10 +28,10 @@ export const storageLimit: Rule = {
       if (stated > claimed) continue;
       yield {
         at: limit,
-        ...(stated * 2 < claimed ? {} : { severity: 'information' as const }),
+        severity: stated * 2 < claimed ? 'warning' : 'information',
         template: messages.less,
         args: { limit: limit.text, request: request.text },
-        fixes: [valueFix(limit, request.text)],
+        fixes: valueFix(limit, request.text),
         related: [related(request, tr('The volume.'))],
       };
     }
@@ -39,8 +39,8 @@ export const storageLimit: Rule = {
 };
 
 /** The class of the volumes, where its name tells that they are folders on a disk of the Node. */
-function sharedClass({ pods, spec }: PodSet): ScalarNode | undefined {
-  const named = asScalar((find(pods, 'storageClassName') ?? find(spec, 'storageClassName'))?.value);
+function sharedClass(set: PodSet): ScalarNode | undefined {
+  const named = podSetting(set, 'storageClassName');
   return named !== undefined && /(?:^|-)(?:local-path|hostpath)(?:-|$)/i.test(named.text) ? named : undefined;
 }
 

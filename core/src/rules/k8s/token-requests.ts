@@ -9,7 +9,7 @@ import { quantityOf } from '../../input/formats/operator/resources';
 import type { Plan } from '../../input/formats/plan/plan';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { describeCluster } from '../../model/description/describe';
-import { choiceFix, relatedAll } from '../messages';
+import { choiceFix, related, relatedAll } from '../messages';
 import { memoryLeast } from '../resources/memory/settings';
 import type { Violation } from '../rule';
 
@@ -63,13 +63,8 @@ export function tokenRequests(
       at: first.at,
       template: messages.token,
       args: { text: first.at.text, sizes: sizes.join(', ') },
-      related: relatedAll(
-        others,
-        ({ at }) => at,
-        messages.same,
-        ({ name }) => ({ name }),
-      ),
-      fixes: [choiceFix(messages.fix, {}, edits)],
+      related: relatedAll(others, ({ at, name }) => related(at, messages.same, { name })),
+      fixes: choiceFix(messages.fix, {}, edits),
     },
   ];
 }

@@ -25,7 +25,7 @@ export const unusedVolume: Rule = {
             '{name} has one data folder, on the volume “{used}”: nothing is written to “{volume}”. Remove it, and let the other one grow.',
           ),
           args: { name, used: textOf(used, 'name') ?? '', volume: textOf(map, 'name') ?? '' },
-          related: usedName === undefined ? [] : [related(usedName, tr('The volume in use.'))],
+          related: [related(usedName, tr('The volume in use.'))],
         };
       }
     }

@@ -8,7 +8,7 @@ import { configKey } from '../../input/schemas/config/catalogue';
 import { isLocalClass } from '../../input/schemas/operator/local-class';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { podSetsOf } from './pod-sets';
+import { podSetsOf, podSetting } from './pod-sets';
 
 export const volumeTooSmall: Rule = {
   code: 'k8s/volume-too-small',
@@ -34,7 +34,7 @@ export const volumeTooSmall: Rule = {
         fixes:
           meant === text
             ? []
-            : [choiceFix(tr('Change it to {meant}'), { meant }, [{ at: disk.at, newText: meant }])],
+            : choiceFix(tr('Change it to {meant}'), { meant }, [{ at: disk.at, newText: meant }]),
       };
     }
   },
@@ -50,9 +50,9 @@ function reservedSpace({ config }: PodSet, version: string): string {
  * The claim of a local volume gets a disk or a folder of one, whatever it asks for; a limit of its own does count. Elsewhere
  * a limit below the volume is the matter of `k8s/storage-limit`.
  */
-function ignoresSize({ pods, spec }: PodSet, store: Instance | undefined): boolean {
-  const storageClass = asScalar((find(pods, 'storageClassName') ?? find(spec, 'storageClassName'))?.value);
-  const limit = find(asMap(find(pods, 'limits')?.value), 'storage')?.value;
+function ignoresSize(set: PodSet, store: Instance | undefined): boolean {
+  const storageClass = podSetting(set, 'storageClassName');
+  const limit = find(asMap(find(set.pods, 'limits')?.value), 'storage')?.value;
   const isLimit = store?.resources.diskBytes?.at === asScalar(limit);
   return isLocalClass(storageClass?.text ?? '') !== isLimit;
 }

@@ -26,7 +26,7 @@ export const zoneNotSpread: Rule = {
         'PD has to keep copies in different zones ({level}), but nothing spreads the {count} stores over zones: all may run in one. Spread them over the same key.',
       ),
       args: { level, count: set.instances.length },
-      related: first === undefined ? [] : [related(first.at, tr('The constraint.'))],
+      related: [related(first?.at, tr('The constraint.'))],
     };
   },
 };

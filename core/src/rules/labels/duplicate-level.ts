@@ -43,5 +43,5 @@ function withoutItem(items: readonly YamlNode[], index: number): Fix[] {
   if (before === undefined || item === undefined || before.block !== item.block) return [];
   const at = { block: item.block, from: before.to, to: item.to };
   if (/[#\\]/.test(at.block.text.slice(at.from, at.to))) return [];
-  return [safeFix(tr('Remove the repetition'), {}, [{ at, newText: '' }])];
+  return safeFix(tr('Remove the repetition'), {}, [{ at, newText: '' }]);
 }

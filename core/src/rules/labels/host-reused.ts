@@ -2,7 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { byMachine, domainsOf, type Level, type Located } from '../locations';
-import { listed, relatedAll } from '../messages';
+import { listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 
 export const hostReused: Rule = {
@@ -64,11 +64,8 @@ function* violation(finest: Level, machines: readonly Labelled[]): Generator<Vio
       key: finest.name,
       value: second.label.value,
     },
-    related: relatedAll(
-      elsewhere,
-      ({ label }) => label.valueAt,
-      messages.other,
-      (each) => ({ machine: address(each) }),
+    related: relatedAll(elsewhere, (each) =>
+      related(each.label.valueAt, messages.other, { machine: address(each) }),
     ),
   };
 }

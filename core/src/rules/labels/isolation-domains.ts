@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { domainName } from '../locations';
+import { domainName, domainPlace } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels } from './levels';
@@ -25,12 +25,9 @@ export const isolationDomains: Rule = {
         missing: replicas - domains.length,
       },
       related: [
-        ...(maxReplicas.at === undefined ? [] : [related(maxReplicas.at, messages.replicas, { replicas })]),
-        ...relatedAll(
-          domains,
-          (domain) => domain.stores[0].labels[level]?.valueAt ?? domain.stores[0].instance.head,
-          messages.domain,
-          (domain) => ({ domain: domainName(context.locations, domain) }),
+        related(maxReplicas.at, messages.replicas, { replicas }),
+        ...relatedAll(domains, (domain) =>
+          related(domainPlace(domain), messages.domain, { domain: domainName(context.locations, domain) }),
         ),
       ],
     };

@@ -23,11 +23,9 @@ export const isolationLevelList: Rule = {
       fixes:
         only === undefined || !isTiUP(cluster)
           ? []
-          : [
-              safeFix(tr('Write {level} without the list'), { level: only }, [
-                { at: node, newText: stringText(only) },
-              ]),
-            ],
+          : safeFix(tr('Write {level} without the list'), { level: only }, [
+              { at: node, newText: stringText(only) },
+            ]),
     };
   },
 };

@@ -1,6 +1,5 @@
 import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
-import type { Place } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import { replaceWord } from '../label-edits';
 import { listed, related, safeFix } from '../messages';
@@ -18,13 +17,12 @@ export const isolationLevelUnknown: Rule = {
     const meant = nearest(level, locationLabels.value);
     const args = { level, levels: listed(locationLabels.value), meant: meant ?? '' };
     const none = locationLabels.value.length === 0;
-    const at: Place | undefined = locationLabels.at;
     yield {
       at: scalar,
       template: none ? messages.none : meant === undefined ? messages.unknown : messages.misspelt,
       args,
-      related: at === undefined ? [] : [related(at, messages.levels)],
-      fixes: meant === undefined ? [] : [safeFix(messages.rename, args, [replaceWord(scalar, level, meant)])],
+      related: [related(locationLabels.at, messages.levels)],
+      fixes: meant === undefined ? [] : safeFix(messages.rename, args, [replaceWord(scalar, level, meant)]),
     };
   },
 };

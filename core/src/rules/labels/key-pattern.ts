@@ -1,10 +1,11 @@
+import { append } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { isTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { keyPlace, replaceWord } from '../label-edits';
-import { relatedAll, safeFix } from '../messages';
+import { related, relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 
 /** TiKV's pattern of a label key; PD checks location labels and store labels by the same one. */
@@ -13,7 +14,7 @@ export function isLabelKey(key: string): boolean {
 }
 
 /** The levels stand in one text instead of a list, which `labels/location-labels-shape` mends with all that is in it. */
-export function isOneText({ replication }: Cluster): boolean {
+function isOneText({ replication }: Cluster): boolean {
   const [first] = replication.locationLabelPlaces;
   return first !== undefined && first === replication.locationLabels.at;
 }
@@ -28,13 +29,8 @@ export const keyPattern: Rule = {
     const fine = new Set<string>();
     const add = (key: string, at: Place) => {
       if (fine.has(key)) return;
-      if (isLabelKey(key) || isTemplate(key)) {
-        fine.add(key);
-        return;
-      }
-      const places = refused.get(key) ?? [];
-      places.push(at);
-      refused.set(key, places);
+      if (isLabelKey(key) || isTemplate(key)) fine.add(key);
+      else append(refused, key, at);
     };
     const { locationLabels, locationLabelPlaces } = cluster.replication;
     if (!isOneText(cluster))
@@ -56,8 +52,8 @@ export const keyPattern: Rule = {
         at,
         template: meant === undefined ? messages.refused : messages.meant,
         args: { key, meant: meant ?? '' },
-        related: relatedAll(others, (place) => place, tr('Here too.')),
-        fixes: meant === undefined ? [] : [safeFix(messages.replace, { key, meant }, edits)],
+        related: relatedAll(others, (place) => related(place, tr('Here too.'))),
+        fixes: meant === undefined ? [] : safeFix(messages.replace, { key, meant }, edits),
       };
     }
   },

@@ -1,6 +1,8 @@
 /** Questions on the levels that several rules ask. */
+
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { survivesOne, type TopLevel, topLevel } from '../locations';
 import { findSetting, isTiUP } from '../settings';
 
 /**
@@ -20,6 +22,17 @@ export function placedByLabels(cluster: Cluster, context: RuleContext): boolean 
   const { locations, tikv } = context;
   if (!isTiUP(cluster) || tikv.length === 0) return false;
   return locations.levels.length > 0 && locations.complete && !hasReplicationMode(cluster, context);
+}
+
+/** Returns the top level, if the file says where every copy may go. */
+export function placingLevel(cluster: Cluster, context: RuleContext): TopLevel | undefined {
+  return placedByLabels(cluster, context) ? topLevel(context.locations) : undefined;
+}
+
+/** Returns that level, if every Region also keeps its quorum when one of its domains is lost. */
+export function survivedLevel(cluster: Cluster, context: RuleContext): TopLevel | undefined {
+  const top = placingLevel(cluster, context);
+  return top && survivesOne(top.domains, cluster.replication.maxReplicas.value) ? top : undefined;
 }
 
 /** DR auto-sync comes with placement rules of its own, which outrank `max-replicas`. */

@@ -47,8 +47,7 @@ export function likelyLabelFixes(
       choices.set(known.map((label) => label.join(': ')).join(', '), Object.fromEntries(known));
     if (choices.size > choicesMost) return [];
   }
-  return [...choices].flatMap(([text, labels]) => {
-    const edits = addLabels(store, labels);
-    return edits.length === 0 ? [] : [choiceFix(title, { labels: text }, edits)];
-  });
+  return [...choices].flatMap(([text, labels]) =>
+    choiceFix(title, { labels: text }, addLabels(store, labels)),
+  );
 }

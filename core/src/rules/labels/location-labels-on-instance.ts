@@ -39,5 +39,5 @@ function moved(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair)
   if (config?.kind !== 'map' || !config.pairs.includes(pair) || levels.length === 0) return [];
   if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 1) return [];
   const edits = [...removeBranch(config, pair), ...setLocationLabels(cluster, levels)];
-  return [choiceFix(tr('Move them to server_configs.pd'), {}, edits)];
+  return choiceFix(tr('Move them to server_configs.pd'), {}, edits);
 }

@@ -45,7 +45,7 @@ function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): 
   return {
     at: scalar,
     template: messages.list,
-    fixes: [safeFix(messages.write, { levels }, [{ at: scalar, newText: levels }])],
+    fixes: safeFix(messages.write, { levels }, [{ at: scalar, newText: levels }]),
   };
 }
 
@@ -69,5 +69,5 @@ function* checkItems(cluster: Cluster, items: readonly YamlNode[]): Generator<Vi
 function notAString(scalar: ScalarNode): Violation {
   const value = scalar.block.text.slice(scalar.from, scalar.to);
   const fix = safeFix(messages.quote, { value }, [{ at: scalar, newText: JSON.stringify(value) }]);
-  return { at: scalar, template: messages.item, args: { value }, fixes: value === '' ? [] : [fix] };
+  return { at: scalar, template: messages.item, args: { value }, fixes: value === '' ? [] : fix };
 }

@@ -117,13 +117,11 @@ function violation({ store, label, other, usual }: Split, all: readonly Split[])
     template: messages.split,
     args,
     related: [related(usual.valueAt, messages.other, args)],
-    fixes: [
-      choiceFix(
-        messages.set,
-        { labels: all.map((each) => `${each.label.key}: ${each.usual.value}`).join(', '), other: other.id },
-        all.map((each) => setValue(each.label, each.usual.value)),
-      ),
-    ],
+    fixes: choiceFix(
+      messages.set,
+      { labels: all.map((each) => `${each.label.key}: ${each.usual.value}`).join(', '), other: other.id },
+      all.map((each) => setValue(each.label, each.usual.value)),
+    ),
   };
 }
 

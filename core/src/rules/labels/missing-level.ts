@@ -62,10 +62,7 @@ const messages = {
 };
 
 function violation(store: Instance, missing: readonly Level[], stores: readonly Instance[]): Violation {
-  const examples = missing.flatMap((level) => {
-    const found = sibling(store, level, stores);
-    return found === undefined ? [] : [found];
-  });
+  const examples = missing.flatMap((level) => sibling(store, level, stores) ?? []);
   return {
     at: store.head,
     template: messages.some,
@@ -97,7 +94,7 @@ function inferred(store: Instance, missing: readonly Level[], stores: readonly I
   const edits = addLabels(store, labels);
   const written = Object.entries(labels).map(([key, value]) => `${key}: ${value}`);
   const args = { labels: written.join(', '), other: beside[0]?.id ?? '' };
-  return edits.length === 0 ? [] : [safeFix(messages.add, args, edits)];
+  return safeFix(messages.add, args, edits);
 }
 
 /** A store that has the level: one of the same machine if there is one. */

@@ -61,11 +61,11 @@ function violation(
     args: { keys: listed(keys), count: others.length + 1, levels: `[${levels.join(', ')}]` },
     related: [
       related(sectionKey(cluster, 'pd'), messages.pd),
-      ...relatedAll(others, keyPlace, messages.more),
+      ...relatedAll(others, (label) => related(keyPlace(label), messages.more)),
     ],
     fixes:
       levels.length > 0
-        ? [choiceFix(messages.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))]
+        ? choiceFix(messages.set, { levels: `[${levels.join(', ')}]` }, setLocationLabels(cluster, levels))
         : [],
   };
 }

@@ -39,6 +39,6 @@ function misspelt(instance: Instance, label: Label, level: Level): Violation {
     ),
     args,
     related: [related(level.at, tr('The level.'))],
-    fixes: [safeFix(tr('Rename {key} to {meant}'), args, [renameKey(label, level.name)])],
+    fixes: safeFix(tr('Rename {key} to {meant}'), args, [renameKey(label, level.name)]),
   };
 }

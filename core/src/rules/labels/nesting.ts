@@ -35,7 +35,7 @@ function nestingOf(coarse: string, fine: string, stores: readonly Instance[]): N
  * The stores show `fine` inside `coarse`: each of at least two values of `coarse` holds two or more of `fine`. One value
  * on both sides shows nothing.
  */
-export function coarserByStores(coarse: string, fine: string, stores: readonly Instance[]): boolean {
+function coarserByStores(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const { inside, held } = nestingOf(coarse, fine, stores);
   return inside && held.every((count) => count > 1);
 }

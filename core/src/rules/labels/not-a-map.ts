@@ -7,7 +7,7 @@ import { resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/config/walk';
 import { textLabels } from '../../input/formats/tiup/text-labels';
-import { relatedAll, safeFix } from '../messages';
+import { related, relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { configMaps, isTiUP } from '../settings';
 
@@ -27,28 +27,21 @@ export const labelsNotAMap: Rule = {
       const texts = concat(eachMap(configMaps(cluster, context, role), key, (map) => textsIn(map, key)));
       const [first, ...others] = texts;
       if (first === undefined) continue;
-      const maps = texts.map((text) => ({ text, map: mapOf(text) }));
-      const known = maps.filter(({ map }) => map !== undefined);
-      const [meant] = known;
+      const edits = texts.flatMap((at) => {
+        const newText = mapOf(at);
+        return newText === undefined ? [] : { at, newText };
+      });
+      const [meant] = edits;
       yield {
         at: first,
         template: meant === undefined ? messages.text : messages.meant,
         args: {
           key,
-          meant: meant?.map ?? '',
+          meant: meant?.newText ?? '',
           kind: message(first.kind === 'sequence' ? messages.list : messages.plain),
         },
-        related: relatedAll(others, (at) => at, messages.more),
-        fixes:
-          known.length < maps.length
-            ? []
-            : [
-                safeFix(
-                  messages.write,
-                  { count: maps.length },
-                  maps.map(({ text, map = '' }) => ({ at: text, newText: map })),
-                ),
-              ],
+        related: relatedAll(others, (at) => related(at, messages.more)),
+        fixes: edits.length < texts.length ? [] : safeFix(messages.write, { count: edits.length }, edits),
       };
     }
   },

@@ -51,7 +51,7 @@ function violation(cluster: Cluster, tikv: readonly Instance[], fine: Level, coa
     template: wordsFor(coarse.name, fine.name, tikv),
     args,
     related: [related(coarse.at, messages.coarse, args)],
-    fixes: fixable ? [choiceFix(messages.reorder, args, edits)] : [],
+    fixes: fixable ? choiceFix(messages.reorder, args, edits) : [],
     topic: 'labels/order',
   };
 }

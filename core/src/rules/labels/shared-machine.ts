@@ -5,7 +5,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
 import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
-import { choiceFix, relatedAll } from '../messages';
+import { choiceFix, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { findSetting, isTiUP } from '../settings';
 
@@ -17,12 +17,9 @@ export const sharedMachine: Rule = {
   facts: ['locationLabels', 'storeLabels'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    if (cluster.fragment) {
-      yield* inFragment(cluster, context);
-      return;
-    }
     const labelled = context.tikv.some((tikv) => tikv.labels.length > 0);
-    const found = labelled ? withoutMachineLevel(cluster, context) : withoutLabels(cluster, context);
+    const judge = cluster.fragment ? inFragment : labelled ? withoutMachineLevel : withoutLabels;
+    const found = judge(cluster, context);
     if (found !== undefined) yield found;
   },
 };
@@ -45,11 +42,10 @@ const messages = {
 };
 
 /** Stores to be added: whatever the cluster is like, they share a machine and one of them says nothing. */
-function* inFragment(cluster: Cluster, context: RuleContext): Generator<Violation> {
-  if (cluster.replication.locationLabels.value.length > 0) return;
+function inFragment(cluster: Cluster, context: RuleContext): Violation | undefined {
+  if (cluster.replication.locationLabels.value.length > 0) return undefined;
   const groups = sharing(context.tikv).filter((group) => group.some(({ labels }) => labels.length === 0));
-  const found = violation(groups, messages.none, {});
-  if (found !== undefined) yield found;
+  return violation(groups, messages.none, {});
 }
 
 /** With `location-labels` the finding on stores without labels says it already. */
@@ -57,7 +53,7 @@ function withoutLabels(cluster: Cluster, context: RuleContext): Violation | unde
   if (cluster.replication.locationLabels.value.length > 0) return undefined;
   const found = violation(sharing(context.tikv), messages.none, {});
   const edits = [...hostLabels(context.tikv), ...setLocationLabels(cluster, [newLevel])];
-  return found === undefined ? undefined : { ...found, fixes: [choiceFix(messages.label, {}, edits)] };
+  return found === undefined ? undefined : { ...found, fixes: choiceFix(messages.label, {}, edits) };
 }
 
 /** Labels that end above the machine: within the finest domain PD cannot tell machines apart. */
@@ -80,7 +76,7 @@ function withoutMachineLevel(cluster: Cluster, context: RuleContext): Violation 
   const list = findSetting(cluster, context, 'pd', 'replication.location-labels');
   const levelEdits = list.length === 1 ? appendLevel(list[0]?.value, newLevel) : [];
   const edits = [...hostLabels(context.tikv), ...levelEdits];
-  const fixes = levelEdits.length === 0 ? [] : [choiceFix(messages.label, {}, edits)];
+  const fixes = levelEdits.length === 0 ? [] : choiceFix(messages.label, {}, edits);
   return enough ? { ...found, fixes, severity: 'warning' } : { ...found, fixes };
 }
 
@@ -112,14 +108,13 @@ function violation(
 ): Violation | undefined {
   const [first, second, ...rest] = groups.flat();
   if (first === undefined || second === undefined) return undefined;
-  const id = (instance: Instance) => ({ store: instance.id });
   return {
     at: second.head,
     template,
     args: { ...args, count: rest.length + 2 },
     related: [
-      ...relatedAll([first], ({ head }) => head, messages.other, id),
-      ...relatedAll(rest, ({ head }) => head, messages.shared, id),
+      related(first.head, messages.other, { store: first.id }),
+      ...relatedAll(rest, ({ head, id }) => related(head, messages.shared, { store: id })),
     ],
   };
 }

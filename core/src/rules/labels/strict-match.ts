@@ -23,7 +23,6 @@ export const strictMatch: Rule = {
   check: function* (cluster) {
     const { strictlyMatchLabel, locationLabels } = cluster.replication;
     if (!strictlyMatchLabel.value || !isTiUP(cluster)) return;
-    const { at } = strictlyMatchLabel;
     for (const instance of cluster.instances) {
       const { role, id, labels, head } = instance;
       if (role !== 'tikv' && role !== 'tiflash') continue;
@@ -34,7 +33,7 @@ export const strictMatch: Rule = {
         at: head,
         template: isOwn ? messages.own : messages.differ,
         args: { store: id, keys: listed(keys) },
-        related: at === undefined ? [] : [related(at, tr('It is switched on here.'))],
+        related: [related(strictlyMatchLabel.at, tr('It is switched on here.'))],
       };
     }
   },

@@ -1,5 +1,6 @@
 import { append } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
+import type { Group } from '../../base/collections/remembered-groups';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
@@ -20,12 +21,7 @@ export const unknownKey: Rule = {
     const { locations, tikv } = context;
     if (locations.levels.length === 0) return;
     for (const labels of unknownByKey(tikv, locations)) {
-      const found = violation(labels, locations.levels);
-      if (found !== undefined) {
-        yield cluster.kind === 'tiup-meta' && !found.misspelt
-          ? { ...found.violation, severity: 'information' }
-          : found.violation;
-      }
+      yield violation(labels, locations.levels, cluster.kind === 'tiup-meta');
     }
   },
 };
@@ -36,9 +32,9 @@ interface Owned {
 }
 
 /** TiUP compares keys with case, PD without: what differs in case only is refused, too. */
-function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Owned[][] {
+function unknownByKey(stores: readonly Instance[], locations: Locations): readonly Group<Owned>[] {
   const names = new Set(locations.levels.map((level) => level.name));
-  const byKey = new Map<string, Owned[]>();
+  const byKey = new Map<string, [Owned, ...Owned[]]>();
   const hasOther = ({ labels }: Instance) => labels.some(({ key }) => !names.has(key));
   if (!eachStore(stores, JSON.stringify([...names]), hasOther).includes(true)) return [];
   for (const store of stores) {
@@ -65,19 +61,15 @@ const messages = {
   rename: tr('Rename {key} to {meant}'),
 };
 
-function violation(
-  owned: readonly Owned[],
-  levels: readonly Level[],
-): { readonly violation: Violation; readonly misspelt: boolean } | undefined {
+function violation(owned: Group<Owned>, levels: readonly Level[], isDeployed: boolean): Violation {
   const [first, ...others] = owned;
-  if (first === undefined) return undefined;
   const { key } = first.label;
   const meant = levels.find(({ name }) =>
     owned.every(({ store }) => misspeltKey(store, name, levels)?.key === key),
   );
-  const at = levels[0]?.at;
-  const violation: Violation = {
+  return {
     at: keyPlace(first.label),
+    severity: isDeployed && meant === undefined ? 'information' : 'error',
     template: meant === undefined ? messages.unknown : messages.misspelt,
     args: {
       key,
@@ -86,17 +78,13 @@ function violation(
       meant: meant?.name ?? '',
     },
     related: [
-      ...(at === undefined ? [] : [related(at, messages.levels)]),
-      ...relatedAll(
-        others,
-        ({ label }) => keyPlace(label),
-        messages.more,
-        ({ store }) => ({ store: store.id }),
+      related(levels[0]?.at, messages.levels),
+      ...relatedAll(others, ({ label, store }) =>
+        related(keyPlace(label), messages.more, { store: store.id }),
       ),
     ],
-    fixes: meant === undefined ? synonymFixes(owned, levels) : [renameKeys(owned, meant.name, safeFix)],
+    fixes: meant === undefined ? synonymFixes(owned, levels) : renameKeys(owned, meant.name, safeFix),
   };
-  return { violation, misspelt: meant !== undefined };
 }
 
 /** `az` for `zone`: a level of the same rank that these stores lack. Offered only, since the values may mean something else. */
@@ -109,14 +97,10 @@ function synonymFixes(owned: readonly Owned[], levels: readonly Level[]): Fix[] 
     rankOf(name) !== undefined && rankOf(name) === rankOf(label.key) && labelOf(store, name) === undefined;
   return levels
     .filter(({ name }) => owned.every((each) => fits(each, name)))
-    .map(({ name }) => renameKeys(owned, name, choiceFix));
+    .flatMap(({ name }) => renameKeys(owned, name, choiceFix));
 }
 
-function renameKeys(owned: readonly Owned[], meant: string, make: typeof safeFix): Fix {
-  const key = owned[0]?.label.key ?? '';
-  return make(
-    messages.rename,
-    { key, meant },
-    owned.map(({ label }) => renameKey(label, meant)),
-  );
+function renameKeys(owned: readonly Owned[], meant: string, make: typeof safeFix): Fix[] {
+  const edits = owned.map(({ label }) => renameKey(label, meant));
+  return make(messages.rename, { key: owned[0]?.label.key ?? '', meant }, edits);
 }

@@ -21,7 +21,7 @@ export const unlabelledStores: Rule = {
     const machines = new Set(context.tikv.map((store) => store.host?.value));
     const refused = isolated || machines.size < context.tikv.length;
     yield {
-      ...(refused ? {} : { severity: 'warning' as const }),
+      severity: refused ? 'error' : 'warning',
       at: level.at,
       args: { count: context.tikv.length },
       ...(isWritten(cluster)

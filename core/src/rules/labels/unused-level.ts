@@ -49,6 +49,6 @@ function violation(level: Level, locations: Locations, tikv: readonly Instance[]
     template: messages.renamed,
     args: { level: level.name, key },
     related: [related(label.keyAt, messages.key, { store: owner.id, key })],
-    fixes: [safeFix(messages.rename, { level: level.name, key }, [replaceWord(level.at, level.name, key)])],
+    fixes: safeFix(messages.rename, { level: level.name, key }, [replaceWord(level.at, level.name, key)]),
   };
 }

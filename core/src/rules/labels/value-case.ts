@@ -72,26 +72,18 @@ function* checkGroup(group: readonly Owned[]): Generator<Violation> {
     const [first, ...others] = owned;
     if (usual === undefined || first === undefined || value === usual.label.value) continue;
     const args = { key: first.label.key, value, usual: usual.label.value, count: owned.length };
+    const edits = owned.map(({ label }) => setValue(label, usual.label.value));
     yield {
       at: first.label.valueAt,
       template: messages.mixed,
       args,
       related: [
         related(usual.label.valueAt, messages.usual, { usual: usual.label.value, store: usual.store.id }),
-        ...relatedAll(
-          others,
-          ({ label }) => label.valueAt,
-          messages.more,
-          ({ store }) => ({ value, store: store.id }),
+        ...relatedAll(others, ({ label, store }) =>
+          related(label.valueAt, messages.more, { value, store: store.id }),
         ),
       ],
-      fixes: [
-        safeFix(
-          messages.rename,
-          args,
-          owned.map(({ label }) => setValue(label, usual.label.value)),
-        ),
-      ],
+      fixes: safeFix(messages.rename, args, edits),
     };
   }
 }

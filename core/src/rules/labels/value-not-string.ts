@@ -3,7 +3,7 @@ import { rememberedEach } from '../../base/collections/remembered';
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { relatedAll, safeFix } from '../messages';
+import { related, relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -21,8 +21,8 @@ export const valueNotString: Rule = {
       at: first.valueAt,
       template: messages.message,
       args: { key: first.key, value: first.value, count: labels.length },
-      related: relatedAll(others, (label) => label.valueAt, messages.more),
-      fixes: [safeFix(messages.quote, { count: labels.length }, labels.map(quote))],
+      related: relatedAll(others, (label) => related(label.valueAt, messages.more)),
+      fixes: safeFix(messages.quote, { count: labels.length }, labels.map(quote)),
     };
   },
 };

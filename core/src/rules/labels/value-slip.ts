@@ -117,17 +117,12 @@ function violation(value: Value, meant: Value): Violation | undefined {
   const [usual] = labelsOf(meant);
   if (label === undefined || usual === undefined) return undefined;
   const args = { key: label.key, value: label.value, meant: usual.value };
+  const edits = labelsOf(value).map((each) => setValue(each, usual.value));
   return {
     at: label.valueAt,
     template: messages.slip,
     args,
     related: [related(usual.valueAt, messages.meant, args)],
-    fixes: [
-      choiceFix(
-        messages.rename,
-        args,
-        labelsOf(value).map((each) => setValue(each, usual.value)),
-      ),
-    ],
+    fixes: choiceFix(messages.rename, args, edits),
   };
 }

@@ -7,11 +7,10 @@ import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
 import { podSetsOf } from '../k8s/pod-sets';
-import { survivesOne, topLevel } from '../locations';
-import { choiceFix, listed, relatedAll } from '../messages';
+import { choiceFix, listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
-import { placedByLabels } from './levels';
+import { survivedLevel } from './levels';
 import { subnetFix } from './subnet-zones';
 
 export const zoneUnknown: Rule = {
@@ -20,14 +19,10 @@ export const zoneUnknown: Rule = {
   title: tr('It is not known where PD or TiDB is'),
   check: function* (cluster, context) {
     yield* unnamedZones(cluster, context.plan);
-    if (!placedByLabels(cluster, context)) return;
-    const { locations } = context;
-    const top = topLevel(locations);
-    const level = top === undefined ? undefined : locations.levels[top];
-    // Which machine an instance is on, its address says.
-    if (top === undefined || level === undefined || isMachineLevel(level.name)) return;
-    if (!survivesOne(locations.domains(top), cluster.replication.maxReplicas.value)) return;
-    const placeOf = (instance: Instance) => context.standing(instance).location[top]?.toLowerCase();
+    const level = survivedLevel(cluster, context);
+    // The address of an instance says which machine it is on.
+    if (level === undefined || isMachineLevel(level.name)) return;
+    const placeOf = (instance: Instance) => context.standing(instance).location[level.index]?.toLowerCase();
     const unknown = [
       ...undecided(context.ofRole('pd'), placeOf, (members) => majority(members) - 1),
       ...undecided(context.ofRole('tidb'), placeOf, () => 0),
@@ -45,12 +40,7 @@ export const zoneUnknown: Rule = {
         instances: listed(unknown.map(({ id }) => id)),
       },
       fixes: subnetFix(cluster, context, level.name, unknown),
-      related: relatedAll(
-        unknown,
-        ({ head }) => head,
-        messages.instance,
-        ({ id }) => ({ instance: id }),
-      ),
+      related: relatedAll(unknown, ({ head, id }) => related(head, messages.instance, { instance: id })),
     };
   },
 };
@@ -104,12 +94,6 @@ function unnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[] {
   if (spread === undefined || cluster.instances.every(isPlaced)) return [];
   const region = levels.some(isRegionKey) ? { region: 'region-1' } : {};
   const sites = ['zone-a', 'zone-b', 'zone-c'].map((zone) => ({ zone, ...region }));
-  const edits = setPlanKey(cluster.path, plan, 'sites', sites);
-  return [
-    {
-      at: spread.at,
-      template: messages.unnamed,
-      fixes: edits.length === 0 ? [] : [choiceFix(messages.listSites, {}, edits)],
-    },
-  ];
+  const fixes = choiceFix(messages.listSites, {}, setPlanKey(cluster.path, plan, 'sites', sites));
+  return [{ at: spread.at, template: messages.unnamed, fixes }];
 }

@@ -4,8 +4,8 @@ import { asMap, asScalar } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
-import { placedByLabels } from '../labels/levels';
-import { type Domain, domainName, topLevel } from '../locations';
+import { placingLevel } from '../labels/levels';
+import { type Domain, domainName } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -14,20 +14,18 @@ export const farMember: Rule = {
   severity: 'information',
   title: tr('A PD in the distant place may become leader'),
   check: function* (cluster, context) {
-    if (!placedByLabels(cluster, context)) return;
-    const { locations } = context;
-    const top = topLevel(locations);
+    const top = placingLevel(cluster, context);
     if (top === undefined) return;
-    const domains = locations.domains(top);
+    const { domains } = top;
     const far = domains.filter(isRaised);
     const [domain] = far;
     const ticks = domain === undefined ? undefined : ticksOf(domain.stores[0].instance);
     if (domain === undefined || ticks === undefined || far.length > 1) return;
     if (domains.some((other) => other !== domain && other.stores.some((one) => ticksOf(one.instance))))
       return;
-    const member = memberIn(context, domain, top);
+    const member = memberIn(context, domain);
     if (member === undefined) return;
-    const place = domainName(locations, domain);
+    const place = domainName(context.locations, domain);
     yield {
       at: member.head,
       template: tr(
@@ -49,7 +47,7 @@ function ticksOf({ config }: Instance): Place | undefined {
   return ticks !== undefined && Number(ticks.text) > 10 ? ticks : undefined;
 }
 
-function memberIn(context: RuleContext, { stores }: Domain, level: number): Instance | undefined {
+function memberIn(context: RuleContext, { stores, level }: Domain): Instance | undefined {
   const wanted = stores[0].domainKeys[level];
   return context.ofRole('pd').find((member) => {
     const location = context.standing(member).location.slice(0, level + 1);

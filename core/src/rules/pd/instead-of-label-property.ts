@@ -23,7 +23,7 @@ export function insteadOfRejectLeader(cluster: Cluster, config: MapNode): readon
   if (others.length > 0 || key === undefined || value === undefined) return [];
   const rules = bundle(cluster, key.text, value.text);
   if (rules === undefined) return [];
-  return [choiceFix(title, {}, [{ at: linesOf(property), newText: comments(property, rules) }])];
+  return choiceFix(title, {}, [{ at: linesOf(property), newText: comments(property, rules) }]);
 }
 
 const title = tr('Comment it out, with a rule bundle for pd-ctl below it');

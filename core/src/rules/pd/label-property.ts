@@ -22,13 +22,10 @@ export const labelProperty: Rule = {
         const unknown = unknownTarget(pair.value, cluster, context.tikv);
         yield {
           at: pair.key,
-          ...(origin === 'default' ? { severity: 'information' as const } : {}),
+          severity: origin === 'default' ? 'information' : 'warning',
           template: unknown === undefined ? messages.deprecated : messages.nobody,
           args: { property: rest, version, target: unknown?.name ?? '' },
-          related: [
-            ...(at === undefined ? [] : [related(at, tr('The version.'))]),
-            ...(unknown === undefined ? [] : [related(unknown.at, messages.target)]),
-          ],
+          related: [related(at, tr('The version.')), related(unknown?.at, messages.target)],
           fixes: unknown === undefined ? insteadOfRejectLeader(cluster, map) : [],
           tags: ['deprecated'],
         };

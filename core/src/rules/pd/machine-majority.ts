@@ -1,9 +1,8 @@
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { placedByLabels } from '../labels/levels';
-import { survivesOne } from '../locations';
-import { majorityGroup } from '../majority';
-import { relatedAll } from '../messages';
+import { majorityGroup, survivesOne } from '../locations';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -25,16 +24,13 @@ export const machineMajority: Rule = {
       placedByLabels(cluster, context) && survivesOne(finest, cluster.replication.maxReplicas.value);
     yield {
       at: second.head,
-      ...(isolated ? {} : { severity: 'warning' as const }),
+      severity: isolated ? 'error' : 'warning',
       template: tr(
         '{count} of {members} PD members are on {machine}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops. Put each on its own machine.',
       ),
       args: { count: group.length, members: members.length, machine, quorum: majority(members.length) },
-      related: relatedAll(
-        [first, ...rest],
-        ({ head }) => head,
-        tr('{member} on the same machine.'),
-        ({ id }) => ({ member: id }),
+      related: relatedAll([first, ...rest], ({ head, id }) =>
+        related(head, tr('{member} on the same machine.'), { member: id }),
       ),
     };
   },

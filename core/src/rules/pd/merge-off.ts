@@ -26,7 +26,7 @@ export const mergeOff: Rule = {
             '{key} 0 turns merging off: Regions that DROP and TRUNCATE leave empty stay forever. {usual} is the default.',
           ),
           args: { key, usual },
-          fixes: [choiceFix(tr('Set it to {usual}'), { usual }, [{ at: scalar, newText: String(usual) }])],
+          fixes: choiceFix(tr('Set it to {usual}'), { usual }, [{ at: scalar, newText: String(usual) }]),
         };
       }
     }
@@ -39,7 +39,7 @@ export const mergeOff: Rule = {
         template: tr(
           'Regions of different tables are never merged: each table and partition, however empty, keeps a Region. With many of them leave this on, as it is by default.',
         ),
-        fixes: [valueFix(scalar, 'true')],
+        fixes: valueFix(scalar, 'true'),
       };
     }
   },

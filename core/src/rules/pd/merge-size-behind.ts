@@ -31,7 +31,7 @@ export const mergeSizeBehind: Rule = {
         'max-merge-region-size is {size} MiB, as before v8.4, while Regions split at 256 MiB: small ones stay. Set it to 54 (`pd-ctl config set max-merge-region-size 54`) and max-merge-region-keys to 540000.',
       ),
       args: { size: inForce.text },
-      related: dumped === undefined ? [] : [related(dumped, tr('What PD obeys.'))],
+      related: [related(dumped, tr('What PD obeys.'))],
     };
   },
 };

@@ -26,7 +26,7 @@ export const recoveryMemory: Rule = {
         'To recover after a loss of quorum, PD’s leader would hold the reports of {peers} peers: {needed}, and it has {memory}. Give PD more memory, or make Regions larger.',
       ),
       args: { peers, needed: printBytes(needed, 'binary'), memory: printBytes(memory, 'binary') },
-      related: dataRelated(sized),
+      related: [dataRelated(sized)],
     };
   },
 };

@@ -29,7 +29,7 @@ export const repairOff: Rule = {
         ),
         args: { key, off: String(off), usual },
         fixes: isStated
-          ? [choiceFix(tr('Set it to {usual}'), { usual }, [{ at: stated, newText: usual }])]
+          ? choiceFix(tr('Set it to {usual}'), { usual }, [{ at: stated, newText: usual }])
           : [],
       };
     }

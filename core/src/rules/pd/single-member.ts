@@ -1,6 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { placedByLabels } from '../labels/levels';
-import { survivesOne, topLevel } from '../locations';
+import { survivedLevel } from '../labels/levels';
 import type { Rule } from '../rule';
 import { countPlace, spansKubernetesClusters } from '../settings';
 
@@ -14,14 +13,9 @@ export const singleMember: Rule = {
     const machines = new Set(context.tikv.map((store) => store.host?.value ?? store.id));
     const replicas = cluster.replication.maxReplicas.value;
     if (machines.size < 3 || replicas < 3) return;
-    const top = topLevel(context.locations);
-    const isolated =
-      top !== undefined &&
-      placedByLabels(cluster, context) &&
-      survivesOne(context.locations.domains(top), replicas);
     yield {
       at: members[0]?.head ?? countPlace(cluster, 'pd'),
-      ...(isolated ? {} : { severity: 'warning' as const }),
+      severity: survivedLevel(cluster, context) ? 'error' : 'warning',
       template: tr(
         'The only PD: when it fails, no transaction gets a timestamp and the whole cluster stops. Use 3 members on 3 machines.',
       ),

@@ -8,20 +8,25 @@ export const smallDisk: Rule = {
   severity: 'information',
   title: tr('Little disk for PD'),
   check: function* (_, context) {
-    const [small] = context.ofRole('pd').flatMap(({ id, resources: { diskBytes: disk } }) => {
-      return disk?.at !== undefined && disk.value < advisedPdBytes
-        ? [{ id, value: disk.value, at: disk.at }]
-        : [];
-    });
+    const small = context
+      .ofRole('pd')
+      .find(({ resources: { diskBytes } }) => diskBytes?.at && diskBytes.value < advisedPdBytes);
+    const disk = small?.resources.diskBytes;
     // A cluster to try things has little of everything.
-    if (small === undefined || context.ofRole('pd').length < 3 || context.tikv.length < 3) return;
+    if (
+      small === undefined ||
+      disk?.at === undefined ||
+      context.ofRole('pd').length < 3 ||
+      context.tikv.length < 3
+    )
+      return;
     yield {
-      at: small.at,
+      at: disk.at,
       template: tr(
         '{disk} of disk for PD ({id}): its data, their log and its own logs may fill it, and PD stops. Give it 20 GB or more.',
       ),
       args: {
-        disk: printBytes(small.value, small.value % 2 ** 30 === 0 ? 'binary' : 'decimal'),
+        disk: printBytes(disk.value, disk.value % 2 ** 30 === 0 ? 'binary' : 'decimal'),
         id: small.id,
       },
     };

@@ -2,9 +2,9 @@ import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
+import { podSetsOf } from '../k8s/pod-sets';
 import { placedByLabels } from '../labels/levels';
-import { survivesOne } from '../locations';
-import { majorityGroup } from '../majority';
+import { majorityGroup, survivesOne } from '../locations';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';
@@ -75,13 +75,10 @@ function violation(
       quorum: majority(members.length),
     },
     related: [
-      ...relatedAll(
-        [first, ...rest],
-        ({ head }) => head,
-        messages.member,
-        ({ id }) => ({ member: id, domain }),
+      ...relatedAll([first, ...rest], ({ head, id }) =>
+        related(head, messages.member, { member: id, domain }),
       ),
-      ...(label === undefined ? [] : [related(label.valueAt, messages.label)]),
+      related(label?.valueAt, messages.label),
     ],
     topic: 'pd/zone-majority',
   };
@@ -90,7 +87,7 @@ function violation(
 /** A manifest that allows PD's Pods only one or two zones, so that one zone has the majority. */
 function pdZonesOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
   const members = context.ofRole('pd').length;
-  const sets = cluster.kubernetes?.podSets.filter(({ role }) => role === 'pd') ?? [];
+  const sets = podSetsOf(cluster, 'pd');
   const zones = sets.length === 1 ? sets[0]?.scheduling.zones : undefined;
   if (members < 3 || zones === undefined || zones.values.length > 2) return undefined;
   return {

@@ -1,8 +1,9 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import type { WrittenRule } from '../../input/cluster/placement';
-import { drAutoSyncOf } from '../dr-auto-sync/mode';
-import { choiceFix, relatedAll, safeFix, valueFix } from '../messages';
+import { drAutoSyncOf, sitesOf } from '../dr-auto-sync/mode';
+import { choiceFix, related, relatedAll, safeFix, valueFix } from '../messages';
+import { writtenRules } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const drCounts: Rule = {
@@ -13,15 +14,11 @@ export const drCounts: Rule = {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey?.text;
     if (mode === undefined || key === undefined) return;
-    const rules = globalRules(cluster.placement?.ruleFiles.flatMap((file) => file.rules) ?? []);
+    const rules = globalRules(writtenRules(cluster));
     const voters = rules.filter(({ rule }) => rule.role !== 'learner');
     // A rule that names no site may put its voters into either.
     if (voters.some((rule) => siteOf(rule, key) === undefined)) return;
-    for (const [site, replicas] of [
-      [mode.primary, mode.primaryReplicas],
-      [mode.dr, mode.drReplicas],
-    ] as const) {
-      if (site === undefined || replicas === undefined) continue;
+    for (const { site, replicas } of sitesOf(mode)) {
       const own = voters.filter((rule) => siteOf(rule, key) === site.text);
       const count = copiesOf(own);
       if (own.length === 0 || count === replicas.value) continue;
@@ -32,13 +29,10 @@ export const drCounts: Rule = {
       yield {
         at: replicas.at,
         template: countsLearners ? messages.learner : messages.other,
-        fixes: [valueFix(replicas.at, String(count), countsLearners ? safeFix : choiceFix)],
+        fixes: valueFix(replicas.at, String(count), countsLearners ? safeFix : choiceFix),
         args: { replicas: replicas.value, count, key, site: site.text },
-        related: relatedAll(
-          own,
-          ({ countAt }) => countAt,
-          tr('{count} voters.'),
-          ({ rule }) => ({ count: rule.count }),
+        related: relatedAll(own, ({ countAt, rule }) =>
+          related(countAt, tr('{count} voters.'), { count: rule.count }),
         ),
       };
     }

@@ -1,6 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import { related } from '../messages';
+import { writtenRules } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const drNotGlobal: Rule = {
@@ -10,7 +11,7 @@ export const drNotGlobal: Rule = {
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined) return;
-    for (const { rule, at } of cluster.placement?.ruleFiles.flatMap((file) => file.rules) ?? []) {
+    for (const { rule, at } of writtenRules(cluster)) {
       if (rule.role === 'learner' || (rule.startKey === '' && rule.endKey === '')) continue;
       yield {
         at,

@@ -1,6 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
 import { lostLevel } from '../placement-isolation';
+import { writtenRules } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const ruleIsolationLost: Rule = {
@@ -9,8 +10,7 @@ export const ruleIsolationLost: Rule = {
   title: tr('A rule that does not keep peers apart'),
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
-    const written = cluster.placement?.ruleFiles.flatMap(({ rules }) => rules) ?? [];
-    for (const { rule, at, locationLabels: own } of written) {
+    for (const { rule, at, locationLabels: own } of writtenRules(cluster)) {
       const lost = lostLevel(cluster, rule, context);
       if (lost === undefined) continue;
       yield {
@@ -22,7 +22,7 @@ export const ruleIsolationLost: Rule = {
           has: rule.locationLabels.join(', '),
           labels: locationLabels.value.map((label) => JSON.stringify(label)).join(', '),
         },
-        related: locationLabels.at === undefined ? [] : [related(locationLabels.at, messages.labels)],
+        related: [related(locationLabels.at, messages.labels)],
       };
     }
   },

@@ -26,7 +26,7 @@ export const offWithTiFlash: Rule = {
         'enable-placement-rules is false, but TiFlash needs placement rules: they are switched on at run time against this file. Remove the setting.',
       ),
       related: [related(sectionKey(cluster, 'tiflash'), tr('TiFlash.'))],
-      fixes: [safeFix(tr('Set it to true'), {}, [{ at: enablePlacementRules.at, newText: 'true' }])],
+      fixes: safeFix(tr('Set it to true'), {}, [{ at: enablePlacementRules.at, newText: 'true' }]),
       topic: 'placement-rules/off-with-tiflash',
     };
   },

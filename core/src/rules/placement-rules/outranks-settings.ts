@@ -1,5 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { related } from '../messages';
+import { writtenRules } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const ruleOutranksSettings: Rule = {
@@ -8,7 +9,7 @@ export const ruleOutranksSettings: Rule = {
   title: tr('A rule that outranks max-replicas or isolation-level'),
   check: function* (cluster) {
     const { maxReplicas, isolationLevel } = cluster.replication;
-    const written = cluster.placement?.ruleFiles.flatMap((file) => file.rules) ?? [];
+    const written = writtenRules(cluster);
     for (const { rule, at, countAt } of written) {
       // Another rule of the group may place the rest of the replicas.
       const others = written.filter((other) => other.rule.groupId === 'pd').length > 1;

@@ -2,6 +2,7 @@ import { tr } from '../../base/messages/message';
 import type { Rule as PdRule } from '../../engines/placement/model/rule';
 import { domainName, topLevel } from '../locations';
 import { listed } from '../messages';
+import { writtenRules } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const ruleTwoPlaces: Rule = {
@@ -10,10 +11,8 @@ export const ruleTwoPlaces: Rule = {
   title: tr('Voters without constraints in two places'),
   check: function* (cluster, { locations }) {
     const top = topLevel(locations);
-    if (top === undefined || !locations.complete) return;
-    const domains = locations.domains(top);
-    if (domains.length !== 2) return;
-    for (const { rule, at } of cluster.placement?.ruleFiles.flatMap((file) => file.rules) ?? []) {
+    if (top?.domains.length !== 2 || !locations.complete) return;
+    for (const { rule, at } of writtenRules(cluster)) {
       if (!isUnconstrained(rule) || rule.count < 3) continue;
       yield {
         at,
@@ -23,7 +22,7 @@ export const ruleTwoPlaces: Rule = {
         args: {
           count: rule.count,
           most: Math.ceil(rule.count / 2),
-          places: listed(domains.map((domain) => domainName(locations, domain))),
+          places: listed(top.domains.map((domain) => domainName(locations, domain))),
         },
       };
     }

@@ -18,7 +18,7 @@ export const hotDataTooLarge: Rule = {
         'The hot data ({hot}) is more than all data ({data}). Give the size of one copy, or a share such as `10 %`.',
       ),
       args: { hot: sized.print(hot.value.mid), data: sized.print(data.mid) },
-      related: dataRelated(sized),
+      related: [dataRelated(sized)],
     };
   },
 };

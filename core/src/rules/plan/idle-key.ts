@@ -109,9 +109,8 @@ function idleKeys({ plan, has, hasS3, hasLevel }: Facts): IdleKey[] {
     for (const section of ['hardware', 'prices']) add(!has(role), section, role, reasons.role);
     add(!has(role), 'observed', `${role}Memory`, reasons.role);
   }
-  idle.push({ path: ['catalogue'], reason: reasons.onlyDesign });
-  idle.push({ path: ['sharing'], reason: reasons.onlyDesign });
-  idle.push({ path: ['environment'], reason: reasons.onlyDesign });
+  for (const key of ['catalogue', 'sharing', 'environment'])
+    idle.push({ path: [key], reason: reasons.onlyDesign });
   add(true, 'objectives', 'budget', reasons.onlyDesign);
   add(!hasS3 && !keepsBackups(plan), 'prices', 's3', reasons.s3);
   add(!hasS3, 'schedule', 'computeNodes', reasons.compute);

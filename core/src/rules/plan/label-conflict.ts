@@ -1,7 +1,8 @@
 /** The plan and an instance's own labels put one machine in two places. */
 
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { statedLabels } from '../../input/formats/operator/domains';
+import { related } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
@@ -33,7 +34,7 @@ export const labelConflict: Rule = {
           at: planned.valueAt,
           template: messages.conflict,
           args: { host: name, key, planned: planned.value, instance: id, own: value },
-          related: [{ at: valueAt, message: message(messages.own, { instance: id }) }],
+          related: [related(valueAt, messages.own, { instance: id })],
         };
       }
     }

@@ -37,15 +37,10 @@ export const oneDisk: Rule = {
       const size = asScalar(pair?.value)?.text;
       if (pair === undefined || size === undefined || mounts.length === 0 || find(map, 'disks')) continue;
       const args = { paths: listed(mounts), size };
-      const disks = setValue(
-        map,
-        pair,
-        mounts.map((path) => ({ path, size })),
-      );
-      const fixes =
-        disks.length === 0
-          ? []
-          : [choiceFix(messages.fix, args, [...replaceScalar(pair.key, 'disks'), ...disks])];
+      const sizes = mounts.map((path) => ({ path, size }));
+      const disks = setValue(map, pair, sizes);
+      const edits = disks.length === 0 ? [] : [...replaceScalar(pair.key, 'disks'), ...disks];
+      const fixes = choiceFix(messages.fix, args, edits);
       yield { at: pair.key, template: messages.shared, args, fixes };
     }
   },

@@ -24,7 +24,7 @@ export const p99TooLow: Rule = {
         'No write takes less than {least}: its majority needs a copy in another {level}, a round trip away. The plan wants {wanted} for 99 % of the queries.',
       ),
       args: { least: printQuantity(time.value), level, wanted: printQuantity(p99.value) },
-      related: time.at === undefined ? [] : [related(time.at, tr('The round trip.'))],
+      related: [related(time.at, tr('The round trip.'))],
     };
   },
 };

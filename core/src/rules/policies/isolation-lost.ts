@@ -32,8 +32,8 @@ export const policyIsolationLost: Rule = {
           version: cluster.version.value,
           since: survivalPreferencesSince,
         },
-        related: locationLabels.at === undefined ? [] : [related(locationLabels.at, messages.labels)],
-        fixes: has.length === 0 && knows ? [addPreferences(policy, locationLabels.value)] : [],
+        related: [related(locationLabels.at, messages.labels)],
+        fixes: has.length === 0 && knows ? addPreferences(policy, locationLabels.value) : [],
       };
     }
   },

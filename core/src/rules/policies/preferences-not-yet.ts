@@ -1,6 +1,6 @@
 import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 
 export const preferencesNotYet: Rule = {
@@ -9,8 +9,8 @@ export const preferencesNotYet: Rule = {
   title: tr('SURVIVAL_PREFERENCES before the version that knows them'),
   check: function* ({ version, placement }) {
     if (atLeast(version.value, survivalPreferencesSince)) return;
-    const [first, ...others] = (placement?.policies ?? []).flatMap(({ survivalPreferences: [word] }) =>
-      word === undefined ? [] : [word],
+    const [first, ...others] = (placement?.policies ?? []).flatMap(({ survivalPreferences }) =>
+      survivalPreferences.slice(0, 1),
     );
     if (first === undefined) return;
     yield {
@@ -19,7 +19,7 @@ export const preferencesNotYet: Rule = {
         'TiDB {version} does not know SURVIVAL_PREFERENCES and refuses the statement. They came with {since}.',
       ),
       args: { version: version.value, since: survivalPreferencesSince },
-      related: relatedAll(others, ({ at }) => at, tr('Here too.')),
+      related: relatedAll(others, ({ at }) => related(at, tr('Here too.'))),
     };
   },
 };

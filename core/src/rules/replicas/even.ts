@@ -25,7 +25,7 @@ function two(at: Place, stores: number): Violation {
     at,
     template: stores < 3 ? messages.addStore : messages.three,
     args: { stores },
-    fixes: stores < 3 ? [] : [use(at, 3)],
+    fixes: stores < 3 ? [] : use(at, 3),
   };
 }
 
@@ -35,7 +35,7 @@ function even(at: Place, replicas: number, stores: number): Violation {
     at,
     template: more <= stores ? messages.even : messages.fewer,
     args: { replicas, losses: spareMembers(replicas), fewer, more },
-    fixes: [use(at, fewer)],
+    fixes: use(at, fewer),
   };
 }
 

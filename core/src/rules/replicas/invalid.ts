@@ -42,6 +42,6 @@ const messages = {
 function unquoted(node: ScalarNode) {
   const quoted = node.style === 'single' || node.style === 'double';
   return quoted && /^[1-9][0-9]*$/.test(node.text)
-    ? [safeFix(messages.unquote, {}, [{ at: node, newText: node.text }])]
+    ? safeFix(messages.unquote, {}, [{ at: node, newText: node.text }])
     : [];
 }

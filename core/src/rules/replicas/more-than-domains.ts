@@ -1,7 +1,7 @@
 import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
-import { isolationIndex, placedByLabels } from '../labels/levels';
-import { copiesInOne, survivesOne, topLevel } from '../locations';
+import { isolationIndex, survivedLevel } from '../labels/levels';
+import { copiesInOne } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -10,19 +10,14 @@ export const moreThanDomains: Rule = {
   severity: 'information',
   title: tr('More replicas than places at the top level'),
   check: function* (cluster, context) {
-    if (!placedByLabels(cluster, context)) return;
-    const { maxReplicas } = cluster.replication;
-    const { levels, domains } = context.locations;
-    const top = topLevel(context.locations);
-    const level = top === undefined ? undefined : levels[top];
-    if (top === undefined || level === undefined || maxReplicas.at === undefined) return;
-    const replicas = maxReplicas.value;
-    const count = domains(top).length;
-    const held = copiesInOne(domains(top), replicas);
-    if (count >= replicas || !survivesOne(domains(top), replicas) || context.tikv.length < replicas) return;
-    if (isolationIndex(cluster, context) === top) return;
+    const level = survivedLevel(cluster, context);
+    const { at, value: replicas } = cluster.replication.maxReplicas;
+    if (level === undefined || at === undefined || isolationIndex(cluster, context) === level.index) return;
+    const count = level.domains.length;
+    if (count >= replicas || context.tikv.length < replicas) return;
+    const held = copiesInOne(level.domains, replicas);
     yield {
-      at: maxReplicas.at,
+      at,
       template: spareMembers(replicas) > held ? messages.room : messages.exact,
       args: { replicas, count, level: level.name, held },
       related: [related(level.at, tr('The top level.'))],

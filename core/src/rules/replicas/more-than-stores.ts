@@ -19,7 +19,7 @@ export const moreThanStores: Rule = {
     const at = onKubernetes(cluster) || written === undefined ? place : written;
     yield {
       at,
-      ...(written === undefined || stores === 1 ? { severity: 'warning' } : {}),
+      severity: written === undefined || stores === 1 ? 'warning' : 'error',
       template: written === undefined ? messages.byDefault : messages.written,
       args: { replicas, stores, missing: replicas - stores },
       related: at === place ? [] : [related(place, messages.stores, { stores })],

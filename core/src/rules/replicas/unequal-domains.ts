@@ -1,8 +1,8 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { placedByLabels } from '../labels/levels';
-import { type Domain, domainName, topLevel } from '../locations';
+import { placingLevel } from '../labels/levels';
+import { type Domain, domainName, domainPlace } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -14,20 +14,17 @@ export const unequalDomains: Rule = {
   severity: 'information',
   title: tr('Places of unequal size, each with a copy of everything'),
   check: function* (cluster, context) {
-    if (!placedByLabels(cluster, context)) return;
     const { locations } = context;
-    const top = topLevel(locations);
-    if (top === undefined) return;
-    const domains = locations.domains(top);
+    const domains = placingLevel(cluster, context)?.domains;
     const replicas = cluster.replication.maxReplicas.value;
-    if (domains.length !== replicas) return;
+    if (domains?.length !== replicas) return;
     const bytes = domains.map(diskBytesOf);
     const known = bytes.every((size) => size !== undefined);
     const sizeOf = (domain: Domain) => (known ? (bytes[domains.indexOf(domain)] ?? 0) : domain.stores.length);
-    const [small, large] = extremes(domains, sizeOf);
+    const bySize = domains.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+    const [small, large] = [bySize[0], bySize.at(-1)];
     if (small === undefined || large === undefined) return;
     if (sizeOf(large) / sizeOf(small) <= minReportedRatio) return;
-    const first = ({ stores: [store] }: Domain) => store.labels[top]?.valueAt ?? store.instance.head;
     const args = {
       small: domainName(locations, small),
       large: domainName(locations, large),
@@ -36,10 +33,10 @@ export const unequalDomains: Rule = {
       replicas,
     };
     yield {
-      at: first(small),
+      at: domainPlace(small),
       template: known ? messages.bytes : messages.unequal,
       args,
-      related: [related(first(large), known ? messages.largeBytes : messages.large, args)],
+      related: [related(domainPlace(large), known ? messages.largeBytes : messages.large, args)],
     };
   },
 };
@@ -48,14 +45,6 @@ export const unequalDomains: Rule = {
 function diskBytesOf({ stores }: Domain): number | undefined {
   if (stores.some(({ instance }) => instance.resources.diskBytes === undefined)) return undefined;
   return sum(stores.map(({ instance }) => instance.resources.diskBytes?.value ?? 0));
-}
-
-function extremes(
-  domains: readonly Domain[],
-  sizeOf: (domain: Domain) => number,
-): [Domain | undefined, Domain | undefined] {
-  const bySize = [...domains].sort((a, b) => sizeOf(a) - sizeOf(b));
-  return [bySize[0], bySize.at(-1)];
 }
 
 const messages = {

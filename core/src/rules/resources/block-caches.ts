@@ -1,8 +1,8 @@
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
-import { usualCacheShare } from '../usual-cache';
+import { usualCacheShare } from './memory/settings';
 import { shareOut } from './memory/share-out';
 import { memoryShortages } from './memory/shortages';
 import { whereOf } from './memory/where';
@@ -27,7 +27,7 @@ export const blockCaches: Rule = {
       const count = stores.length + (budget.tenants?.stores ?? 0);
       yield {
         at: typed ?? taker.instance.head,
-        ...(bytes > ofBytes ? {} : { severity: 'warning' as const }),
+        severity: bytes > ofBytes ? 'error' : 'warning',
         template: count === 1 ? messages.one : messages.several,
         args: {
           count,
@@ -39,9 +39,7 @@ export const blockCaches: Rule = {
         },
         related: relatedAll(
           stores.filter((store) => typed !== undefined || store !== taker.instance),
-          ({ head }) => head,
-          tr('{store}.'),
-          ({ id }) => ({ store: id }),
+          ({ head, id }) => related(head, tr('{store}.'), { store: id }),
         ),
         fixes: shareOut(cluster, context, shortages),
       };

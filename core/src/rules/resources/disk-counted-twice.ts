@@ -2,12 +2,10 @@ import { tr } from '../../base/messages/message';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
-import { sharedConfig } from '../../input/config/component-maps';
-import { findPath } from '../../input/formats/keys';
 import { byMachine } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { isTiUP } from '../settings';
+import { isTiUP, settingOf } from '../settings';
 
 export const diskCountedTwice: Rule = {
   code: 'resources/disk-counted-twice',
@@ -17,15 +15,13 @@ export const diskCountedTwice: Rule = {
   check: function* (cluster, context) {
     const { plan } = context;
     if (!isTiUP(cluster) || plan === undefined) return;
-    const shared = asScalar(findPath(sharedConfig(cluster, 'tikv'), 'raftstore.capacity')?.value);
-    if (shared !== undefined) return;
     for (const stores of byMachine(context.tikv)) {
       const mounts =
         plan.hosts.get(stores[0].host?.value ?? '')?.disks.flatMap(({ path }) => path?.value ?? []) ?? [];
       const first = new Map<string, Instance>();
       for (const instance of stores) {
         const mount = mountOf(instance, mounts);
-        if (mount === undefined || hasCapacity(instance)) continue;
+        if (mount === undefined || settingOf(cluster, instance, 'raftstore.capacity')) continue;
         const other = first.get(mount);
         if (other === undefined) {
           first.set(mount, instance);
@@ -50,8 +46,4 @@ function mountOf({ node }: Instance, mounts: readonly string[]): string | undefi
   if (dir === undefined) return undefined;
   const under = mounts.filter((mount) => dir === mount || dir.startsWith(`${mount.replace(/\/$/, '')}/`));
   return under.sort((a, b) => b.length - a.length)[0];
-}
-
-function hasCapacity({ config }: Instance): boolean {
-  return findPath(asMap(config), 'raftstore.capacity') !== undefined;
 }

@@ -29,7 +29,7 @@ export const lowSpace: Rule = {
         high: print(most.high),
         share: printShare(cluster.replication.lowSpaceRatio.value),
       },
-      related: dataRelated(sized),
+      related: [dataRelated(sized)],
     };
   },
 };

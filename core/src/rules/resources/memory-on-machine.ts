@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { shareOut } from './memory/share-out';
 import { memoryShortages } from './memory/shortages';
@@ -25,7 +25,7 @@ export const memoryOnMachine: Rule = {
       const isNeeded = status === 'failed';
       yield {
         at: typed ?? taker.instance.head,
-        ...(isNeeded ? {} : { severity: 'information' as const }),
+        severity: isNeeded ? 'warning' : 'information',
         template: isNeeded ? messages.needed : messages.allowed,
         args: {
           where: whereOf(shortages),
@@ -34,9 +34,7 @@ export const memoryOnMachine: Rule = {
         },
         related: relatedAll(
           budget.instances.filter((instance) => instance !== taker.instance),
-          ({ head }) => head,
-          tr('{id}.'),
-          ({ id }) => ({ id }),
+          ({ head, id }) => related(head, tr('{id}.'), { id }),
         ),
         fixes: shareOut(cluster, context, shortages),
       };

@@ -47,14 +47,14 @@ export const noRoomAfterLoss: Rule = {
       repairAfter(model, [domain], { month: 0, end: 'low' }) !== undefined;
     yield {
       at: cluster.instances.find(({ id }) => id === node?.id)?.head ?? sectionKey(cluster, component),
-      ...(isSure ? {} : { severity: 'information' as const }),
+      severity: isSure ? 'warning' : 'information',
       template: messages[cause],
       args: {
         failure: partName(domain.path, { withLevel: true }),
         name: componentNames[component],
         ratio: printShare(described.view.config.schedule.lowSpaceRatio),
       },
-      related: dataRelated(sized),
+      related: [dataRelated(sized)],
     };
   },
 };

@@ -25,7 +25,7 @@ export const regionHeartbeats: Rule = {
         regions: printNumber(Math.round(regions)),
         rate: printNumber(Math.round(heartbeats ?? regions / 60)),
       },
-      related: dataRelated(sized),
+      related: [dataRelated(sized)],
     };
   },
 };

@@ -46,7 +46,7 @@ export const regionsPerStore: Rule = {
       sized && (usageToday(sized, 'tikv', 'regions')?.use ?? 0) * (sized.sheet.value('peers_most')?.mid ?? 0);
     if (sized === undefined || peers === undefined) return;
     const violation = violationOf(sectionKey(cluster, 'tikv'), peers, messages.planned);
-    if (violation !== undefined) yield { ...violation, related: dataRelated(sized) };
+    if (violation !== undefined) yield { ...violation, related: [dataRelated(sized)] };
   },
 };
 

@@ -59,11 +59,11 @@ export function fits({ described, fillMax }: Sized): boolean {
 }
 
 /** Where the plan says how much data there is; nowhere where PD has counted it. */
-export function dataRelated({ plan, subject }: Sized): readonly Related[] {
-  if (plan === undefined || subject.measured.regions?.isCounted === true) return [];
+export function dataRelated({ plan, subject }: Sized): Related | undefined {
+  if (plan === undefined || subject.measured.regions?.isCounted === true) return undefined;
   const { workload, observed, place } = plan;
   const at = workload.data?.at ?? observed.storeUsed?.at ?? workload.tables[0]?.place ?? place;
-  return [related(at, tr('The planned data.'))];
+  return related(at, tr('The planned data.'));
 }
 
 /** Today's use of a resource on the busiest node of a component, all nodes up. */

@@ -14,7 +14,8 @@ export const unequalDisks: Rule = {
   check: function* (_, context) {
     const known = context.tikv.filter(({ resources }) => resources.diskBytes !== undefined);
     if (known.length < 2) return;
-    const [small, large] = [known.reduce(smaller), known.reduce(larger)];
+    const small = known.reduce((a, b) => (bytesOf(b) < bytesOf(a) ? b : a));
+    const large = known.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
     if (bytesOf(large) <= spreadMax * bytesOf(small)) return;
     const print = (store: Instance) =>
       printBytes(bytesOf(store), store.resources.diskBytes?.origin === 'plan' ? 'decimal' : 'binary');
@@ -31,12 +32,4 @@ export const unequalDisks: Rule = {
 
 function bytesOf({ resources }: Instance): number {
   return resources.diskBytes?.value ?? 0;
-}
-
-function smaller(one: Instance, other: Instance): Instance {
-  return bytesOf(other) < bytesOf(one) ? other : one;
-}
-
-function larger(one: Instance, other: Instance): Instance {
-  return bytesOf(other) > bytesOf(one) ? other : one;
 }

@@ -23,7 +23,7 @@ export const driftCapacity: Rule = {
       if (Math.abs(share - 1) <= tolerance || planned.at === undefined || found.at === undefined) continue;
       yield {
         at: planned.at,
-        ...(share < 1 ? {} : { severity: 'information' as const }),
+        severity: share < 1 ? 'warning' : 'information',
         template: share < 1 ? messages.less : messages.more,
         args: { id: written.id, found: printBytes(found.value), planned: printBytes(planned.value) },
         related: [related(found.at, messages.store, { id: store?.id ?? 0 })],

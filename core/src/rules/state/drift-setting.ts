@@ -37,18 +37,17 @@ function* writtenOtherwise({ entry, key }: Setting, now: YamlNode, map: ConfigMa
   const at = entry.value ?? entry.pair.key;
   const [found, wanted] = [valueText(now), valueText(entry.value)];
   if (found === undefined || wanted === undefined) return;
-  const isPersisted = key.persisted;
   const shown = now.kind === 'scalar' && entry.value?.kind === 'scalar' ? found : undefined;
   yield {
     at,
-    template: isPersisted ? messages.persisted : messages.restart,
-    ...(isPersisted ? {} : { severity: 'information' as const }),
+    template: key.persisted ? messages.persisted : messages.restart,
+    severity: key.persisted ? 'warning' : 'information',
     args: { key: entry.key, found: found === '' ? '""' : found, wanted, name: commandName(entry.key) },
     related: [related(now, messages.inPd)],
     fixes:
       shown === undefined || shown === '' || map.deployer !== 'tiup'
         ? []
-        : [choiceFix(messages.take, { found: shown }, [{ at, newText: shown }])],
+        : choiceFix(messages.take, { found: shown }, [{ at, newText: shown }]),
   };
 }
 
@@ -69,8 +68,7 @@ const modelled: readonly (readonly [keyof Replication, string])[] = [
 
 function* leftToDefaults(cluster: Cluster, written: Replication, config: MapNode): Iterable<Violation> {
   for (const [field, key] of modelled) {
-    const [before, now] = [written[field], cluster.replication[field]];
-    if (!isDefault(before) || !isFromState(now)) continue;
+    if (originOf(written[field]) !== 'default' || originOf(cluster.replication[field]) !== 'state') continue;
     const value = findPath(config, key)?.value;
     const found = valueText(value);
     if (value === undefined || found === undefined) continue;
@@ -84,12 +82,8 @@ function* leftToDefaults(cluster: Cluster, written: Replication, config: MapNode
   }
 }
 
-function isDefault(setting: Replication[keyof Replication]): boolean {
-  return setting !== undefined && 'origin' in setting && setting.origin === 'default';
-}
-
-function isFromState(setting: Replication[keyof Replication]): boolean {
-  return setting !== undefined && 'origin' in setting && setting.origin === 'state';
+function originOf(setting: Replication[keyof Replication]): string | undefined {
+  return setting !== undefined && 'origin' in setting ? setting.origin : undefined;
 }
 
 const messages = {

@@ -1,10 +1,9 @@
 import { atLeast, parseVersion } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import type { Place } from '../../base/text/tree/node';
 import type { RunningStore } from '../../input/cluster/running';
 import { replaceWord } from '../label-edits';
 import { choiceFix, related } from '../messages';
-import type { Fix, Rule } from '../rule';
+import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 
 export const driftVersion: Rule = {
@@ -19,22 +18,19 @@ export const driftVersion: Rule = {
     const newer = [...running.storeOf.values()].find((store) => isNewer(store, said.value));
     if (newer === undefined) return;
     const found = `v${newer.version?.replace(/^v/, '')}`;
+    // The version may stand within a comment, behind `version=`.
+    const edits = said.at === undefined ? [] : [replaceWord(said.at, said.value, found)];
     yield {
       at: said.at ?? sectionKey(cluster, 'tikv'),
       template: tr(
         'The stores run {found}, and this says {version}. If the file is old, correct it; PD lets no store go back.',
       ),
       args: { found, version: said.value },
-      fixes: said.at === undefined ? [] : [changed(said.at, said.value, found)],
+      fixes: choiceFix(tr('Change it to {version}'), { version: found }, edits),
       related: [related(newer.at, tr('Store {id} of PD.'), { id: newer.id })],
     };
   },
 };
-
-/** The version may stand within a comment, behind `version=`. */
-function changed(at: Place, old: string, version: string): Fix {
-  return choiceFix(tr('Change it to {version}'), { version }, [replaceWord(at, old, version)]);
-}
 
 /** By a minor version: a patch of the same line may be a slip. */
 function isNewer({ version }: RunningStore, text: string): boolean {

@@ -6,7 +6,7 @@ import { type Cluster, isTiKV } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { removedVoterStores } from '../../model/description/regions';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
@@ -30,13 +30,8 @@ export const offlineNow: Rule = {
       at: first?.head ?? cluster.place,
       template: isCertain ? messages.offline : messages.possible,
       args: { cause, advice: message(messages.advice) },
-      related: relatedAll(
-        others,
-        ({ head }) => head,
-        messages.down,
-        ({ id }) => ({ id }),
-      ),
-      ...(isCertain ? {} : { severity: 'warning' }),
+      related: relatedAll(others, ({ head, id }) => related(head, messages.down, { id })),
+      severity: isCertain ? 'error' : 'warning',
     };
   },
 };

@@ -1,9 +1,9 @@
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { placedByLabels } from '../labels/levels';
-import { byMachine, survivesOne, topLevel } from '../locations';
-import { relatedAll } from '../messages';
+import { survivedLevel } from '../labels/levels';
+import { byMachine } from '../locations';
+import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -55,16 +55,14 @@ function onOneMachine(context: RuleContext): Violation | undefined {
 }
 
 function inOneZone(cluster: Cluster, context: RuleContext): Violation | undefined {
-  const { locations } = context;
-  const top = topLevel(locations);
-  if (top === undefined || !placedByLabels(cluster, context)) return undefined;
-  if (!survivesOne(locations.domains(top), cluster.replication.maxReplicas.value)) return undefined;
+  const top = survivedLevel(cluster, context);
+  if (top === undefined) return undefined;
   const servers = context.ofRole('tidb');
-  const zoneOf = (server: Instance) => context.standing(server).location[top];
+  const zoneOf = (server: Instance) => context.standing(server).location[top.index];
   const value = servers[0] && zoneOf(servers[0]);
   if (value === undefined) return undefined;
   if (servers.some((server) => zoneOf(server)?.toLowerCase() !== value.toLowerCase())) return undefined;
-  return violation(servers, messages.zone, { level: locations.levels[top]?.name ?? '', value });
+  return violation(servers, messages.zone, { level: top.name, value });
 }
 
 function violation(
@@ -78,11 +76,6 @@ function violation(
     at: first.head,
     template,
     args: { ...args, count: servers.length },
-    related: relatedAll(
-      others,
-      ({ head }) => head,
-      messages.other,
-      ({ id }) => ({ server: id }),
-    ),
+    related: relatedAll(others, ({ head, id }) => related(head, messages.other, { server: id })),
   };
 }

@@ -24,7 +24,7 @@ export const zoneLabel: Rule = {
           at: label.keyAt,
           severity: 'information',
           template: messages.inVain,
-          related: at === undefined ? [] : [related(at, messages.levels)],
+          related: [related(at, messages.levels)],
         };
       } else if (intent?.at !== undefined && at !== undefined) {
         yield { at, template: messages.noLevel, related: [related(intent.at, messages.plan)] };
@@ -72,7 +72,7 @@ const messages = {
 };
 
 function unlabelled(server: Instance, example: Label | undefined, intent: Cluster['replicaRead']): Violation {
-  const others = example === undefined ? [] : [related(example.valueAt, messages.other)];
+  const others = [related(example?.valueAt, messages.other)];
   if (intent === undefined) {
     return {
       at: server.head,
@@ -82,7 +82,7 @@ function unlabelled(server: Instance, example: Label | undefined, intent: Cluste
       related: others,
     };
   }
-  const plan = intent.at === undefined ? [] : [related(intent.at, messages.plan)];
+  const plan = [related(intent.at, messages.plan)];
   return {
     at: server.head,
     template: messages.planned,

@@ -1,9 +1,9 @@
 import { tr } from '../../base/messages/message';
-import { asScalar } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
 import { related, valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { disaggregatedNodes, settingOf } from './disaggregation';
+import { typedSetting } from '../settings';
+import { disaggregatedNodes } from './disaggregation';
 
 /** What a cache may take of its disk, so that logs and spilled data have room. */
 const shareMax = 0.9;
@@ -18,7 +18,7 @@ export const cacheBeyondDisk: Rule = {
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const { instance, mode } of disaggregatedNodes(cluster, context)) {
-      const at = asScalar(settingOf(cluster, instance, capacity)?.value);
+      const at = typedSetting(cluster, instance, capacity);
       const disk = instance.resources.diskBytes;
       if (mode !== 'compute' || at === undefined || disk === undefined || seen.has(at)) continue;
       if (!/^\d{1,15}$/.test(at.text) || Number(at.text) <= disk.value) continue;
@@ -30,8 +30,8 @@ export const cacheBeyondDisk: Rule = {
           'The cache of {store} may take {cache}, and its disk has {disk}: it is full before TiFlash drops anything. Leave some of the disk.',
         ),
         args: { store: instance.id, cache: printBytes(Number(at.text)), disk: printBytes(disk.value) },
-        fixes: rounded > 0 ? [valueFix(at, String(rounded))] : [],
-        related: disk.at === undefined ? [] : [related(disk.at, tr('The disk.'))],
+        fixes: rounded > 0 ? valueFix(at, String(rounded)) : [],
+        related: [related(disk.at, tr('The disk.'))],
       };
     }
   },

@@ -1,6 +1,7 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { disaggregatedNodes, settingOf } from './disaggregation';
+import { settingOf } from '../settings';
+import { disaggregatedNodes } from './disaggregation';
 
 const needed = ['storage.remote.cache.dir', 'storage.remote.cache.capacity'] as const;
 

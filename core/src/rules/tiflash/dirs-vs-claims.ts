@@ -33,7 +33,7 @@ export const dirsVsClaims: Rule = {
             '{key} has {dir}, but {count} storageClaims are mounted at {mounts}: data outside of them is lost at the next restart of the Pod. Append a claim, or remove the directory.',
           ),
           args: { key, dir: dir.text, count, mounts: mounts.join(', ') },
-          related: claims === undefined ? [] : [related(claims.key, tr('The volumes.'))],
+          related: [related(claims?.key, tr('The volumes.'))],
           topic: 'tiflash/dirs-vs-claims',
         };
       }

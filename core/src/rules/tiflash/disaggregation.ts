@@ -1,12 +1,10 @@
 /** TiFlash nodes by their part in the disaggregated architecture, and what they take from S3. */
 
 import { nearest } from '../../base/findings/nearest';
-import type { ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar } from '../../base/text/tree/walk';
+import type { Pair, ScalarNode } from '../../base/text/tree/node';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
-import { sharedConfig } from '../../input/config/component-maps';
-import { type Found, findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
+import { isTiUP, settingOf, typedSetting } from '../settings';
 
 /** Words of `flash.disaggregated_mode`; `tiflash_storage` is an older name of the Write Node. */
 export const modes: ReadonlyMap<string, TiFlashMode> = new Map([
@@ -27,7 +25,7 @@ export interface TiFlashNode {
  */
 export function tiflashNodes(cluster: Cluster, context: RuleContext): readonly TiFlashNode[] {
   return context.ofRole('tiflash').flatMap((instance): TiFlashNode[] => {
-    const modeNode = asScalar(settingOf(cluster, instance, 'flash.disaggregated_mode')?.value);
+    const modeNode = typedSetting(cluster, instance, 'flash.disaggregated_mode');
     if (modeNode === undefined || modeNode.text === '') {
       return [{ instance, mode: 'coupled', modeNode: undefined }];
     }
@@ -41,21 +39,20 @@ export function disaggregatedNodes(cluster: Cluster, context: RuleContext): read
   return tiflashNodes(cluster, context).filter(({ mode }) => mode !== 'coupled');
 }
 
-/** A setting of a TiFlash or TiDB instance: its own, else the one of `server_configs`. */
-export function settingOf(cluster: Cluster, instance: Instance, path: string): Found | undefined {
-  return findPath(asMap(instance.config), path) ?? findPath(sharedConfig(cluster, instance.role), path);
+/** Returns a setting of several nodes. One that they share in `server_configs` is listed once. */
+export function placesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly Pair[] {
+  return [...new Set(nodes.flatMap(({ instance }) => settingOf(cluster, instance, path)?.pair ?? []))];
 }
 
-/** Settings of several nodes, each place once: what `server_configs` says for all is one place. */
-export function placesOf(
+/** Returns where the first Write or Compute Node of a TiUP topology has its mode, if no node has the mode `wanted`. */
+export function placeWithout(
+  wanted: TiFlashMode,
   cluster: Cluster,
-  nodes: readonly TiFlashNode[],
-  path: string,
-): readonly { readonly found: Found; readonly node: TiFlashNode }[] {
-  const seen = new Map<Found['pair'], { readonly found: Found; readonly node: TiFlashNode }>();
-  for (const node of nodes) {
-    const found = settingOf(cluster, node.instance, path);
-    if (found !== undefined && !seen.has(found.pair)) seen.set(found.pair, { found, node });
-  }
-  return [...seen.values()];
+  context: RuleContext,
+): ScalarNode | undefined {
+  const nodes = tiflashNodes(cluster, context);
+  // A node whose mode means nothing may be the one that is missing.
+  if (!isTiUP(cluster) || nodes.length < context.ofRole('tiflash').length) return undefined;
+  if (nodes.some(({ mode }) => mode === wanted)) return undefined;
+  return nodes.find(({ mode }) => mode !== 'coupled')?.modeNode;
 }

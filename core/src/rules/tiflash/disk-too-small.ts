@@ -22,7 +22,7 @@ export const diskTooSmall: Rule = {
         'The planned TiFlash replicas take {needed}; {count} nodes have room for {room} before PD stops placing. Add nodes or disks.',
       ),
       args: { needed: sized.print(needed), count: nodes.length, room: sized.print(room) },
-      related: dataRelated(sized),
+      related: [dataRelated(sized)],
     };
   },
 };

@@ -3,7 +3,7 @@ import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { addLabels, keyPlace } from '../label-edits';
-import { relatedAll, safeFix } from '../messages';
+import { related, relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -28,7 +28,7 @@ export const misplacedLabels: Rule = {
         template: shared ? messages.shared : messages.own,
         args: { store: instance.id },
         fixes: shared ? [] : moved(instance),
-        related: relatedAll(others, keyPlace, tr('Not read either.')),
+        related: relatedAll(others, (label) => related(keyPlace(label), tr('Not read either.'))),
       };
     }
   },
@@ -55,9 +55,9 @@ function moved(instance: Instance): Fix[] {
   if (home?.value?.kind !== 'map' || home.value.pairs.length !== misplacedLabels.length) return [];
   const hasLearner = node.pairs.some(({ key }) => key.text === 'learner_config');
   if (config.pairs.length === 1 && !hasLearner) {
-    return [safeFix(messages.move, {}, [{ at: pair.key, newText: 'learner_config' }])];
+    return safeFix(messages.move, {}, [{ at: pair.key, newText: 'learner_config' }]);
   }
   const moving = Object.fromEntries(misplacedLabels.map(({ key, value }) => [key, value]));
   const added = addLabels(instance, moving);
-  return added.length === 0 ? [] : [safeFix(messages.move, {}, [...added, ...removeBranch(config, home)])];
+  return added.length === 0 ? [] : safeFix(messages.move, {}, [...added, ...removeBranch(config, home)]);
 }

@@ -20,7 +20,7 @@ export const mixedArchitectures: Rule = {
       args: { store: coupled.instance.id, other: other.instance.id },
       related: [
         related(other.modeNode, tr('A disaggregated node.')),
-        ...relatedAll(others, ({ instance }) => instance.head, tr('Coupled too.')),
+        ...relatedAll(others, ({ instance }) => related(instance.head, tr('Coupled too.'))),
       ],
     };
   },

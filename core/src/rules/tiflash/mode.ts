@@ -1,10 +1,10 @@
 import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
-import { asScalar } from '../../base/text/tree/walk';
 import { replaceWord } from '../label-edits';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
-import { modes, settingOf } from './disaggregation';
+import { typedSetting } from '../settings';
+import { modes } from './disaggregation';
 
 export const mode: Rule = {
   code: 'tiflash/mode',
@@ -14,7 +14,7 @@ export const mode: Rule = {
   check: function* (cluster, context) {
     const seen = new Set<unknown>();
     for (const instance of context.ofRole('tiflash')) {
-      const scalar = asScalar(settingOf(cluster, instance, 'flash.disaggregated_mode')?.value);
+      const scalar = typedSetting(cluster, instance, 'flash.disaggregated_mode');
       if (scalar === undefined || scalar.text === '' || scalar.template || seen.has(scalar)) continue;
       seen.add(scalar);
       if (modes.has(scalar.text)) continue;
@@ -27,7 +27,7 @@ export const mode: Rule = {
         fixes:
           meant === undefined
             ? []
-            : [safeFix(messages.rename, args, [replaceWord(scalar, scalar.text, meant)])],
+            : safeFix(messages.rename, args, [replaceWord(scalar, scalar.text, meant)]),
       };
     }
   },

@@ -4,12 +4,16 @@ import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { choiceFix, relatedAll } from '../messages';
+import { choiceFix, related, relatedAll } from '../messages';
 import type { Edit, Rule } from '../rule';
 import { configMaps, onKubernetes } from '../settings';
 import { disaggregatedNodes, placesOf } from './disaggregation';
 
 const paths = ['storage.s3.access_key_id', 'storage.s3.secret_access_key'] as const;
+
+const removeTitle = tr(
+  'Remove the credentials here; set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY where TiFlash runs',
+);
 
 export const s3Credentials: Rule = {
   code: 'tiflash/s3-credentials',
@@ -17,29 +21,17 @@ export const s3Credentials: Rule = {
   title: tr('S3 credentials in plain text'),
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
-    const pairs = paths.flatMap((path) => placesOf(cluster, nodes, path).map(({ found }) => found.pair));
+    const pairs = paths.flatMap((path) => placesOf(cluster, nodes, path));
     const written = pairs.filter(isWritten);
     const [first, ...others] = written;
     if (first === undefined) return;
-    const edits = removals(cluster, context, written);
     yield {
       at: first.key,
       template: tr(
         'The file contains S3 credentials in plain text. Take them from the environment instead: S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY override the file.',
       ),
-      related: relatedAll(others, ({ key }) => key, trAs('plain text', 'Here too.')),
-      fixes:
-        edits === undefined
-          ? []
-          : [
-              choiceFix(
-                tr(
-                  'Remove the credentials here; set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY where TiFlash runs',
-                ),
-                {},
-                edits,
-              ),
-            ],
+      related: relatedAll(others, ({ key }) => related(key, trAs('plain text', 'Here too.'))),
+      fixes: choiceFix(removeTitle, {}, removals(cluster, context, written)),
     };
   },
 };
@@ -53,14 +45,14 @@ function isWritten(pair: Pair): boolean {
 /**
  * Only in TiUP’s maps, where each pair stands by itself: TOML in a manifest has other rules for its lines.
  */
-function removals(cluster: Cluster, context: RuleContext, pairs: readonly Pair[]): Edit[] | undefined {
-  if (onKubernetes(cluster)) return undefined;
+function removals(cluster: Cluster, context: RuleContext, pairs: readonly Pair[]): Edit[] {
+  if (onKubernetes(cluster)) return [];
   const roots = configMaps(cluster, context, 'tiflash');
   const edits: Edit[] = [];
   for (const pair of pairs) {
     const map = roots.map((root) => holderOf(root, pair)).find((found) => found !== undefined);
     const left = map?.pairs.some((other) => !pairs.includes(other)) ?? false;
-    if (map === undefined || map.flow || !left) return undefined;
+    if (map === undefined || map.flow || !left) return [];
     edits.push(...removePair(map, pair));
   }
   return edits;

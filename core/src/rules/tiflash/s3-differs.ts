@@ -1,12 +1,12 @@
+import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import type { ScalarNode } from '../../base/text/tree/node';
-import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
-import { onKubernetes } from '../settings';
-import { disaggregatedNodes, settingOf, type TiFlashNode } from './disaggregation';
+import { onKubernetes, typedSetting } from '../settings';
+import { disaggregatedNodes, type TiFlashNode } from './disaggregation';
 
 export const s3Differs: Rule = {
   code: 'tiflash/s3-differs',
@@ -35,7 +35,7 @@ export const s3Differs: Rule = {
           related: [related(usual, messages.usual, args)],
           fixes: onKubernetes(cluster)
             ? []
-            : [choiceFix(messages.set, args, replaceScalar(scalar, usual.text))],
+            : choiceFix(messages.set, args, replaceScalar(scalar, usual.text)),
         };
       }
     }
@@ -57,7 +57,7 @@ interface Value {
 
 function valuesOf(cluster: Cluster, nodes: readonly TiFlashNode[], path: string): readonly Value[] {
   return nodes.flatMap((node) => {
-    const scalar = asScalar(settingOf(cluster, node.instance, path)?.value);
+    const scalar = typedSetting(cluster, node.instance, path);
     return scalar === undefined || scalar.text === '' || scalar.template ? [] : [{ node, scalar }];
   });
 }
@@ -72,10 +72,6 @@ function sameText(a: ScalarNode, b: ScalarNode): boolean {
 }
 
 function mostFrequent(values: readonly Value[]): ScalarNode | undefined {
-  const counts = new Map<string, number>();
-  for (const { scalar } of values) {
-    counts.set(normal(scalar.text), (counts.get(normal(scalar.text)) ?? 0) + 1);
-  }
-  const most = Math.max(0, ...counts.values());
-  return values.find(({ scalar }) => counts.get(normal(scalar.text)) === most)?.scalar;
+  const groups = [...groupBy(values, ({ scalar }) => normal(scalar.text)).values()];
+  return groups.sort((a, b) => b.length - a.length)[0]?.[0].scalar;
 }

@@ -10,7 +10,7 @@ export const s3Endpoint: Rule = {
   severity: 'error',
   title: tr('The S3 endpoint is not a URL'),
   check: function* (cluster, context) {
-    for (const { found } of placesOf(cluster, disaggregatedNodes(cluster, context), 'storage.s3.endpoint')) {
+    for (const found of placesOf(cluster, disaggregatedNodes(cluster, context), 'storage.s3.endpoint')) {
       const scalar = asScalar(found.value);
       if (scalar === undefined || scalar.text === '' || scalar.template || /[{}<>]/.test(scalar.text))
         continue;
@@ -21,7 +21,7 @@ export const s3Endpoint: Rule = {
           severity: 'warning',
           template: messages.noScheme,
           args: { endpoint: scalar.text },
-          fixes: ['https', 'http'].map((scheme) => withScheme(scalar, scheme)),
+          fixes: ['https', 'http'].flatMap((scheme) => withScheme(scalar, scheme)),
         };
       } else {
         yield { at: scalar, template: messages.noUrl, args: { endpoint: scalar.text } };
@@ -40,7 +40,7 @@ const messages = {
 };
 
 /** Inside the quotes, where there are any. */
-function withScheme(scalar: ScalarNode, scheme: string): Fix {
+function withScheme(scalar: ScalarNode, scheme: string): Fix[] {
   const from = scalar.from + (scalar.style === 'plain' ? 0 : 1);
   const edit = { at: { block: scalar.block, from, to: from }, newText: `${scheme}://` };
   return choiceFix(tr('Put {scheme}:// before it'), { scheme }, [edit]);

@@ -1,6 +1,7 @@
 import { tr } from '../../base/messages/message';
 import type { Rule } from '../rule';
-import { disaggregatedNodes, settingOf } from './disaggregation';
+import { settingOf } from '../settings';
+import { disaggregatedNodes } from './disaggregation';
 
 const id = 'storage.s3.access_key_id';
 const secret = 'storage.s3.secret_access_key';

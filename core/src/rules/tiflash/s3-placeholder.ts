@@ -12,12 +12,10 @@ export const s3Placeholder: Rule = {
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     for (const key of keys) {
-      for (const { found } of placesOf(cluster, nodes, `storage.s3.${key}`)) {
+      for (const found of placesOf(cluster, nodes, `storage.s3.${key}`)) {
         const value = resolve(found.value);
         if (value === undefined) continue;
-        if (value.kind === 'scalar') {
-          if (value.template || !/\{[^{}]*\}|<[^<>]*>/.test(value.text)) continue;
-        }
+        if (value.kind === 'scalar' && (value.template || !/\{[^{}]*\}|<[^<>]*>/.test(value.text))) continue;
         yield {
           at: value,
           template: value.kind === 'scalar' ? messages.text : messages.mapping,

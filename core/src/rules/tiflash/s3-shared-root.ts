@@ -1,11 +1,11 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
-import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type RuleContext, ruleContext } from '../context';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { disaggregatedNodes, settingOf } from './disaggregation';
+import { typedSetting } from '../settings';
+import { disaggregatedNodes } from './disaggregation';
 
 export const s3SharedRoot: Rule = {
   code: 'tiflash/s3-shared-root',
@@ -44,7 +44,7 @@ function placeOf(of: Cluster, context: RuleContext): S3Place | undefined {
   const [first] = disaggregatedNodes(of, context);
   if (first === undefined) return undefined;
   const value = (key: string) => {
-    const scalar = asScalar(settingOf(of, first.instance, `storage.s3.${key}`)?.value);
+    const scalar = typedSetting(of, first.instance, `storage.s3.${key}`);
     return scalar?.template || /[{}<>]/.test(scalar?.text ?? '') ? undefined : scalar;
   };
   const [endpoint, bucket, root] = [value('endpoint'), value('bucket'), value('root')];

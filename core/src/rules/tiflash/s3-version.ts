@@ -15,10 +15,10 @@ export const s3Version: Rule = {
     const experimental = atLeast(version, 'v7.0.0');
     yield {
       at: first.modeNode,
-      ...(experimental ? { severity: 'warning' as const } : {}),
+      severity: experimental ? 'warning' : 'error',
       template: experimental ? messages.experimental : messages.unknown,
       args: { version },
-      related: at === undefined ? [] : [related(at, tr('The version.'))],
+      related: [related(at, tr('The version.'))],
     };
   },
 };

@@ -30,7 +30,7 @@ export const serviceAddr: Rule = {
         severity: origin === 'default' ? 'information' : 'warning',
         template: messages.remove,
         args,
-        related: at === undefined ? [] : [related(at, tr('The version.'))],
+        related: [related(at, tr('The version.'))],
         fixes: withoutLine(pair),
         topic,
       };
@@ -54,5 +54,5 @@ function withoutLine(pair: Pair): Fix[] {
   const end = block.text.indexOf('\n', to);
   if (end < 0 || block.text.slice(start, end).trim() !== block.text.slice(from, to)) return [];
   const edit = { at: { block, from: start, to: end + 1 }, newText: '' };
-  return [safeFix(tr('Remove flash.service_addr'), {}, [edit])];
+  return safeFix(tr('Remove flash.service_addr'), {}, [edit]);
 }

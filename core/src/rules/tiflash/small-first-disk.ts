@@ -34,7 +34,7 @@ export const smallFirstDisk: Rule = {
           'The first directory of {id} is on {path}, with {share} % of what its disks hold: TiFlash takes in new data there, and stops when it is full. Name a disk with 10 % or more first.',
         ),
         args: { id: idOf(instance), path: first?.path?.value ?? '', share: Math.round(share * 1000) / 10 },
-        related: first?.path?.at === undefined ? [] : [related(first.path.at, tr('The disk.'))],
+        related: [related(first?.path?.at, tr('The disk.'))],
       };
     }
   },

@@ -8,8 +8,8 @@ import type { RuleContext } from '../context';
 import { choiceFix, related, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
 import { setShared } from '../set-shared';
-import { isTiUP, sectionKey } from '../settings';
-import { settingOf, tiflashNodes } from './disaggregation';
+import { isTiUP, sectionKey, settingOf, typedSetting } from '../settings';
+import { tiflashNodes } from './disaggregation';
 
 const key = 'disaggregated-tiflash';
 
@@ -58,7 +58,7 @@ function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violati
     if (scalar === undefined || scalar.text === '') {
       yield { at: sectionKey(cluster, 'tidb'), template: messages.missing, fixes: setting(cluster) };
     } else {
-      const fixes = isTiUP(cluster) ? [safeFix(messages.set, {}, replaceScalar(scalar, true))] : [];
+      const fixes = isTiUP(cluster) ? safeFix(messages.set, {}, replaceScalar(scalar, true)) : [];
       yield { at: scalar, template: messages.off, args: { value: scalar.text }, fixes };
     }
   }
@@ -67,10 +67,10 @@ function* switchedOff(cluster: Cluster, context: RuleContext): Generator<Violati
 function* switchedOn(cluster: Cluster, context: RuleContext): Generator<Violation> {
   const seen = new Set<unknown>();
   for (const server of context.ofRole('tidb')) {
-    const scalar = asScalar(settingOf(cluster, server, key)?.value);
+    const scalar = typedSetting(cluster, server, key);
     if (scalar === undefined || booleanOf(scalar.text) !== true || seen.has(scalar)) continue;
     seen.add(scalar);
-    const fixes = isTiUP(cluster) ? [choiceFix(messages.unset, {}, replaceScalar(scalar, false))] : [];
+    const fixes = isTiUP(cluster) ? choiceFix(messages.unset, {}, replaceScalar(scalar, false)) : [];
     yield { at: scalar, template: messages.on, fixes };
   }
 }
@@ -78,7 +78,7 @@ function* switchedOn(cluster: Cluster, context: RuleContext): Generator<Violatio
 function setting(cluster: Cluster): Fix[] {
   const root = asMap(cluster.root);
   if (root === undefined || !isTiUP(cluster)) return [];
-  return [safeFix(messages.set, {}, setShared(root, 'tidb', [key], true))];
+  return safeFix(messages.set, {}, setShared(root, 'tidb', [key], true));
 }
 
 /** `tidb:` beside `server_configs`, or the key beside `tidb:`: TiUP refuses the file, which is told there. */

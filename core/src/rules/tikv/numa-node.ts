@@ -62,12 +62,11 @@ function* missing(bound: readonly Bound[]): Iterable<Violation> {
     const { numaNodes } = store.resources;
     const last = Math.max(...nodes);
     if (numaNodes === undefined || last < numaNodes.value) continue;
-    const plan = tr('The plan.');
     yield {
       at,
       template: messages.missing,
       args: { node: last, host: store.host?.value ?? '', count: numaNodes.value },
-      related: numaNodes.at === undefined ? [] : [related(numaNodes.at, plan)],
+      related: [related(numaNodes.at, tr('The plan.'))],
     };
   }
 }
@@ -89,12 +88,7 @@ function crowded(bound: readonly Bound[]): Violation | undefined {
     severity: 'information',
     template: messages.crowded,
     args: { count: crowd.length, all: bound.length, node, host: first.store.host?.value ?? '' },
-    related: relatedAll(
-      others,
-      ({ at }) => at,
-      messages.other,
-      ({ store }) => ({ store: store.id }),
-    ),
+    related: relatedAll(others, ({ at, store }) => related(at, messages.other, { store: store.id })),
   };
 }
 

@@ -31,7 +31,7 @@ export const partitionedEngine: Rule = {
           at: engine,
           template: messages.clash,
           args: { engine: engine.text, other: first.name },
-          fixes: [valueFix(engine, 'raft-kv')],
+          fixes: valueFix(engine, 'raft-kv'),
           related: clashing.map(({ name, at }) => related(at, messages.other, { name })),
         };
   },

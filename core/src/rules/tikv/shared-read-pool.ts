@@ -1,14 +1,12 @@
 import { sum } from '../../base/collections/sum';
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { sharedConfig } from '../../input/config/component-maps';
-import { findPath } from '../../input/formats/keys';
 import { byMachine } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { isTiUP } from '../settings';
+import { isTiUP, typedSetting } from '../settings';
 
 const key = 'readpool.unified.max-thread-count';
 /** What TiKV takes of the machine's cores, and what the documentation leaves to all of its TiKV together. */
@@ -43,8 +41,7 @@ function seesAllCores({ node, resources }: Instance): boolean {
 }
 
 function oversubscribed(cluster: Cluster, stores: readonly Instance[]): Violation | undefined {
-  const shared = asScalar(findPath(sharedConfig(cluster, 'tikv'), key)?.value);
-  const settings = stores.map(({ config }) => asScalar(findPath(asMap(config), key)?.value) ?? shared);
+  const settings = stores.map((store) => typedSetting(cluster, store, key));
   const cores = stores[0]?.resources.cpuCores;
   const host = stores[0]?.host?.value ?? '';
   if (cores === undefined) return undefined;
@@ -57,12 +54,10 @@ function oversubscribed(cluster: Cluster, stores: readonly Instance[]): Violatio
     template: messages.known,
     args: { host, count: stores.length, threads, cores: cores.value, each },
     related: [
-      ...(cores.at === undefined ? [] : [related(cores.at, tr('The cores.'))]),
+      related(cores.at, tr('The cores.')),
       ...relatedAll(
         stores.filter(({ head }) => head !== at),
-        ({ head }) => head,
-        tr('{store}.'),
-        ({ id }) => ({ store: id }),
+        ({ head, id }) => related(head, tr('{store}.'), { store: id }),
       ),
     ],
   };

@@ -24,7 +24,7 @@ export const ttlWithoutApiV2: Rule = {
         template: tr(
           'With enable-ttl and API version 1 TiKV takes raw keys only: TiDB cannot start on it. Remove it, or set `storage.api-version: 2`.',
         ),
-        fixes: [valueFix(at, 'false')],
+        fixes: valueFix(at, 'false'),
         related: [related(sectionKey(cluster, 'tidb'), tr('TiDB.'))],
       };
     }

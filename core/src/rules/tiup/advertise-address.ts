@@ -27,14 +27,8 @@ export const advertiseAddress: Rule = {
         const found = /^(\w+):\/\//.exec(at.text)?.[1]?.toLowerCase();
         if (found === undefined)
           yield { at, template: messages.bare, args, fixes: withScheme(at, at.text, scheme) };
-        else if (found !== scheme && tls !== undefined) {
-          yield {
-            at,
-            template: messages.scheme,
-            args,
-            related: [related(tls, tr('TLS.'))],
-          };
-        }
+        else if (found !== scheme && tls !== undefined)
+          yield { at, template: messages.scheme, args, related: [related(tls, tr('TLS.'))] };
       }
       for (const field of section.component === 'tikv' ? addresses : []) {
         const at = Object.hasOwn(values, field) ? writtenIn(node, field) : undefined;
@@ -53,7 +47,7 @@ function advertises({ values }: EffectiveInstance): boolean {
 
 function withScheme(at: Violation['at'], text: string, scheme: string): readonly Fix[] {
   const title = trAs('address', 'Put {scheme}:// before it');
-  return [choiceFix(title, { scheme }, [{ at, newText: `${scheme}://${text}` }])];
+  return choiceFix(title, { scheme }, [{ at, newText: `${scheme}://${text}` }]);
 }
 
 const messages = {

@@ -1,8 +1,8 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { choiceFix, safeFix } from '../messages';
-import type { Fix, Rule, Violation } from '../rule';
-import { eachInstance, instancesOf, writtenIn } from './instances';
+import type { Fix, Rule } from '../rule';
+import { onEachInstance, writtenIn } from './instances';
 
 export const badHost: Rule = {
   code: 'tiup/bad-host',
@@ -10,18 +10,13 @@ export const badHost: Rule = {
   title: tr('A host that is not an address'),
   onFragments: true,
   perPlace: ['host'],
-  check: function* (cluster, context) {
-    yield* ofInstances(instancesOf(cluster, context));
-  },
+  check: onEachInstance(function* ({ node }) {
+    const at = writtenIn(node, 'host');
+    const flaw = at === undefined ? undefined : flawOf(at.text);
+    if (at === undefined || flaw === undefined) return;
+    yield { at, template: messages[flaw], args: { host: at.text }, fixes: fixesOf(at) };
+  }),
 };
-
-const ofInstances = eachInstance(({ node }) => judge(writtenIn(node, 'host')));
-
-function* judge(at: ScalarNode | undefined): Iterable<Violation> {
-  const flaw = at === undefined ? undefined : flawOf(at.text);
-  if (at === undefined || flaw === undefined) return;
-  yield { at, template: messages[flaw], args: { host: at.text }, fixes: fixesOf(at) };
-}
 
 type Flaw = keyof typeof messages;
 
@@ -38,9 +33,8 @@ function fixesOf(at: ScalarNode): readonly Fix[] {
   const [, scheme, host, port] = /^([a-z]+:\/\/)?([\w.-]+)(:\d+)?\/?$/i.exec(at.text) ?? [];
   if (host === undefined || flawOf(host) !== undefined) return [];
   if (scheme === undefined && port === undefined) return [];
-  const title = tr('Write only {host}');
-  const edits = [{ at, newText: host }];
-  return [(port === undefined ? safeFix : choiceFix)(title, { host }, edits)];
+  const make = port === undefined ? safeFix : choiceFix;
+  return make(tr('Write only {host}'), { host }, [{ at, newText: host }]);
 }
 
 const messages = {

@@ -18,11 +18,11 @@ export const binlogRemoved: Rule = {
     if (first === undefined) return;
     yield {
       at: first.key,
-      ...(origin === 'default' ? { severity: 'information' as const } : {}),
+      severity: origin === 'default' ? 'information' : 'error',
       template: tr('{section} need TiDB Binlog, which was removed in v8.4 ({version} here). Use TiCDC.'),
       args: { section: first.name, version },
       related: [
-        ...(at === undefined ? [] : [related(at, tr('The version.'))]),
+        related(at, tr('The version.')),
         ...others.map(({ key }) => related(key, tr('So do these.'))),
       ],
     };

@@ -2,7 +2,7 @@ import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import { isBlank } from '../../base/text/yaml/blanks';
 import type { Instance } from '../../input/cluster/cluster';
-import { relatedAll } from '../messages';
+import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 
@@ -28,7 +28,7 @@ export const blankAddress: Rule = {
         'Addresses are still to be filled in ({count}), {value} the first. What depends on them is not checked.',
       ),
       args: { count: blank.length, value: first.value },
-      related: relatedAll(others, ({ at }) => at, tr('Here too.')),
+      related: relatedAll(others, ({ at }) => related(at, tr('Here too.'))),
     };
   },
 };

@@ -1,9 +1,7 @@
 import { parseVersion, type Version } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import type { ScalarNode } from '../../base/text/tree/node';
-import type { Cluster } from '../../input/cluster/cluster';
 import { related, removalFix } from '../messages';
-import type { Rule, Violation } from '../rule';
+import type { Rule } from '../rule';
 import { mapOf, writtenIn } from './instances';
 
 /** Those that are released and tested as one version. */
@@ -15,28 +13,23 @@ export const componentVersion: Rule = {
   title: tr('A core component of another version than the cluster'),
   check: function* (cluster, context) {
     const map = mapOf(cluster, context, 'component_versions');
+    const { value: version, origin, at: said } = cluster.version;
+    const whole = parseVersion(version);
+    if (map === undefined || whole === undefined || origin === 'default') return;
     for (const component of core) {
       const at = writtenIn(map, component);
-      if (map === undefined || at === undefined) continue;
-      for (const found of judge(component, at, cluster))
-        yield { ...found, fixes: removalFix(map, component) };
+      const own = at && parseVersion(at.text);
+      if (at === undefined || own === undefined || minorOf(own) === minorOf(whole)) continue;
+      yield {
+        at,
+        template: minorOf(own) < minorOf(whole) ? messages.older : messages.newer,
+        args: { component, own: at.text, version },
+        related: [related(said, tr('The cluster.'))],
+        fixes: removalFix(map, component),
+      };
     }
   },
 };
-
-function* judge(component: string, at: ScalarNode, cluster: Cluster): Iterable<Violation> {
-  const { value: version, origin, at: said } = cluster.version;
-  const [own, whole] = [parseVersion(at.text), parseVersion(version)];
-  if (own === undefined || whole === undefined || origin === 'default') return;
-  const older = minorOf(own) < minorOf(whole);
-  if (minorOf(own) === minorOf(whole)) return;
-  yield {
-    at,
-    template: older ? messages.older : messages.newer,
-    args: { component, own: at.text, version },
-    related: said === undefined ? [] : [related(said, tr('The cluster.'))],
-  };
-}
 
 const minorOf = ({ major, minor }: Version): number => major * 1000 + minor;
 

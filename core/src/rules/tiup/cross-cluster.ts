@@ -124,7 +124,7 @@ function* usedPorts(topology: EffectiveTopology): Iterable<Used<number>> {
       if (what > 0) yield { ...ownerOf(instance), what, field, at: placeOf(instance, field) };
     }
   }
-  for (const instance of firstOfHosts(topology)) {
+  for (const [instance] of groupBy(topology.instances, hostOf).values()) {
     for (const field of ['node_exporter_port', 'blackbox_exporter_port']) {
       const what = numberOf(topology.monitored, field);
       yield { ...ownerOf(instance), section: exporters, what, field, at: placeOf(instance, 'host') };
@@ -143,7 +143,7 @@ function* usedDirs(unexpanded: EffectiveTopology): Iterable<Used<string>> {
     for (const dir of dataDirs(instance)) yield used('data_dir', dir);
     yield used('log_dir', logDir(instance));
   }
-  for (const instance of firstOfHosts(topology)) {
+  for (const [instance] of groupBy(topology.instances, hostOf).values()) {
     for (const field of ['deploy_dir', 'data_dir', 'log_dir']) {
       const what = textOf(topology.monitored, field);
       yield { ...ownerOf(instance), section: exporters, what, field, at: placeOf(instance, 'host') };
@@ -154,12 +154,6 @@ function* usedDirs(unexpanded: EffectiveTopology): Iterable<Used<string>> {
 function ownerOf(instance: EffectiveInstance) {
   const ignoresExporter = instance.values.ignore_exporter === true;
   return { section: instance.section.name, machine: machineOf(instance), ignoresExporter };
-}
-
-function firstOfHosts({ instances }: EffectiveTopology): Iterable<EffectiveInstance> {
-  const first = new Map<string, EffectiveInstance>();
-  for (const instance of instances) if (!first.has(hostOf(instance))) first.set(hostOf(instance), instance);
-  return first.values();
 }
 
 function refuse<T extends string | number>(

@@ -13,7 +13,7 @@ import { tiflashDataDir } from '../../input/formats/tiup/tiflash-dirs';
 import { related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onTopology } from './instances';
-import { areTwins, hasDistinctDirs } from './shared-dirs';
+import { absoluteDirs, areTwins, hasDistinctDirs } from './shared-dirs';
 
 const messages = {
   conflict: tr(
@@ -45,9 +45,7 @@ function* dirConflict({ instances }: EffectiveTopology): Iterable<Violation> {
   const tidy = areTidy(instances, '', (instance) => hasDistinctDirs(instance));
   for (const instance of comparable(instances, tidy)) {
     for (const field of ['data_dir', 'deploy_dir']) {
-      for (const part of textOf(instance.values, field).split(',')) {
-        const dir = part.trim();
-        if (!dir.startsWith('/')) continue;
+      for (const dir of absoluteDirs(textOf(instance.values, field))) {
         const key = `${hostOf(instance)} ${dir}`;
         const first = taken.get(key);
         if (first === undefined) taken.set(key, { instance, field, dir });
@@ -81,12 +79,11 @@ function* storageTwice({ instances }: EffectiveTopology): Iterable<Violation> {
     if (section.role !== 'tiflash') continue;
     for (const { kind, list, dir, at, first } of tiflashDataDir(node).faults) {
       if (kind !== 'twice') continue;
-      const others = first === undefined ? [] : [related(first, messages.other, { dir })];
       yield {
         at,
         template: messages.twice,
         args: { dir, list },
-        related: others,
+        related: [related(first, messages.other, { dir })],
       };
     }
   }

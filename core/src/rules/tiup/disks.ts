@@ -15,7 +15,7 @@ export function diskOf(dir: string): string {
 }
 
 /** Where an instance keeps its data under a deploy user, each of several; nothing for those without. */
-export const dataDirs = remembered((instance: EffectiveInstance, user): readonly string[] => {
+const dataDirs = remembered((instance: EffectiveInstance, user): readonly string[] => {
   const deploy = absDir(user, textOf(instance.values, 'deploy_dir'));
   return textOf(instance.values, 'data_dir')
     .split(',')

@@ -1,10 +1,10 @@
 import { following } from '../../base/collections/natural';
-import type { Edit, Fix } from '../../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../../base/messages/message';
+import type { Fix } from '../../base/findings/finding';
+import { tr } from '../../base/messages/message';
 import { removePair, replaceScalar } from '../../base/text/edit/edit';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { type EffectiveInstance, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
-import { related } from '../messages';
+import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
@@ -30,12 +30,9 @@ export const duplicateName: Rule = {
       if (name === '') continue;
       const key = `${instance.section.name} ${name}`;
       const first = taken.get(key);
-      if (first === undefined) {
-        taken.set(key, instance);
-        continue;
-      }
+      if (first === undefined) taken.set(key, instance);
       // `tiup/port-conflict` reports the same address and port.
-      if (idOf(first) === idOf(instance)) continue;
+      if (first === undefined || idOf(first) === idOf(instance)) continue;
       yield {
         at: placeOf(instance, 'name'),
         template: messages.duplicate,
@@ -58,11 +55,6 @@ function otherNames({ node, section }: EffectiveInstance, all: readonly Effectiv
     .flatMap((other) => asScalar(find(other.node, 'name')?.value)?.text ?? []);
   const next = following(taken);
   const rename =
-    next === undefined ? [] : [fix(messages.rename, replaceScalar(scalar, next), { name: next })];
-  const without = removePair(node, pair);
-  return [...rename, ...(without.length === 0 ? [] : [fix(messages.remove, without)])];
-}
-
-function fix(template: Template, edits: readonly Edit[], args: Arguments = {}): Fix {
-  return { title: message(template, args), safe: false, edits };
+    next === undefined ? [] : choiceFix(messages.rename, { name: next }, replaceScalar(scalar, next));
+  return [...rename, ...choiceFix(messages.remove, {}, removePair(node, pair))];
 }

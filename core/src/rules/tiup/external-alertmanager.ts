@@ -3,30 +3,26 @@ import { readInteger } from '../../base/text/tree/scalar';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { valueFix } from '../messages';
 import type { Rule } from '../rule';
-import { eachInstance, instancesOf } from './instances';
+import { onEachInstance } from './instances';
 
 export const externalAlertmanager: Rule = {
   code: 'tiup/external-alertmanager',
   severity: 'warning',
   title: tr('An Alertmanager at a port that does not exist'),
   onFragments: true,
-  check: function* (cluster, context) {
-    yield* ofInstances(instancesOf(cluster, context));
-  },
+  check: onEachInstance(function* ({ node }) {
+    for (const item of asSequence(find(node, 'external_alertmanagers')?.value)?.items ?? []) {
+      const at = asScalar(find(asMap(item), 'web_port')?.value);
+      const port = at === undefined || at.template ? undefined : readInteger(at, 'tiup');
+      if (at === undefined || !port?.ok || (port.value > 0 && port.value < 65536)) continue;
+      yield {
+        at,
+        template: tr(
+          'There is no port {port}: no alert arrives at this Alertmanager. Write 1 … 65535, 9093 by default.',
+        ),
+        args: { port: at.text },
+        fixes: valueFix(at, '9093'),
+      };
+    }
+  }),
 };
-
-const ofInstances = eachInstance(function* ({ node }) {
-  for (const item of asSequence(find(node, 'external_alertmanagers')?.value)?.items ?? []) {
-    const at = asScalar(find(asMap(item), 'web_port')?.value);
-    const port = at === undefined || at.template ? undefined : readInteger(at, 'tiup');
-    if (at === undefined || !port?.ok || (port.value > 0 && port.value < 65536)) continue;
-    yield {
-      at,
-      template: tr(
-        'There is no port {port}: no alert arrives at this Alertmanager. Write 1 … 65535, 9093 by default.',
-      ),
-      args: { port: at.text },
-      fixes: [valueFix(at, '9093')],
-    };
-  }
-});

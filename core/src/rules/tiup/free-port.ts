@@ -1,7 +1,7 @@
 /** The fix of a port that is taken: the next one that nobody has on the machine, not even by default. */
 
 import type { Edit, Fix } from '../../base/findings/finding';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import { insertKey, replaceScalar } from '../../base/text/edit/edit';
 import { asScalar, find } from '../../base/text/tree/walk';
 import { withPort } from '../../input/formats/tiup/dirs';
@@ -15,6 +15,8 @@ import {
 } from '../../input/formats/tiup/effective';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { defaultPorts } from '../../input/schemas/tiup/topology';
+import { choiceFix } from '../messages';
+import { absoluteDirs } from './shared-dirs';
 
 const title = tr('Give {field} the free port {port}');
 
@@ -22,14 +24,15 @@ const portMost = 65_535;
 /** So far above the usual one another is looked for. */
 const stepsMost = 1000;
 
-interface Taken {
+/** A port of an instance. */
+export interface UsedPort {
   readonly instance: EffectiveInstance;
   readonly field: string;
   readonly port: number;
 }
 
 /** Fixes for a topology; what is taken is counted once, when the first is asked for. */
-export function freePorts(topology: EffectiveTopology): (taken: Taken) => Fix[] {
+export function freePorts(topology: EffectiveTopology): (taken: UsedPort) => Fix[] {
   let all: InUse | undefined;
   return ({ instance, field, port }) => {
     all ??= inUse(topology);
@@ -40,7 +43,7 @@ export function freePorts(topology: EffectiveTopology): (taken: Taken) => Fix[] 
       const own = portEdits(instance, field, next);
       const dirs = dirEdits(instance, field, next, all);
       if (own.length === 0 || dirs === undefined) return [];
-      return [{ title: message(title, { field, port: next }), safe: false, edits: [...own, ...dirs] }];
+      return choiceFix(title, { field, port: next }, [...own, ...dirs]);
     }
     return [];
   };
@@ -86,11 +89,6 @@ const dirFields = ['deploy_dir', 'data_dir', 'log_dir'];
 
 function dirsOf({ values }: EffectiveInstance): ReadonlySet<string> {
   return new Set(dirFields.flatMap((name) => absoluteDirs(textOf(values, name))));
-}
-
-function absoluteDirs(list: string): readonly string[] {
-  const dirs = list.split(',').map((dir) => dir.trim());
-  return dirs.filter((dir) => dir.startsWith('/'));
 }
 
 interface InUse {

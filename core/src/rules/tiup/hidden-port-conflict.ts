@@ -11,7 +11,7 @@ import {
   textOf,
 } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
-import type { Rule, Violation } from '../rule';
+import type { Rule } from '../rule';
 import { instancesOf } from './instances';
 
 const ngPort = 12020;
@@ -33,8 +33,11 @@ export const hiddenPortConflict: Rule = {
         if (!isSsh(instance, port) && prometheus === undefined) continue;
         const at = placeOf(instance, field);
         const args = { port, field, host: hostOf(instance), section: instance.section.name };
-        if (prometheus !== undefined) yield taken(at, args, prometheus);
-        else yield { at, template: messages.ssh, args };
+        if (prometheus === undefined) yield { at, template: messages.ssh, args };
+        else {
+          const owner = related(placeOf(prometheus, 'host'), messages.prometheus, { id: idOf(prometheus) });
+          yield { at, template: messages.ng, args, related: [owner] };
+        }
       }
     }
   },
@@ -64,19 +67,6 @@ function ngOf(cluster: Cluster, instances: readonly EffectiveInstance[]): Map<st
     found.set(hostOf(instance), instance);
   }
   return found;
-}
-
-function taken(
-  at: Violation['at'],
-  args: NonNullable<Violation['args']>,
-  prometheus: EffectiveInstance,
-): Violation {
-  return {
-    at,
-    template: messages.ng,
-    args,
-    related: [related(placeOf(prometheus, 'host'), messages.prometheus, { id: idOf(prometheus) })],
-  };
 }
 
 const messages = {

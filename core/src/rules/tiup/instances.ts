@@ -27,6 +27,12 @@ export function instancesOf(cluster: Cluster, context: RuleContext): readonly Ef
 /** What a rule says of one instance at a time. */
 export const eachInstance = sweeper<EffectiveInstance>();
 
+/** Returns the `check` of a rule that looks at one instance at a time. */
+export function onEachInstance(judge: (instance: EffectiveInstance) => Iterable<Violation>): Rule['check'] {
+  const judged = eachInstance(judge);
+  return (cluster, context) => judged(instancesOf(cluster, context));
+}
+
 /** The value of a field as it is written; nothing where a template engine is still to fill it in. */
 export function writtenIn(map: MapNode | undefined, field: string): ScalarNode | undefined {
   const scalar = asScalar(find(map, field)?.value);

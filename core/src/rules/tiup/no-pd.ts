@@ -36,9 +36,7 @@ function addServers({ root, missing }: Cluster, locations: Locations): Fix[] {
   const sections = Object.entries(placed)
     .filter(([name]) => missing.includes(name))
     .map(([name, own]) => [`${name}:`, ...own.map((host) => `  - host: ${stringText(host)}`)]);
-  const edits = appendYaml(map, sections);
-  const title = sections.length > 1 ? messages.addBoth : messages.addPd;
-  return edits.length === 0 ? [] : [choiceFix(title, {}, edits)];
+  return choiceFix(sections.length > 1 ? messages.addBoth : messages.addPd, {}, appendYaml(map, sections));
 }
 
 /** Up to three machines of stores: one of each domain of the coarsest level, then of the next. */

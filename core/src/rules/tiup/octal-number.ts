@@ -2,31 +2,27 @@ import { tr } from '../../base/messages/message';
 import { decodeInt } from '../../input/formats/tiup/decode';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
-import { eachInstance, instancesOf, writtenIn } from './instances';
+import { onEachInstance, writtenIn } from './instances';
 
 export const octalNumber: Rule = {
   code: 'tiup/octal-number',
   severity: 'warning',
   title: tr('A number that is read as octal'),
   onFragments: true,
-  check: function* (cluster, context) {
-    yield* ofInstances(instancesOf(cluster, context));
-  },
+  check: onEachInstance(function* ({ section, node }) {
+    for (const { name, type } of section.fields) {
+      if (type !== 'port' && type !== 'ng-port' && type !== 'int') continue;
+      const at = writtenIn(node, name);
+      if (at === undefined || at.style !== 'plain' || !/^0[0-7]+$/.test(at.text)) continue;
+      const read = decodeInt(at);
+      const meant = at.text.replace(/^0+(?=.)/, '');
+      if (read === undefined || String(read) === meant) continue;
+      yield {
+        at,
+        template: tr('TiUP reads {name} {written} as octal: {read}. Leave the zero out.'),
+        args: { name, written: at.text, read: String(read) },
+        fixes: choiceFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }]),
+      };
+    }
+  }),
 };
-
-const ofInstances = eachInstance(function* ({ section, node }) {
-  for (const { name, type } of section.fields) {
-    if (type !== 'port' && type !== 'ng-port' && type !== 'int') continue;
-    const at = writtenIn(node, name);
-    if (at === undefined || at.style !== 'plain' || !/^0[0-7]+$/.test(at.text)) continue;
-    const read = decodeInt(at);
-    const meant = at.text.replace(/^0+(?=.)/, '');
-    if (read === undefined || String(read) === meant) continue;
-    yield {
-      at,
-      template: tr('TiUP reads {name} {written} as octal: {read}. Leave the zero out.'),
-      args: { name, written: at.text, read: String(read) },
-      fixes: [choiceFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }])],
-    };
-  }
-});

@@ -1,9 +1,7 @@
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
-import type { Cluster } from '../../input/cluster/cluster';
-import type { RuleContext } from '../context';
 import { related, safeFix } from '../messages';
-import type { Rule, Violation } from '../rule';
+import type { Rule } from '../rule';
 import { isTiUP } from '../settings';
 import { mapOf, writtenIn } from './instances';
 
@@ -22,9 +20,7 @@ export const pdMicroservices: Rule = {
         severity: 'warning',
         template: messages.unknown,
         args: { mode: mode.text },
-        fixes: /^m.?s.?$/i.test(mode.text)
-          ? [safeFix(messages.rename, {}, [{ at: mode, newText: 'ms' }])]
-          : [],
+        fixes: /^m.?s.?$/i.test(mode.text) ? safeFix(messages.rename, {}, [{ at: mode, newText: 'ms' }]) : [],
       };
       return;
     }
@@ -34,23 +30,13 @@ export const pdMicroservices: Rule = {
     if (at === undefined) return;
     if (mode === undefined) yield { at, template: messages.noMode, args: { section: first?.name ?? '' } };
     else if (!services.some(({ name }) => name === 'tso_servers')) yield { at, template: messages.noTso };
-    yield* tooOld(cluster, context, at);
+    const { value: version, origin, at: said } = cluster.version;
+    if (origin === 'default' || atLeast(version, since)) return;
+    yield { at, template: messages.old, args: { version }, related: [related(said, tr('The version.'))] };
   },
 };
 
 const microservices = new Set(['tso_servers', 'scheduling_servers']);
-
-function* tooOld(cluster: Cluster, _: RuleContext, at: Violation['at']): Iterable<Violation> {
-  const { value, origin, at: said } = cluster.version;
-  if (origin === 'default' || atLeast(value, since)) return;
-  const version = tr('The version.');
-  yield {
-    at,
-    template: messages.old,
-    args: { version: value },
-    related: said === undefined ? [] : [related(said, version)],
-  };
-}
 
 const messages = {
   unknown: tr(

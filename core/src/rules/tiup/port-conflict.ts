@@ -1,6 +1,6 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
-import { message, tr } from '../../base/messages/message';
+import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { asMap, find } from '../../base/text/tree/walk';
 import type { Label } from '../../input/cluster/label';
@@ -16,9 +16,9 @@ import {
 } from '../../input/formats/tiup/effective';
 import { readLabels } from '../../input/formats/tiup/labels';
 import { monitored } from '../../input/schemas/tiup/map-sections';
-import { related } from '../messages';
+import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
-import { freePorts } from './free-port';
+import { freePorts, type UsedPort } from './free-port';
 import { onTopology } from './instances';
 
 const messages = {
@@ -41,17 +41,11 @@ const messages = {
   other: tr('{field} {port} is used here'),
 } as const;
 
-interface Owner {
-  readonly instance: EffectiveInstance;
-  readonly field: string;
-  readonly port: number;
-}
-
 interface Exporter {
   readonly field: string;
   readonly port: number;
   /** Where it is written; absent for a default. */
-  readonly at?: Place;
+  readonly at: Place | undefined;
 }
 
 /** Two processes on one address want one port, defaults included; addresses are compared as text, as TiUP does. */
@@ -62,7 +56,7 @@ export const portConflict: Rule = {
   onFragments: true,
   perPlace: ['host', 'owner'],
   check: onTopology(function* (topology) {
-    const taken = new Map<string, Owner>();
+    const taken = new Map<string, UsedPort>();
     const free = freePorts(topology);
     const exporters = exportersOf(topology);
     const exporterPorts = exporters.map(({ port }) => port).join('\n');
@@ -92,8 +86,8 @@ export const portConflict: Rule = {
 };
 
 interface Clash {
-  readonly owner: Owner;
-  readonly first: Owner;
+  readonly owner: UsedPort;
+  readonly first: UsedPort;
   readonly fixes: readonly Fix[];
 }
 
@@ -112,7 +106,7 @@ function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Violat
   );
   const edits = clashes.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
   const canFix = !isElsewhere && clashes.every(({ fixes }) => fixes.length > 0);
-  const fixes = canFix ? [{ title: message(messages.ownPorts), safe: false, edits }] : [];
+  const fixes = canFix ? choiceFix(messages.ownPorts, {}, edits) : [];
   return { ...conflict(owner, first), template: messages.twice, fixes };
 }
 
@@ -122,7 +116,7 @@ function labelsOf({ node }: EffectiveInstance): readonly Label[] {
   );
 }
 
-function owned(instance: EffectiveInstance): readonly Owner[] {
+function owned(instance: EffectiveInstance): readonly UsedPort[] {
   const owners = instance.section.ports.map((field) => {
     return { instance, field, port: numberOf(instance.values, field) };
   });
@@ -138,7 +132,7 @@ function isTidy(instance: EffectiveInstance, exporters: readonly Exporter[]): bo
 
 const areTidy = rememberedEach<EffectiveInstance, boolean>();
 
-function conflict(owner: Owner, first: Owner): Violation {
+function conflict(owner: UsedPort, first: UsedPort): Violation {
   const { instance, field, port } = owner;
   return {
     at: placeOf(instance, field),
@@ -155,14 +149,14 @@ function conflict(owner: Owner, first: Owner): Violation {
   };
 }
 
-function withExporter({ instance, field, port }: Owner, exporter: Exporter): Violation {
+function withExporter({ instance, field, port }: UsedPort, exporter: Exporter): Violation {
   const args = { host: hostOf(instance), section: instance.section.name, port, field, other: exporter.field };
   const other = { field: exporter.field, port };
   return {
     at: placeOf(instance, field),
     template: messages.exporter,
     args,
-    related: exporter.at === undefined ? [] : [related(exporter.at, messages.other, other)],
+    related: [related(exporter.at, messages.other, other)],
   };
 }
 
@@ -170,10 +164,7 @@ function exportersOf({ root, monitored: values }: EffectiveTopology): Exporter[]
   const map = asMap(find(root, 'monitored')?.value);
   return monitored.fields
     .filter(({ type }) => type === 'port')
-    .map(({ name }) => {
-      const at = find(map, name)?.value;
-      return { field: name, port: numberOf(values, name), ...(at === undefined ? {} : { at }) };
-    });
+    .map(({ name }) => ({ field: name, port: numberOf(values, name), at: find(map, name)?.value }));
 }
 
 /** A clash between the two exporters, reported once for the cluster. */
@@ -189,7 +180,6 @@ function* amongExporters(
     at,
     template: messages.exporters,
     args: { port: one.port, field: one.field, other: other.field },
-    related:
-      first === undefined ? [] : [related(first, messages.other, { field: one.field, port: one.port })],
+    related: [related(first, messages.other, { field: one.field, port: one.port })],
   };
 }

@@ -56,7 +56,7 @@ function* judge(owner: MapNode | undefined): Iterable<Violation> {
     const meant = mend?.(at.text) ?? '';
     yield {
       at,
-      fixes: takes(meant) ? [valueFix(at, meant)] : [],
+      fixes: takes(meant) ? valueFix(at, meant) : [],
       template: tr(
         'systemd ignores {field} {value}: the process runs without that limit. Write it like this: {wanted}.',
       ),

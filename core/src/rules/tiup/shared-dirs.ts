@@ -9,22 +9,23 @@ export function areTwins(one: EffectiveInstance, other: EffectiveInstance): bool
 
 /** Whether an instance uses no absolute directory twice. */
 export const hasDistinctDirs = remembered((instance: EffectiveInstance): boolean => {
-  const dirs = absoluteDirs(instance);
+  const dirs = ownDirs(instance);
   return new Set(dirs).size === dirs.length;
 });
 
 /** Whether one of the absolute directories of an instance is one of the other's. */
 export function shareDir(one: EffectiveInstance, other: EffectiveInstance): boolean {
   if (one === other) return !hasDistinctDirs(one);
-  const others = absoluteDirs(other);
-  return absoluteDirs(one).some((dir) => others.includes(dir));
+  const others = ownDirs(other);
+  return ownDirs(one).some((dir) => others.includes(dir));
 }
 
-const absoluteDirs = remembered(({ values }: EffectiveInstance): readonly string[] =>
-  ['data_dir', 'deploy_dir'].flatMap((field) =>
-    textOf(values, field)
-      .split(',')
-      .map((dir) => dir.trim())
-      .filter((dir) => dir.startsWith('/')),
-  ),
+/** Returns the absolute directories in a list with commas. */
+export function absoluteDirs(list: string): readonly string[] {
+  const dirs = list.split(',').map((dir) => dir.trim());
+  return dirs.filter((dir) => dir.startsWith('/'));
+}
+
+const ownDirs = remembered(({ values }: EffectiveInstance): readonly string[] =>
+  ['data_dir', 'deploy_dir'].flatMap((field) => absoluteDirs(textOf(values, field))),
 );

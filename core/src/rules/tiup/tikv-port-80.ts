@@ -1,24 +1,20 @@
 import { tr } from '../../base/messages/message';
 import { numberOf, placeOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
-import { eachInstance, instancesOf, writtenIn } from './instances';
+import { onEachInstance, writtenIn } from './instances';
 
 export const tikvPort80: Rule = {
   code: 'tiup/tikv-port-80',
   severity: 'error',
   title: tr('A TiKV on port 80'),
   onFragments: true,
-  check: function* (cluster, context) {
-    yield* ofInstances(instancesOf(cluster, context));
-  },
+  check: onEachInstance(function* (instance) {
+    const { section, node, values } = instance;
+    if (section.role !== 'tikv' || numberOf(values, 'port') !== 80) return;
+    if (writtenIn(node, 'advertise_addr') !== undefined) return;
+    yield {
+      at: placeOf(instance, 'port'),
+      template: tr('TiUP crashes on a TiKV with port 80 and no advertise_addr. Use another port.'),
+    };
+  }),
 };
-
-const ofInstances = eachInstance(function* (instance) {
-  const { section, node, values } = instance;
-  if (section.role !== 'tikv' || numberOf(values, 'port') !== 80) return;
-  if (writtenIn(node, 'advertise_addr') !== undefined) return;
-  yield {
-    at: placeOf(instance, 'port'),
-    template: tr('TiUP crashes on a TiKV with port 80 and no advertise_addr. Use another port.'),
-  };
-});

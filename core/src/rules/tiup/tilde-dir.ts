@@ -36,7 +36,7 @@ function tildes(map: MapNode | undefined, user: string): readonly Violation[] {
     const at = writtenIn(map, field);
     if (at === undefined || !/^~(?:\/|$)/.test(at.text)) return [];
     const whole = at.text.replace(/(?<=^|,\s*)~(?=[/,]|$)/g, () => home);
-    const fixes = [choiceFix(messages.home, { home }, replaceScalar(at, whole))];
+    const fixes = choiceFix(messages.home, { home }, replaceScalar(at, whole));
     return { at, template: messages.tilde, args: { field, dir: at.text }, fixes };
   });
 }

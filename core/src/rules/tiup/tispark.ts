@@ -1,7 +1,8 @@
+import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
-import { type EffectiveInstance, hostOf, placeOf } from '../../input/formats/tiup/effective';
+import { hostOf, placeOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
-import type { Rule, Violation } from '../rule';
+import type { Rule } from '../rule';
 import { onTopology } from './instances';
 
 const messages = {
@@ -33,25 +34,10 @@ export const tispark: Rule = {
       const others = [related(placeOf(master, 'host'), messages.first)];
       yield { at: placeOf(extra, 'host'), template: messages.masters, related: others };
     }
-    yield* oneWorkerAHost(workers);
+    for (const [host, [first, ...extras]] of groupBy(workers, hostOf)) {
+      const others = [related(placeOf(first, 'host'), messages.first)];
+      for (const extra of extras)
+        yield { at: placeOf(extra, 'host'), template: messages.workers, args: { host }, related: others };
+    }
   }),
 };
-
-function* oneWorkerAHost(workers: readonly EffectiveInstance[]): Iterable<Violation> {
-  const seen = new Map<string, EffectiveInstance>();
-  for (const worker of workers) {
-    const host = hostOf(worker);
-    const first = seen.get(host);
-    if (first === undefined) {
-      seen.set(host, worker);
-      continue;
-    }
-    const others = [related(placeOf(first, 'host'), messages.first)];
-    yield {
-      at: placeOf(worker, 'host'),
-      template: messages.workers,
-      args: { host },
-      related: others,
-    };
-  }
-}

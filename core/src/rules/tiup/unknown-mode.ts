@@ -22,10 +22,10 @@ export const unknownMode: Rule = {
       const meant = nearest(at.text, known);
       yield {
         at,
-        ...(field === 'systemd_mode' ? { severity: 'warning' as const } : {}),
+        severity: field === 'systemd_mode' ? 'warning' : 'error',
         template: tr('{field} is none of {known}: TiUP does not know {value}.'),
         args: { field, value: at.text, known: known.join(', ') },
-        fixes: meant === undefined ? [] : [safeFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }])],
+        fixes: meant === undefined ? [] : safeFix(tr('Write {meant}'), { meant }, [{ at, newText: meant }]),
       };
     }
   },

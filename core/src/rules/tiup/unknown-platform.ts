@@ -48,5 +48,5 @@ function meant(at: ScalarNode, field: 'os' | 'arch', known: readonly string[]): 
   const lower = at.text.toLowerCase();
   const found = (field === 'arch' ? aliases[lower] : undefined) ?? nearest(lower, known);
   if (found === undefined) return [];
-  return [choiceFix(tr('Write {found}'), { found }, [{ at, newText: found }])];
+  return choiceFix(tr('Write {found}'), { found }, [{ at, newText: found }]);
 }

@@ -4,7 +4,7 @@ import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar, find } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { podSetsOf } from '../k8s/pod-sets';
+import { podSetsOf, podSetting } from '../k8s/pod-sets';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 
@@ -31,7 +31,7 @@ export const skew: Rule = {
       places.add(at);
       yield {
         at,
-        ...(isNear ? { severity: 'information' as const } : {}),
+        severity: isNear ? 'information' : 'warning',
         template: tr(
           '{name} is {version}, and the others are {usual}. Different versions may run together only during an upgrade. Use one version for all.',
         ),
@@ -44,8 +44,8 @@ export const skew: Rule = {
 };
 
 /** A component’s own, else the cluster’s. */
-function versionOf({ pods, spec }: PodSet): ScalarNode | undefined {
-  const own = asScalar((find(pods, 'version') ?? find(spec, 'version'))?.value);
+function versionOf(set: PodSet): ScalarNode | undefined {
+  const own = podSetting(set, 'version');
   return own?.template ? undefined : own;
 }
 
@@ -59,8 +59,5 @@ function usualVersion(sets: readonly PodSet[]): ScalarNode | undefined {
     (set) => versionOf(set) ?? [],
   );
   const count = (text: string) => sets.filter((set) => versionOf(set)?.text === text).length;
-  return stated.reduce<ScalarNode | undefined>(
-    (best, at) => (best === undefined || count(at.text) > count(best.text) ? at : best),
-    undefined,
-  );
+  return stated.sort((a, b) => count(b.text) - count(a.text))[0];
 }

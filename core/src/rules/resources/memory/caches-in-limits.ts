@@ -4,8 +4,8 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import type { RuleContext } from '../../context';
 import { related } from '../../messages';
 import type { Violation } from '../../rule';
-import { usualCacheShare } from '../../usual-cache';
-import { cacheKey, typedSetting } from './settings';
+import { typedSetting } from '../../settings';
+import { cacheKey, usualCacheShare } from './settings';
 import { shareOut } from './share-out';
 import { memoryShortages } from './shortages';
 
@@ -21,7 +21,7 @@ export function* cachesInLimits(cluster: Cluster, context: RuleContext) {
     const [share, usual] = [bytes / ofBytes, usualCacheShare(cluster, taker.instance)];
     const violation: Omit<Violation, 'template'> = {
       at,
-      ...(share < 1 ? { severity: 'warning' } : {}),
+      severity: share < 1 ? 'warning' : 'error',
       args: {
         cache: at.text,
         limit: printBytes(ofBytes, 'binary'),

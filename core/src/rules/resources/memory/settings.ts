@@ -1,10 +1,10 @@
-/** The settings that size the memory of a process, and where they stand. */
+/** The settings that size the memory of a process. */
 
-import type { ScalarNode } from '../../../base/text/tree/node';
-import { asMap, asScalar } from '../../../base/text/tree/walk';
+import { asMap } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
-import { findPath } from '../../../input/formats/keys';
+import { engineIn, isPartitionedEngine } from '../../../input/config/storage-engine';
+import { defaultCacheShare } from '../../../model/sizing/memory/cache-bytes';
 
 /** Less than any of the servers needs to start. */
 export const memoryLeast = 64 * 2 ** 20;
@@ -19,11 +19,8 @@ export const limitKeys: Partial<Record<Role, string>> = {
   tiflash: 'profiles.default.max_memory_usage_for_all_queries',
 };
 
-/** The instance's own value, else the one that all share. */
-export function typedSetting(
-  cluster: Cluster,
-  { config, role }: Instance,
-  key: string,
-): ScalarNode | undefined {
-  return asScalar((findPath(asMap(config), key) ?? findPath(sharedConfig(cluster, role), key))?.value);
+/** The share of its memory that a store takes for the block cache by default. It depends on the engine. */
+export function usualCacheShare(cluster: Cluster, { config }: Pick<Instance, 'config'>): number {
+  const engine = engineIn(asMap(config)) ?? engineIn(sharedConfig(cluster, 'tikv'));
+  return defaultCacheShare(isPartitionedEngine(engine));
 }

@@ -19,8 +19,8 @@ import {
 } from '../../../model/sizing/memory/machines';
 import type { RuleContext } from '../../context';
 import { deferredFix } from '../../messages';
-import { usualCacheShare } from '../../usual-cache';
-import { cacheKey, limitKeys, typedSetting, usageLimitKey } from './settings';
+import { typedSetting } from '../../settings';
+import { cacheKey, limitKeys, usageLimitKey, usualCacheShare } from './settings';
 import type { MemoryShortage } from './shortages';
 import { type NewSize, processLimit, writeSizes } from './write-sizes';
 

@@ -14,7 +14,8 @@ import {
   worstExcessFirst,
 } from '../../../model/sizing/memory/machines';
 import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings';
-import { cacheKey, limitKeys, memoryLeast, typedSetting, usageLimitKey } from './settings';
+import { typedSetting } from '../../settings';
+import { cacheKey, limitKeys, memoryLeast, usageLimitKey } from './settings';
 
 /** A block cache is too large for its process's limit, the caches are for their machine, or the processes are as a whole. */
 type Topic = 'cache-in-limit' | 'caches' | 'processes';
