@@ -4,7 +4,7 @@ import type { Edit } from '../base/findings/finding';
 import { insertItem, insertKey, setPath } from '../base/text/edit/edit';
 import { stringText } from '../base/text/edit/render';
 import type { MapNode, Place } from '../base/text/tree/node';
-import { asMap, find, resolve } from '../base/text/tree/walk';
+import { asMap, find, mapAt, resolve } from '../base/text/tree/walk';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
 import { sharedConfig } from '../input/config/component-maps';
 import { setShared } from './set-shared';
@@ -78,7 +78,7 @@ function addToMap(
 export function setLocationLabels(cluster: Cluster, levels: readonly string[]): readonly Edit[] {
   const root = asMap(cluster.root);
   if (root === undefined) return [];
-  const nested = asMap(find(sharedConfig(cluster, 'pd'), 'replication')?.value) !== undefined;
+  const nested = mapAt(sharedConfig(cluster, 'pd'), 'replication') !== undefined;
   const path = nested ? ['replication', 'location-labels'] : ['replication.location-labels'];
   return setShared(root, 'pd', path, levels);
 }

@@ -1,9 +1,10 @@
 /** Settings that a fix adds to `server_configs`. */
+
 import type { Edit } from '../base/findings/finding';
 import { lineBreakOf, localOffset, setPath } from '../base/text/edit/edit';
 import { type EditValue, pairLines } from '../base/text/edit/render';
 import type { MapNode, Pair } from '../base/text/tree/node';
-import { asMap, find } from '../base/text/tree/walk';
+import { find, mapAt } from '../base/text/tree/walk';
 import { lineStart } from '../base/text/yaml/lexical';
 
 const section = 'server_configs';
@@ -28,13 +29,13 @@ export function setAllShared(
   byComponent: Readonly<Record<string, Readonly<Record<string, EditValue>>>>,
 ): readonly Edit[] {
   const all = Object.entries(byComponent);
-  const shared = asMap(find(root, section)?.value);
+  const shared = mapAt(root, section);
   if (all.length === 0) return [];
   if (shared === undefined || shared.pairs.length === 0) return addSection(root, byComponent);
   // A new component goes behind the keys that the last one gets.
   all.sort(([a], [b]) => Number(!find(shared, a)) - Number(!find(shared, b)));
   return all.flatMap(([component, values]) =>
-    asMap(find(shared, component)?.value) === undefined
+    mapAt(shared, component) === undefined
       ? setPath(shared, [component], values)
       : Object.entries(values).flatMap(([key, value]) => setPath(shared, [component, key], value)),
   );

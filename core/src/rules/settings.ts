@@ -4,7 +4,7 @@ import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import type { MapNode, Place, ScalarNode } from '../base/text/tree/node';
 import { booleanOf } from '../base/text/tree/scalar';
-import { asMap, asScalar, find } from '../base/text/tree/walk';
+import { asMap, asScalar, mapAt, textAt } from '../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../input/cluster/cluster';
 import { componentMaps, sharedConfig } from '../input/config/component-maps';
 import { type ConfigEntry, configEntries } from '../input/config/walk';
@@ -90,8 +90,8 @@ export function onKubernetes(cluster: Cluster): boolean {
 
 /** The file shows a part of the members and stores only: the others run in other Kubernetes clusters. */
 export function spansKubernetesClusters(cluster: Cluster): boolean {
-  const spec = asMap(find(asMap(cluster.root), 'spec')?.value);
-  return booleanOf(asScalar(find(spec, 'acrossK8s')?.value)?.text, 'kubernetes') === true;
+  const spec = mapAt(asMap(cluster.root), 'spec');
+  return booleanOf(textAt(spec, 'acrossK8s'), 'kubernetes') === true;
 }
 
 /** The key of a role's section, where a finding about the number of its instances stands. */

@@ -1,8 +1,9 @@
 /** Manifests against what they replace: the file that `# regionwise: base=FILE` names. */
+
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
 import type { MapNode, ParsedFile } from '../base/text/tree/node';
-import { asMap, find, textAt } from '../base/text/tree/walk';
+import { find, mapAt, textAt } from '../base/text/tree/walk';
 import { detectTidbClusters } from '../input/formats/operator/detect';
 import { groupObjects } from '../input/formats/operator/groups/objects';
 import { judgeUpdate } from '../input/formats/operator/judge';
@@ -48,7 +49,7 @@ function objectsOf(parsed: ParsedFile): MapNode[] {
 }
 
 function identityOf(root: MapNode): string {
-  const metadata = asMap(find(root, 'metadata')?.value);
+  const metadata = mapAt(root, 'metadata');
   return [textAt(root, 'kind'), textAt(metadata, 'namespace'), textAt(metadata, 'name')].join('/');
 }
 

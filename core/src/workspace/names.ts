@@ -3,7 +3,7 @@
 import { doubleQuoted, stringText } from '../base/text/edit/render';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
-import { asMap, asScalar, asSequence, find } from '../base/text/tree/walk';
+import { asMap, asScalar, asSequence, itemsAt, mapAt, scalarAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
 import type { LabelWord } from '../input/cluster/placement';
 import { configMapsOf } from '../input/config/maps';
@@ -97,8 +97,8 @@ function levels({ replication }: Cluster): NameUse[] {
 
 /** Labels of Nodes that TiDB Operator 1 also gives to the stores. */
 function storeLabels({ root }: Cluster): NameUse[] {
-  const tikv = asMap(find(asMap(find(asMap(root), 'spec')?.value), 'tikv')?.value);
-  const items = asSequence(find(tikv, 'storeLabels')?.value)?.items ?? [];
+  const tikv = mapAt(asMap(root), 'spec', 'tikv');
+  const items = itemsAt(tikv, 'storeLabels');
   return items.flatMap((item): NameUse[] => {
     const scalar = asScalar(item);
     if (scalar === undefined || scalar.text === '') return [];
@@ -112,8 +112,8 @@ function* labelProperties(cluster: Cluster): Iterable<NameUse> {
     if (component !== 'pd') continue;
     const items = findBelow(map, 'label-property').flatMap(({ pair }) => asSequence(pair.value)?.items ?? []);
     for (const item of items) {
-      const key = asScalar(find(asMap(item), 'key')?.value);
-      const value = asScalar(find(asMap(item), 'value')?.value);
+      const key = scalarAt(asMap(item), 'key');
+      const value = scalarAt(asMap(item), 'value');
       if (key === undefined || key.text === '') continue;
       yield { kind: 'label-key', name: key.text, at: key, defines: false };
       if (value === undefined || value.text === '') continue;

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { mapAt, scalarAt } from '../../base/text/tree/walk';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
@@ -17,7 +17,7 @@ export const clusterNotHere: Rule = {
     }
     if (cluster.kind !== 'operator-v2' || cluster.root !== undefined) return;
     const [first] = podSetsOf(cluster);
-    const at = asScalar(find(asMap(find(first?.spec, 'cluster')?.value), 'name')?.value);
+    const at = scalarAt(mapAt(first?.spec, 'cluster'), 'name');
     if (at !== undefined) yield { at, template: messages, args: { name: cluster.name } };
   },
 };

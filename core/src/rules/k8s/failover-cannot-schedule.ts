@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { readInteger } from '../../base/text/tree/scalar';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { scalarAt } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { isZoneSpread } from '../../input/formats/operator/scheduling';
 import { related, settingFix } from '../messages';
@@ -18,7 +18,7 @@ export const failoverCannotSchedule: Rule = {
     if (cluster.kind !== 'tidbcluster') return;
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tidb', 'tiflash')) {
       const zone = set.scheduling.spread.find(isZoneSpread);
-      const written = asScalar(find(set.pods, 'maxFailoverCount')?.value);
+      const written = scalarAt(set.pods, 'maxFailoverCount');
       // Where nobody says a number, one finding for the cluster is enough.
       if (zone === undefined || (written === undefined && set.role !== 'tikv')) continue;
       const read = written === undefined ? undefined : readInteger(written, 'kubernetes');

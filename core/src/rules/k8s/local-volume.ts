@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { scalarAt } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { itemsOf } from '../../input/formats/operator/validate/component';
 import { isLocalClass } from '../../input/schemas/operator/local-class';
@@ -34,5 +34,5 @@ function classesOf({ pods }: PodSet): ScalarNode[] {
     pods,
     ...['storageClaims', 'volumes'].flatMap((list) => itemsOf(pods, list).map(({ map }) => map)),
   ];
-  return maps.flatMap((map: MapNode) => asScalar(find(map, 'storageClassName')?.value) ?? []);
+  return maps.flatMap((map: MapNode) => scalarAt(map, 'storageClassName') ?? []);
 }

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { scalarAt } from '../../base/text/tree/walk';
 import { parseGoDuration } from '../../base/units/duration';
 import { removalFix } from '../messages';
 import type { Rule } from '../rule';
@@ -17,7 +17,7 @@ export const shortEvictTimeout: Rule = {
     // A single TiKV has nobody to give its leaders to, and would only wait longer.
     if (!cluster.fragment && context.tikv.length === 1) return;
     for (const set of podSetsOf(cluster, 'tikv')) {
-      const at = asScalar(find(set.pods, 'evictLeaderTimeout')?.value);
+      const at = scalarAt(set.pods, 'evictLeaderTimeout');
       const timeoutMs = at === undefined || at.template ? undefined : parseGoDuration(at.text);
       if (at === undefined || timeoutMs === undefined || timeoutMs <= 0 || timeoutMs >= timeoutMinMs)
         continue;

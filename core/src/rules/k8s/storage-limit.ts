@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { mapAt, scalarAt } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { related, valueFix } from '../messages';
@@ -64,6 +64,6 @@ const messages = {
 };
 
 function storageIn({ pods }: PodSet, key: string): ScalarNode | undefined {
-  const scalar = asScalar(find(asMap(find(pods, key)?.value), 'storage')?.value);
+  const scalar = scalarAt(mapAt(pods, key), 'storage');
   return scalar?.template ? undefined : scalar;
 }

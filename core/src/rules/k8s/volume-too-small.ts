@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asScalar, find, mapAt } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -52,7 +52,7 @@ function reservedSpace({ config }: PodSet, version: string): string {
  */
 function ignoresSize(set: PodSet, store: Instance | undefined): boolean {
   const storageClass = podSetting(set, 'storageClassName');
-  const limit = find(asMap(find(set.pods, 'limits')?.value), 'storage')?.value;
+  const limit = find(mapAt(set.pods, 'limits'), 'storage')?.value;
   const isLimit = store?.resources.diskBytes?.at === asScalar(limit);
   return isLocalClass(storageClass?.text ?? '') !== isLimit;
 }

@@ -5,7 +5,7 @@ import type { Role } from '../../base/facts/roles';
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { setPath } from '../../base/text/edit/edit';
-import { asMap, find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { type Standing, standings } from '../../input/cluster/location';
 import { setPlanKey } from '../../input/formats/plan/edit';
@@ -69,7 +69,7 @@ function subnetEdits(cluster: Cluster, plan: Plan | undefined, level: string): r
   const guesses = [...zonesBySubnet(cluster, level)].flatMap(([host, zone]) =>
     zone === undefined ? [] : [{ host, zone }],
   );
-  const hosts = asMap(find(plan?.root, 'hosts')?.value);
+  const hosts = mapAt(plan?.root, 'hosts');
   // Listed hosts come first: the last one's new labels and the new hosts are inserted at the same offset.
   guesses.sort((a, b) => Number(!find(hosts, a.host)) - Number(!find(hosts, b.host)));
   return hosts === undefined || hosts.pairs.length === 0

@@ -1,7 +1,7 @@
 import { atLeast } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { asMap, asSequence, scalarAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { findBelow } from '../../input/formats/keys';
 import { labelOf } from '../locations';
@@ -53,8 +53,8 @@ function unknownTarget(
   if (onKubernetes(cluster) || stores.length === 0) return undefined;
   for (const item of asSequence(value)?.items ?? []) {
     const map = asMap(item);
-    const key = asScalar(find(map, 'key')?.value);
-    const wanted = asScalar(find(map, 'value')?.value);
+    const key = scalarAt(map, 'key');
+    const wanted = scalarAt(map, 'value');
     if (key === undefined || wanted === undefined || key.template || wanted.template) continue;
     if (stores.every((store) => labelOf(store, key.text)?.value !== wanted.text)) {
       return { name: `${key.text}=${wanted.text}`, at: key };

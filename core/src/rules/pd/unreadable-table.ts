@@ -1,7 +1,7 @@
 import { atLeast } from '../../base/facts/versions';
 import { message, type Template, tr, trAs } from '../../base/messages/message';
 import type { YamlNode } from '../../base/text/tree/node';
-import { asMap, asScalar, asSequence, entries, find, resolve } from '../../base/text/tree/walk';
+import { asMap, asSequence, entries, resolve, scalarAt } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue, reachesPdAsWritten } from '../../input/config/pd-decoding';
 import { isBeforeCatalogue } from '../../input/config/setting';
@@ -114,7 +114,7 @@ function* unknownSchedulers(all: readonly ConfigEntry[], { version }: ConfigMap)
   if (atLeast(version, 'v7.0.0')) return;
   const list = all.find(({ key }) => key === 'schedule.schedulers')?.value;
   for (const item of asSequence(list)?.items ?? []) {
-    const type = asScalar(find(asMap(item), 'type')?.value);
+    const type = scalarAt(asMap(item), 'type');
     if (type !== undefined && !isPlaceholder(type) && !schedulerTypes.test(type.text))
       yield { at: type, template: messages.scheduler, args: { version, type: type.text } };
   }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { replaceScalar, setValue } from '../../base/text/edit/edit';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asScalar, find, mapAt } from '../../base/text/tree/walk';
 import { likelyMounts } from '../../input/cluster/data-dir';
 import { byMachine } from '../locations';
 import { choiceFix, listed } from '../messages';
@@ -19,7 +19,7 @@ export const oneDisk: Rule = {
   severity: 'warning',
   title: tr('One disk for stores in different folders'),
   check: function* (_, { plan, tikv }) {
-    const entry = (...path: string[]) => path.reduce((map, key) => asMap(find(map, key)?.value), plan?.root);
+    const entry = (...path: string[]) => path.reduce((map, key) => mapAt(map, key), plan?.root);
     const machines = [...byMachine(tikv)].flatMap((stores) => {
       const [{ host, resources }] = stores;
       // The first entry with a disk counts. The size of a dump outranks it.

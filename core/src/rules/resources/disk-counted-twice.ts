@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, scalarAt } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import { byMachine } from '../locations';
@@ -28,7 +28,7 @@ export const diskCountedTwice: Rule = {
           continue;
         }
         yield {
-          at: asScalar(find(asMap(instance.node), 'data_dir')?.value) ?? instance.head,
+          at: scalarAt(asMap(instance.node), 'data_dir') ?? instance.head,
           template: tr(
             '{store} and {other} both tell PD that all of {mount} is theirs: PD counts the disk twice. Set `raftstore.capacity` of each to its part.',
           ),

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find, itemsAt, textAt } from '../../base/text/tree/walk';
 import { findPath } from '../../input/formats/keys';
 import { configValues } from '../../input/formats/operator/config/config';
 import { type Item, itemsOf } from '../../input/formats/operator/validate/component';
@@ -71,9 +71,9 @@ function directories(config: MapNode | undefined, key: string): ScalarNode[] {
 
 /** Volumes that the manifest mounts by itself. */
 function moreMounts(component: MapNode): string[] {
-  const mounts = asSequence(find(component, 'additionalVolumeMounts')?.value)?.items ?? [];
+  const mounts = itemsAt(component, 'additionalVolumeMounts');
   return mounts.flatMap((mount) => {
-    const path = asScalar(find(asMap(mount), 'mountPath')?.value)?.text;
+    const path = textAt(asMap(mount), 'mountPath');
     return path === undefined || path === '' ? [] : [path.replace(/\/+$/, '')];
   });
 }

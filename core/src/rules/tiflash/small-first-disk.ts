@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
-import { asMap, find } from '../../base/text/tree/walk';
+import { mapAt } from '../../base/text/tree/walk';
 import { isUnder } from '../../input/cluster/apply-plan';
 import { findPath } from '../../input/formats/keys';
 import type { Disk, Plan } from '../../input/formats/plan/plan';
@@ -59,7 +59,7 @@ function disksUnder(instance: EffectiveInstance, plan: Plan): readonly Disk[] | 
 }
 
 function dirsPlace(instance: EffectiveInstance): Place {
-  const config = asMap(find(instance.node, 'config')?.value);
+  const config = mapAt(instance.node, 'config');
   const lists = findPath(config, 'storage.latest.dir') ?? findPath(config, 'storage.main.dir');
   return lists?.pair.key ?? placeOf(instance, 'data_dir');
 }

@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import { booleanOf } from '../../base/text/tree/scalar';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, asScalar, mapAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
@@ -84,6 +84,6 @@ function setting(cluster: Cluster): Fix[] {
 /** `tidb:` beside `server_configs`, or the key beside `tidb:`: TiUP refuses the file, which is told there. */
 function isMisplaced(cluster: Cluster): boolean {
   const root = asMap(cluster.root);
-  const configs = asMap(find(root, 'server_configs')?.value);
-  return [root, asMap(find(root, 'tidb')?.value), configs].some((map) => findPath(map, key) !== undefined);
+  const configs = mapAt(root, 'server_configs');
+  return [root, mapAt(root, 'tidb'), configs].some((map) => findPath(map, key) !== undefined);
 }

@@ -1,7 +1,7 @@
 import { remembered, rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
-import { asMap, find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import { absDir, below, cleanDir, withParents } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
@@ -144,5 +144,5 @@ function overlap(one: Used, other: Used, host: string, topology: EffectiveTopolo
 
 function placeOfDir({ section, field, instance }: Used, { root }: EffectiveTopology): Place {
   if (section !== 'monitored') return placeOf(instance, field);
-  return find(asMap(find(root, 'monitored')?.value), 'log_dir')?.value ?? placeOf(instance, field);
+  return find(mapAt(root, 'monitored'), 'log_dir')?.value ?? placeOf(instance, field);
 }

@@ -2,7 +2,7 @@ import { following } from '../../base/collections/natural';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { removePair, replaceScalar } from '../../base/text/edit/edit';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { asScalar, find, textAt } from '../../base/text/tree/walk';
 import { type EffectiveInstance, idOf, placeOf, textOf } from '../../input/formats/tiup/effective';
 import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
@@ -52,7 +52,7 @@ function otherNames({ node, section }: EffectiveInstance, all: readonly Effectiv
   // Only written names form the series; TiUP derives the others from addresses.
   const taken = all
     .filter((other) => other.section === section)
-    .flatMap((other) => asScalar(find(other.node, 'name')?.value)?.text ?? []);
+    .flatMap((other) => textAt(other.node, 'name') ?? []);
   const next = following(taken);
   const rename =
     next === undefined ? [] : choiceFix(messages.rename, { name: next }, replaceScalar(scalar, next));

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { readInteger } from '../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
+import { asMap, itemsAt, scalarAt } from '../../base/text/tree/walk';
 import { valueFix } from '../messages';
 import type { Rule } from '../rule';
 import { onEachInstance } from './instances';
@@ -11,8 +11,8 @@ export const externalAlertmanager: Rule = {
   title: tr('An Alertmanager at a port that does not exist'),
   onFragments: true,
   check: onEachInstance(function* ({ node }) {
-    for (const item of asSequence(find(node, 'external_alertmanagers')?.value)?.items ?? []) {
-      const at = asScalar(find(asMap(item), 'web_port')?.value);
+    for (const item of itemsAt(node, 'external_alertmanagers')) {
+      const at = scalarAt(asMap(item), 'web_port');
       const port = at === undefined || at.template ? undefined : readInteger(at, 'tiup');
       if (at === undefined || !port?.ok || (port.value > 0 && port.value < 65536)) continue;
       yield {

@@ -3,7 +3,7 @@
 import type { Edit, Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { insertKey, replaceScalar } from '../../base/text/edit/edit';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { scalarAt } from '../../base/text/tree/walk';
 import { withPort } from '../../input/formats/tiup/dirs';
 import {
   type EffectiveInstance,
@@ -51,7 +51,7 @@ export function freePorts(topology: EffectiveTopology): (taken: UsedPort) => Fix
 
 /** In its place, or behind the ports that stand there. */
 function portEdits({ node, section }: EffectiveInstance, field: string, port: number): readonly Edit[] {
-  const scalar = asScalar(find(node, field)?.value);
+  const scalar = scalarAt(node, field);
   if (scalar !== undefined) return replaceScalar(scalar, port);
   const behind = node.pairs.findLast(({ key }) => key.text === 'host' || section.ports.includes(key.text));
   return insertKey(node, field, port, behind);
@@ -80,7 +80,7 @@ function dirEdits(
     .some((dir) => (dirs.get(`${hostOf(instance)} ${dir}`) ?? 0) > (own.has(dir) ? 1 : 0));
   if (isShared) return undefined;
   return moved.flatMap(([name, dir]) => {
-    const scalar = asScalar(find(node, name)?.value);
+    const scalar = scalarAt(node, name);
     return !isMain || scalar === undefined || scalar.text === dir ? [] : replaceScalar(scalar, dir);
   });
 }

@@ -1,7 +1,7 @@
 /** Instances with TiUP's defaults, and what the file itself says of a field, for rules on fields. */
 
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { mapAt, scalarAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { EffectiveInstance, EffectiveTopology } from '../../input/formats/tiup/effective';
 import type { RuleContext } from '../context';
@@ -35,11 +35,11 @@ export function onEachInstance(judge: (instance: EffectiveInstance) => Iterable<
 
 /** The value of a field as it is written; nothing where a template engine is still to fill it in. */
 export function writtenIn(map: MapNode | undefined, field: string): ScalarNode | undefined {
-  const scalar = asScalar(find(map, field)?.value);
+  const scalar = scalarAt(map, field);
   return scalar === undefined || scalar.template === true || scalar.text === '' ? undefined : scalar;
 }
 
 /** `global`, `monitored` and their like. A scale-out file's own are dropped, and not told of again. */
 export function mapOf(cluster: Cluster, context: RuleContext, name: string): MapNode | undefined {
-  return isTiUP(cluster) ? asMap(find(context.topology().root, name)?.value) : undefined;
+  return isTiUP(cluster) ? mapAt(context.topology().root, name) : undefined;
 }

@@ -2,7 +2,7 @@ import { rememberedEach } from '../../base/collections/remembered';
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
-import { asMap, find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import type { Label } from '../../input/cluster/label';
 import { rankOf } from '../../input/cluster/level-names';
 import {
@@ -112,7 +112,7 @@ function listedTwice({ owner, first }: Clash, clashes: readonly Clash[]): Violat
 
 function labelsOf({ node }: EffectiveInstance): readonly Label[] {
   return ['config', 'learner_config'].flatMap((home) =>
-    ['server.labels', 'labels'].flatMap((path) => readLabels(asMap(find(node, home)?.value), path, 'config')),
+    ['server.labels', 'labels'].flatMap((path) => readLabels(mapAt(node, home), path, 'config')),
   );
 }
 
@@ -161,7 +161,7 @@ function withExporter({ instance, field, port }: UsedPort, exporter: Exporter): 
 }
 
 function exportersOf({ root, monitored: values }: EffectiveTopology): Exporter[] {
-  const map = asMap(find(root, 'monitored')?.value);
+  const map = mapAt(root, 'monitored');
   return monitored.fields
     .filter(({ type }) => type === 'port')
     .map(({ name }) => ({ field: name, port: numberOf(values, name), at: find(map, name)?.value }));

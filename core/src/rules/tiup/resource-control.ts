@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
-import { asMap, find } from '../../base/text/tree/walk';
+import { mapAt } from '../../base/text/tree/walk';
 import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
 import { valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
@@ -48,7 +48,7 @@ export const resourceControl: Rule = {
 const ofInstances = eachInstance(({ node }) => judge(node));
 
 function* judge(owner: MapNode | undefined): Iterable<Violation> {
-  const limits = asMap(find(owner, 'resource_control')?.value);
+  const limits = mapAt(owner, 'resource_control');
   if (limits === undefined) return;
   for (const { field, takes, wanted, mend } of forms) {
     const at = writtenIn(limits, field);

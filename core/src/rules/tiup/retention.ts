@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { textAt } from '../../base/text/tree/walk';
 import { retentionSize, retentionTime, retentionTimeField } from '../../input/formats/tiup/retention';
 import { related, removalFix } from '../messages';
 import type { Rule } from '../rule';
@@ -13,7 +13,7 @@ export const retention: Rule = {
   check: function* (cluster, context) {
     for (const { section, node } of instancesOf(cluster, context)) {
       if (section.component !== 'prometheus') continue;
-      const field = retentionTimeField((name) => asScalar(find(node, name)?.value)?.text);
+      const field = retentionTimeField((name) => textAt(node, name));
       const time = writtenIn(node, field);
       const size = writtenIn(node, 'storage_retention_size');
       if (time !== undefined && retentionTime(time.text) !== time.text.trim()) {

@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
 import { stringList } from '../../base/text/json/value';
 import type { MapNode, Pair } from '../../base/text/tree/node';
-import { asMap, entries, find } from '../../base/text/tree/walk';
+import { entries, find, mapAt } from '../../base/text/tree/walk';
 import { plain } from '../../input/formats/tiup/decode';
 import type { Rule, Template, Violation } from '../rule';
 import { onTopology } from './instances';
@@ -33,14 +33,14 @@ export const tiflashConfig: Rule = {
   check: onTopology(function* ({ root, instances }) {
     const tiflash = instances.filter(({ section }) => section.role === 'tiflash');
     if (tiflash.length === 0) return;
-    const shared = asMap(find(asMap(find(root, 'server_configs')?.value), 'tiflash')?.value);
+    const shared = mapAt(root, 'server_configs', 'tiflash');
     yield* misplaced(shared);
     for (const key of [main, latest, 'storage.raft.dir']) {
       const pair = find(shared, key);
       if (pair !== undefined) yield refuse(pair, messages.shared);
     }
     for (const { node } of tiflash) {
-      const config = asMap(find(node, 'config')?.value);
+      const config = mapAt(node, 'config');
       yield* misplaced(config);
       yield* storage(config);
     }

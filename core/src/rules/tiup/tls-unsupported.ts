@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
-import { asMap, find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import { placeOf } from '../../input/formats/tiup/effective';
 import { tiflashSupportsTls } from '../../input/formats/tiup/version-gates';
 import type { Rule } from '../rule';
@@ -23,7 +23,7 @@ export const tlsUnsupported: Rule = {
   onFragments: true,
   check: onTopology(function* ({ global, root, instances }, version) {
     if (global.enable_tls !== true) return;
-    const at = find(asMap(find(root, 'global')?.value), 'enable_tls')?.value;
+    const at = find(mapAt(root, 'global'), 'enable_tls')?.value;
     const unencrypted = instances.filter(({ section }) => !section.tls);
     for (const [section, [first]] of groupBy(unencrypted, ({ section }) => section.name)) {
       yield { at: at ?? placeOf(first, 'host'), template: messages.tispark, args: { section } };

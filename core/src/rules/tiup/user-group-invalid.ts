@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asMap, find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import { textOf } from '../../input/formats/tiup/effective';
 import type { Rule } from '../rule';
 import { onTopology } from './instances';
@@ -28,7 +28,7 @@ export const userGroupInvalid: Rule = {
     for (const field of ['user', 'group'] as const) {
       const name = textOf(topology.global, field);
       if (name === '' || patterns[field].test(name)) continue;
-      const at = find(asMap(find(topology.root, 'global')?.value), field)?.value ?? topology.place;
+      const at = find(mapAt(topology.root, 'global'), field)?.value ?? topology.place;
       yield { at, template: messages[field], args: { name } };
     }
   }),

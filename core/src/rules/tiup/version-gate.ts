@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { asMap, find } from '../../base/text/tree/walk';
+import { find, mapAt } from '../../base/text/tree/walk';
 import { plainMap } from '../../input/formats/tiup/decode';
 import { placeOf } from '../../input/formats/tiup/effective';
 import {
@@ -29,7 +29,7 @@ export const versionGate: Rule = {
   title: tr('Not there yet in this version'),
   check: onTopology(function* (topology, version) {
     const args = { version };
-    const shared = asMap(find(asMap(find(topology.root, 'server_configs')?.value), 'cdc')?.value);
+    const shared = mapAt(topology.root, 'server_configs', 'cdc');
     for (const instance of topology.instances) {
       const { section, node, values } = instance;
       const gate = (field: string, template: Template): Violation => {

@@ -1,7 +1,7 @@
 import { parseVersion } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
-import { asScalar, find } from '../../base/text/tree/walk';
+import { scalarAt } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { podSetsOf, podSetting } from '../k8s/pod-sets';
@@ -51,9 +51,7 @@ function versionOf(set: PodSet): ScalarNode | undefined {
 
 /** That of the cluster where it has one; else what most sets have, of several TiKV’s. */
 function usualVersion(sets: readonly PodSet[]): ScalarNode | undefined {
-  const shared = sets
-    .map(({ spec }) => asScalar(find(spec, 'version')?.value))
-    .find((at) => at !== undefined);
+  const shared = sets.map(({ spec }) => scalarAt(spec, 'version')).find((at) => at !== undefined);
   if (shared !== undefined) return shared;
   const stated = [...sets.filter(({ role }) => role === 'tikv'), ...sets].flatMap(
     (set) => versionOf(set) ?? [],

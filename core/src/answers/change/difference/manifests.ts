@@ -3,7 +3,7 @@
 import type { Json } from '../../../base/text/json/value';
 import { valueAt } from '../../../base/text/json/value';
 import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
-import { asMap, find, textAt } from '../../../base/text/tree/walk';
+import { asMap, find, mapAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { PodSet } from '../../../input/cluster/pod-set';
 import { claimsRequestedStorage } from '../../../input/formats/operator/resources';
@@ -58,14 +58,14 @@ export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest
   const { podSets, monitors = [] } = kubernetes;
   const roots = new Set([root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []));
   const all = [...roots, ...monitors].map((map): Manifest => {
-    const metadata = asMap(find(map, 'metadata')?.value);
+    const metadata = mapAt(map, 'metadata');
     const namespace = textAt(metadata, 'namespace');
     return {
       kind: (textAt(map, 'kind') ?? '').toLowerCase(),
       name: textAt(metadata, 'name') ?? '',
       ...(namespace ? { namespace } : {}),
       root: map,
-      sets: podSets.filter(({ spec }) => spec === asMap(find(map, 'spec')?.value)),
+      sets: podSets.filter(({ spec }) => spec === mapAt(map, 'spec')),
     };
   });
   return all.map((one) =>

@@ -5,7 +5,7 @@ import { atLeast } from '../../../base/facts/versions';
 import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
 import { sameJson } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
-import { asMap, find } from '../../../base/text/tree/walk';
+import { asMap, find, mapAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { plain, plainMap } from '../../../input/formats/tiup/decode';
 import type { EffectiveInstance, Values } from '../../../input/formats/tiup/effective';
@@ -66,7 +66,7 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
   const shared = levels.flatMap(([{ name, fields }, key]) => {
     const levelOf = (cluster: Cluster) => ({
       values: deployed(cluster)[key],
-      node: asMap(find(asMap(cluster.root), name)?.value),
+      node: mapAt(asMap(cluster.root), name),
     });
     return changesOf({ name, fields }, levelOf(before), levelOf(after), isMeta).map((change) => ({
       ...change,
@@ -86,7 +86,7 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
     }));
   });
   const sourcesOf = ({ root }: Cluster) => {
-    const node = asMap(find(asMap(root), componentSources.name)?.value);
+    const node = mapAt(asMap(root), componentSources.name);
     return {
       node,
       values: Object.fromEntries(Object.entries(plainMap(node)).map(([key, value]) => [key, String(value)])),

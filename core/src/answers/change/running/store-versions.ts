@@ -4,7 +4,7 @@
  */
 
 import { atLeast, isSameLine, parseVersion } from '../../../base/facts/versions';
-import { asMap, find, textAt } from '../../../base/text/tree/walk';
+import { asMap, mapAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { RunningStore } from '../../../input/cluster/running';
 import { isDownState } from '../../../input/cluster/shown';
@@ -22,10 +22,7 @@ interface Reported {
 /** A component or a group may have a version of its own. Undefined for a Pod that the manifests lack. */
 export function statedVersion(cluster: Cluster, instance: Instance): string | undefined {
   if (cluster.kubernetes === undefined)
-    return (
-      textAt(asMap(find(asMap(cluster.root), 'component_versions')?.value), instance.role) ||
-      cluster.version.value
-    );
+    return textAt(mapAt(asMap(cluster.root), 'component_versions'), instance.role) || cluster.version.value;
   const [pods] = podsOf(cluster, [instance]);
   if (pods === undefined) return undefined;
   const tag = /:(v\d[^:/@]*)$/.exec(textAt(pods.set.pods, 'image') ?? '')?.[1];

@@ -6,7 +6,7 @@
 import { atLeast } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, entries, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, entries, textAt } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { parseGoDuration } from '../../../base/units/duration';
 import { type Config, defaultConfig, type RegionLimits } from '../../../engines/placement/model/config';
@@ -143,8 +143,8 @@ function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
   if (found === undefined) return {};
   const labelsOf = (items: ReturnType<typeof asSequence>): StoreLabel[] =>
     (items?.items ?? []).map(asMap).map((item) => ({
-      key: asScalar(find(item, 'key')?.value)?.text ?? '',
-      value: asScalar(find(item, 'value')?.value)?.text ?? '',
+      key: textAt(item, 'key') ?? '',
+      value: textAt(item, 'value') ?? '',
     }));
   return Object.fromEntries(
     [...entries(found)].map(({ key, value }) => [key.text, labelsOf(asSequence(value))]),

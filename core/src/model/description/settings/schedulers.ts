@@ -2,7 +2,7 @@
 
 import type { MapNode, SequenceNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find } from '../../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find, mapAt, textAt } from '../../../base/text/tree/walk';
 import { defaultSchedulersOf, schedulerOf } from '../../../engines/placement/schedulers/catalogue';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
@@ -38,13 +38,13 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
   const defaults = defaultSchedulersOf(version.value).map(({ type }) => type);
   const listed = asSequence(findPath(config, 'schedule.schedulers-v2')?.value)
     ?.items.map(asMap)
-    .filter((item) => booleanOf(asScalar(find(item, 'disable')?.value)?.text) !== true)
-    .map((item) => asScalar(find(item, 'type')?.value)?.text ?? '');
+    .filter((item) => booleanOf(textAt(item, 'disable')) !== true)
+    .map((item) => textAt(item, 'type') ?? '');
   const payloads = asMap(findPath(config, 'schedule.schedulers-payload')?.value);
   const nameOf = (type: string) => schedulerOf(type)?.name ?? type;
   const storesOf = (type: string) =>
     (forStores.includes(type) ? schedulerStores?.[type] : undefined) ??
-    storesNow(asMap(find(payloads, nameOf(type))?.value));
+    storesNow(mapAt(payloads, nameOf(type)));
   const types = [
     ...new Set([...(listed ?? defaults), ...forStores.filter((type) => schedulerStores?.[type]?.length)]),
   ];
@@ -64,7 +64,7 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
 
 /** Of evict-leader and grant-leader a map by store, of evict-slow-store a list. */
 function storesNow(payload: MapNode | undefined): readonly number[] | undefined {
-  const ranges = asMap(find(payload, 'store-id-ranges')?.value);
+  const ranges = mapAt(payload, 'store-id-ranges');
   if (ranges !== undefined) return ranges.pairs.flatMap(({ key }) => idOf(key));
   const evicted = find(payload, 'evict-stores');
   return evicted === undefined ? undefined : idsIn(asSequence(evicted.value));
