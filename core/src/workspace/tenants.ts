@@ -7,8 +7,6 @@ import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import { componentOf } from '../model/sizing/components';
-import { machineCaches } from '../model/sizing/memory/block-cache';
-import { cacheBytes } from '../model/sizing/memory/cache-bytes';
 import { idleNeeds } from '../model/sizing/memory/process-needs';
 import { coexisting } from './coexisting';
 import { type PlannedClusters, plannedBy } from './plans';
@@ -53,11 +51,6 @@ function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonl
   if (exceededLimits(cluster).length > 0) return [];
   const { demand } = describeCluster(cluster, plan);
   const needs = idleNeeds(cluster, plan);
-  const caches = new Map(
-    machineCaches(cluster).flatMap((machine) =>
-      machine.caches.map((cache) => [cache.instance, cacheBytes(cache)]),
-    ),
-  );
   return [...groupBy(cluster.instances, componentOf)].flatMap(([component, nodes]) => {
     const cpu = demand.works.find((work) => work.component === component && work.resource === 'cpu');
     const busyCores = (cpu?.amount({ month: 0, end: 'mid' }, demand.subject.stores) ?? 0) / nodes.length;
@@ -67,7 +60,7 @@ function takenBy(cluster: Cluster, plan: Plan | undefined): (Tenants & { readonl
       memoryBytes: needs.get(node)?.bytes ?? 0,
       memoryLimitBytes: needs.get(node)?.limitBytes ?? 0,
       stores: Number(component === 'tikv'),
-      cacheBytes: caches.get(node) ?? 0,
+      cacheBytes: needs.get(node)?.cacheBytes ?? 0,
     }));
   });
 }

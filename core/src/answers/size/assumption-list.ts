@@ -1,9 +1,9 @@
 /** What was assumed for one cluster. */
 
+import { sum } from '../../base/collections/sum';
 import { queryFactors } from '../../base/facts/query-costs';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printBytes, printNumber } from '../../base/units/print';
-import type { Profile } from '../../engines/formula/catalogue';
 import { printFigureInterval } from '../../engines/formula/derivation';
 import type { Sheet } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -40,7 +40,7 @@ const tiflashNotes = {
   ),
 };
 
-export function assumptionsOf(described: Description, profile: Profile, sheet: Sheet): Message[] {
+export function assumptionsOf(described: Description, sheet: Sheet): Message[] {
   const { subject } = described.demand;
   const { plan, workload, cluster, stores, replicas, measured, domains, shapes, regionBytes } = subject;
   const messages: Message[] = [...workload.assumptions, ...described.commonAssumptions];
@@ -86,9 +86,9 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   add(others > 0 && sheet.value('total_cost') !== undefined, assumed.unpriced, { count: others });
   const regions = sheet.value('regions_count')?.mid ?? 0;
   add(regions > regionsPublished, assumed.beyond, { count: printNumber(regions) });
-  const machines = domains.domains.reduce((sum, domain) => sum + domain.machines.length, 0);
+  const machines = sum(domains.domains.map((domain) => domain.machines.length));
   add(machines > 0 && machines < replicas, assumed.tooFewMachines, { machines, replicas });
-  const physical = profile === 'physical';
+  const physical = subject.profile === 'physical';
   add(physical && measured.usedBytes?.isCounted === false, assumed.measuredUse);
   add(
     physical && workload.knowsData && !workload.knowsQueries && plan?.observed.ingest === undefined,
@@ -106,7 +106,7 @@ export function assumptionsOf(described: Description, profile: Profile, sheet: S
   add((sheet.value('tiflash_write_cores')?.mid ?? 0) > 0, tiflashNotes.writes);
   if (physical) messages.push(...computeNotes(subject, sheet));
   add(!physical && plan?.objectives.p99 !== undefined, assumed.noLatency);
-  add(profile === 'textbook', assumed.slip);
+  add(!physical, assumed.slip);
   return messages;
 }
 

@@ -7,6 +7,7 @@ import type { GivenValue } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
 import { leastNodes } from '../../model/capacity/least-nodes';
+import { grows } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
@@ -39,13 +40,12 @@ export function countersOf(cluster: Description, demand: Demand): readonly Count
 const ownCounters = remembered((cluster: Description) => newCounters(cluster, cluster.demand));
 
 function newCounters(cluster: Description, demand: Demand): Counter[] {
-  const { growth, qpsGrowth } = demand.subject.plan?.workload ?? {};
   const order = [...leastNodes(cluster.demand.subject).keys()];
   return searchesFor(cluster)
     .flatMap((search) => {
       const found = new Map<string, Smallest>();
       const smallest = (outlook: Outlook) =>
-        cached(found, `${(growth ?? qpsGrowth) && outlook.month} ${outlook.end}`, () =>
+        cached(found, `${grows(demand) ? outlook.month : 0} ${outlook.end}`, () =>
           search.smallest(demand, outlook),
         );
       return search.components.map((component): Counter => {

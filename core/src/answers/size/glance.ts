@@ -3,7 +3,7 @@
 import type { Language } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
-import { profiles } from '../../engines/formula/catalogue';
+import { otherProfile } from '../../engines/formula/catalogue';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
@@ -13,12 +13,12 @@ import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, usualHorizon as horizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
-import { figureRows } from './figures/rows';
+import { figureOf, figureRows } from './figures/rows';
 import { withLasting } from './lasting';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount, ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
-import { figureOf, judgeOrders } from './size';
+import { judgeOrders } from './size';
 
 /** The figures that stand below the bars. None of them depends on a count. */
 const ownFigures =
@@ -42,8 +42,8 @@ export function glanceAtSize(
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);
   const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, steps);
-  const profile = demand.subject.plan?.profile?.value ?? 'physical';
-  const other = profiles.find((name) => name !== profile) ?? profile;
+  const { profile } = demand.subject;
+  const other = otherProfile(profile);
   const context = figureContextOf(described, language);
   const [own, second] = [demand.sheet.with(hotDataInputs(described)), fillSheet(demand.subject, other).sheet];
   const result: Unrendered<SizeGlance> = {

@@ -9,7 +9,7 @@ import { lowSpaceShare, monthFilled } from '../../model/capacity/disk-fill';
 import type { Description } from '../../model/description/describe';
 import type { ForecastPoint, GrowthLimit } from '../../model/results/size-result';
 import type { End } from '../../model/sizing/growing';
-import { dataAfter, monthsUntil } from '../../model/sizing/months';
+import { dataAfter, monthsUntil } from '../../model/sizing/growing';
 import type { Subject } from '../../model/sizing/subject';
 import { dateAfter, dateRemark } from './dates';
 import { usableBytes } from './usable';
@@ -23,13 +23,10 @@ const messages = {
   regions: tr('A store reaches {count} peers'),
 };
 
-export interface GrowthRow extends Omit<GrowthLimit, 'sentence' | 'date'> {
-  readonly reached: boolean;
-  readonly message: Message;
-}
+type GrowthRow = Unrendered<GrowthLimit>;
 
 /** One row for each limit that the plan's growth reaches, the nearest first. */
-export function growthOf(cluster: Description): GrowthRow[] {
+export function growthOf(cluster: Description, today: string | undefined): GrowthRow[] {
   const { subject, sheet } = cluster.demand;
   const growth = subject.plan?.workload.growth;
   const data = sheet.value('data');
@@ -47,6 +44,7 @@ export function growthOf(cluster: Description): GrowthRow[] {
       const earliest = Math.min(month, firstMonth('high', 'low') ?? month);
       const later = earliest < month ? messages.range : messages.month;
       const template = month === 0 ? messages.already : later;
+      const date = dateAfter(today, month);
       return [
         {
           limit,
@@ -57,18 +55,12 @@ export function growthOf(cluster: Description): GrowthRow[] {
           bytes: Math.round(at.mid),
           lowBytes: Math.round(at.low),
           highBytes: Math.round(at.high),
-          message: message(template, { limit: name, month, earliest, date: '' }),
+          date,
+          sentence: message(template, { limit: name, month, earliest, date: dateRemark(date) }),
         },
       ];
     })
     .sort((a, b) => a.month - b.month);
-}
-
-/** A row as the result has it, with its date if `today` is known. */
-export function toGrowthLimit({ message: told, ...row }: GrowthRow, today?: string): Unrendered<GrowthLimit> {
-  const date = dateAfter(today, row.month);
-  const args = { ...told.args, date: dateRemark(date) };
-  return { ...row, date, sentence: message(told.template, args) };
 }
 
 /** Months that a curve can show, so that its quarters are whole ones. */

@@ -57,9 +57,8 @@ function limitOf(
   usual: number,
   scaled: (value: number) => Subject,
 ): HeadroomLimit | null {
-  const profile = cluster.demand.subject.plan?.profile?.value ?? 'physical';
   const tried = (value: number) => {
-    const demand = value === today ? cluster.demand : demandOf(scaled(value), profile);
+    const demand = value === today ? cluster.demand : demandOf(scaled(value));
     return { value, demand, usages: usagesOf(cluster, demand, 'mid') };
   };
   const start = today || usual;

@@ -2,14 +2,15 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { rememberedPair } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { companionRoles, isCompanion } from '../../base/facts/hardware';
-import { exactly } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Component, NodeMachine } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
-import { componentOf, instancesOf, roleOf } from '../../model/sizing/components';
+import { componentOf, instancesOf, machineOf, roleOf } from '../../model/sizing/components';
+import { value } from '../../model/sizing/given';
 import type { Subject } from '../../model/sizing/subject';
 import type { Order } from './order';
 
@@ -19,42 +20,21 @@ interface Machines extends NodeMachine {
   readonly runs: readonly Component[];
 }
 
-/** What all machines together have, and their price where the plan has one for each. */
+/** Returns what all machines together have, and their price where the plan has one for each. */
 export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[]): [string, GivenValue][] {
   const machines = [...neededMachines(needs, cluster), ...otherMachines(cluster.instances)];
-  const sum = (of: (one: Machines) => number) =>
-    machines.reduce((total, one) => total + one.count * of(one), 0);
-  const given = (value: number, what: string): GivenValue => ({
-    value: exactly(value),
-    source: sources.machines,
-    from: what === '' ? [] : ['tikv', 'tidb', 'pd', 'tiflash'].map((role) => `${role}_${what}`),
+  const total = (key: keyof NodeMachine, formula: string): GivenValue => ({
+    ...value(sum(machines.map((one) => one.count * one[key])), sources.machines),
+    from: ['tikv', 'tidb', 'pd', 'tiflash'].map((role) => `${role}_${formula}`),
   });
+  const inputs: [string, GivenValue][] = [
+    ['machine_cores', total('cores', 'cores')],
+    ['machine_memories', total('memoryBytes', 'memory')],
+    ['machine_disks', total('diskBytes', 'disk')],
+  ];
   const price =
     machines.length === 0 ? undefined : totalPrice(machines, hourlyPrices(plan, computeNodesOf(needs)));
-  return [
-    [
-      'machine_cores',
-      given(
-        sum(({ cores }) => cores),
-        'cores',
-      ),
-    ],
-    [
-      'machine_memories',
-      given(
-        sum(({ memoryBytes }) => memoryBytes),
-        'memory',
-      ),
-    ],
-    [
-      'machine_disks',
-      given(
-        sum(({ diskBytes }) => diskBytes),
-        'disk',
-      ),
-    ],
-    ...(price === undefined ? [] : [['machine_price', given(price, '')] as [string, GivenValue]]),
-  ];
+  return price === undefined ? inputs : [...inputs, ['machine_price', value(price, sources.machines)]];
 }
 
 export const hoursOfMonth = 730;
@@ -193,10 +173,7 @@ function machineUnder(nodes: readonly Instance[], needs: readonly Order[]): Mach
     runs,
     cores: whole('cpuCores', 'cores'),
     memoryBytes: whole('memoryBytes', 'memoryBytes'),
-    diskBytes: disks.reduce(
-      (sum, node) => sum + (node.resources.diskBytes?.value ?? eachOf(node)?.diskBytes ?? 0),
-      0,
-    ),
+    diskBytes: sum(disks.map((node) => node.resources.diskBytes?.value ?? eachOf(node)?.diskBytes ?? 0)),
   };
 }
 
@@ -270,8 +247,4 @@ export function scheduledNodes({ computeNodes }: Plan): number {
     return sum + hours * replicas;
   }, 0);
   return nodeHours / hoursOfDay;
-}
-
-function machineOf({ host, id }: Instance): string {
-  return host?.value ?? id;
 }

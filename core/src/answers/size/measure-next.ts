@@ -6,14 +6,13 @@ import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
-import type { Profile } from '../../engines/formula/catalogue';
 import { usualSampling } from '../../engines/formula/sampling';
 import type { Description } from '../../model/description/describe';
 import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
-import { type Counter, countersOf } from './count-nodes';
+import { countersOf } from './count-nodes';
 
 /** Keys of the plan, each with the formula or input that it settles. Of two that help alike, the earlier is easier to get. */
 const settledBy: Readonly<Record<string, string>> = {
@@ -35,25 +34,18 @@ const narrowsCounts = tr(
   'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
 );
 
-interface Asked {
-  /** Those of the cluster's own demand. */
-  readonly counters: readonly Counter[];
-  readonly profile: Profile;
-  readonly horizon: number;
-}
-
 /** The measurements that narrow a count, the one that settles most machines first. */
 export function measureNext(
   cluster: Description,
   needs: readonly Unrendered<Need>[],
-  asked: Asked,
+  month: number,
 ): Unrendered<Measurement>[] {
   const { subject, sheet } = cluster.demand;
   if (needs.every(({ count }) => widthOf(count) === 0)) return [];
-  const { counters, profile, horizon: month } = asked;
+  const counters = countersOf(cluster, cluster.demand);
   const tried = (key: string, of: Subject, pinned: readonly string[]) => {
     const sampling = { ...usualSampling, pinned: new Set(pinned) };
-    const counts = countersOf(cluster, demandOf(of, profile, sampling)).map(({ count }, at) => {
+    const counts = countersOf(cluster, demandOf(of, of.profile, sampling)).map(({ count }, at) => {
       // A value that is held at its middle moves only the ends, so the middle needs no new search.
       const mid = counters[at]?.count({ month, end: 'mid' }) ?? 0;
       const [low, high] = [count({ month, end: 'low' }), count({ month, end: 'high' })];

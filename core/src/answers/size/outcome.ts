@@ -4,6 +4,7 @@ import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
+import { grows } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -80,13 +81,9 @@ export function sizeChecks(
 ): Check[] {
   const guesses = guessesOf(cluster);
   const order = orderTrouble(needs, steps, guesses);
-  const larger = needs.find((need) => need.larger !== null)?.larger;
-  const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
   // The condition `disks` speaks of an unknown disk.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
-  // An order already names the limit, and the guess behind it.
-  const isOrdered = order !== undefined;
   return [
     {
       what: 'nodes',
@@ -100,19 +97,8 @@ export function sizeChecks(
     },
     {
       what: 'machines',
-      trouble: larger
-        ? trouble('failed', message(messages.larger, larger))
-        : isOrdered
-          ? undefined
-          : limited
-            ? trouble(
-                'warning',
-                message(messages.limited, {
-                  scope: scopeName(limited.scope),
-                  resource: message(resourceNames[limited.resource]),
-                }),
-              )
-            : guess && trouble('unknown', message(messages[guess.missing ?? 'places'])),
+      // An order already names the limit, and the guess behind it.
+      trouble: largerPd(needs) ?? (order === undefined ? limitTrouble(uses, guess) : undefined),
       rests: guess === undefined ? [] : guesses.map(assumptionBehind),
     },
     memoryCheck(
@@ -132,6 +118,19 @@ export function sizeChecks(
   ];
 }
 
+function largerPd(needs: readonly Order[]): Trouble | undefined {
+  const larger = needs.find((need) => need.larger !== null)?.larger;
+  return larger ? trouble('failed', message(messages.larger, larger)) : undefined;
+}
+
+/** Returns the trouble of a limit that more nodes do not lift, or else that of a use which rests on a guess. */
+function limitTrouble(uses: SizeResult['uses'], guess: Judgement | undefined): Trouble | undefined {
+  const limited = uses.find(({ month, resource }) => month !== null && resource !== 'memory');
+  if (limited === undefined) return guess && trouble('unknown', message(messages[guess.missing ?? 'places']));
+  const args = { scope: scopeName(limited.scope), resource: message(resourceNames[limited.resource]) };
+  return trouble('warning', message(messages.limited, args));
+}
+
 function assumptionBehind({ component, resource, missing }: Usage & Judgement): Assumption {
   const key = `hardware.${roleOf(component)}.${resource === 'cpu' ? 'cpu' : 'disk'}`;
   return { sources: [missing === 'hardware' ? key : 'workload.tables'] };
@@ -149,8 +148,7 @@ export function speedMonths(needs: readonly Order[], horizon: number): number {
 
 /** The months for which an answer holds. Undefined where the plan gives no growth: nothing is known of later months. */
 export function monthsAhead({ demand }: Description, horizon: number): number | undefined {
-  const { growth, qpsGrowth } = demand.subject.plan?.workload ?? {};
-  return (growth ?? qpsGrowth) === undefined ? undefined : horizon;
+  return grows(demand) ? horizon : undefined;
 }
 
 /** The nodes that are missing now or within the horizon. */

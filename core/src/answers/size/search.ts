@@ -6,13 +6,14 @@ import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
-  judgeCapacity,
+  beyondLimits,
   type judgedUsages,
   lacksNodes,
   lacksRoom,
   needsNodes,
   type Shortfall,
   type TooFew,
+  tooFewOf,
 } from '../../model/capacity/judge';
 import { fillsUnknownDisks, onStatedDisks } from '../../model/capacity/stated-disks';
 import type { Component } from '../../model/results/size-result';
@@ -72,8 +73,10 @@ export class Search {
 
   /** What more nodes of these components would mend in a fleet with these counts. The worst comes first. */
   lacks(counts: Counts, demand: Demand, outlook: Outlook): (Shortfall | TooFew)[] {
-    const { shortfalls, tooFew } = judgeCapacity(this.fleetWith(counts), this.partOf(demand), outlook);
-    return [...shortfalls.filter(needsNodes), ...tooFew].filter(this.isOurs);
+    const [fleet, own] = [this.fleetWith(counts), this.partOf(demand)];
+    return [...beyondLimits(fleet, own, outlook).filter(needsNodes), ...tooFewOf(fleet, own)].filter(
+      this.isOurs,
+    );
   }
 
   /** Returns the usages of a fleet with these counts. `judgedUsages` gives those among which `lacks` finds its shortfalls. */

@@ -4,18 +4,21 @@ import { type Language, localized, type Message, withoutRepeats } from '../../ba
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { toEnd } from '../../base/steps';
-import { profiles } from '../../engines/formula/catalogue';
-import type { Sheet } from '../../engines/formula/sheet';
+import { otherProfile } from '../../engines/formula/catalogue';
+import type { GivenValue } from '../../engines/formula/sheet';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { observedMemory } from '../../model/budgets/memory/observed';
-import { usesOf } from '../../model/budgets/uses';
-import { durationsOf } from '../../model/capacity/durations';
+import { cpuSkew, usesOf } from '../../model/budgets/uses';
+import { durationInputs, durationsOf } from '../../model/capacity/durations';
+import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
 import { formatOutcome } from '../../model/results/outcome';
-import type { Figure, SizeResult } from '../../model/results/size-result';
-import { keepsBackups } from '../../model/sizing/backups/inputs';
+import type { SizeResult } from '../../model/results/size-result';
+import { sources } from '../../model/sizing/assumptions';
+import { billedMonthInputs } from '../../model/sizing/billed-month';
+import type { Demand } from '../../model/sizing/demand';
 import { demandOf } from '../../model/sizing/demand';
-import { machineCaches } from '../../model/sizing/memory/block-cache';
+import { value } from '../../model/sizing/given';
 import { speedNotes } from '../conditions/disk-speed';
 import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
@@ -25,30 +28,27 @@ import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { billOf, totalOf } from './bill';
 import { bottleneckOf } from './bottleneck';
-import { usualHorizon } from './count-nodes';
-import { countedSheet } from './counted-sheet';
-import { cacheFigures } from './figures/cache';
-import { capacityFigures, presentFigures, usableFigure } from './figures/capacity';
-import { type FigureContext, figure, figureContextOf } from './figures/figure';
-import { memoryFigures } from './figures/memory';
-import type { FigureRow } from './figures/row';
-import { figureRows } from './figures/rows';
+import { countedInputs, countersOf, usualHorizon } from './count-nodes';
+import { capacityFigures, presentFigures } from './figures/capacity';
+import { figureContextOf } from './figures/figure';
+import { cacheFigures, memoryFigures } from './figures/memory';
+import { figuresOf } from './figures/rows';
 import { spaceFigures } from './figures/space';
 import { tableFigures } from './figures/tables';
-import { forecastOf, growthOf, toGrowthLimit } from './growth';
+import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
 import { lastsOf, safeCountsOf, withLasting } from './lasting';
 import { limitCurve } from './limit-curve';
-import { costOf } from './machines';
+import { costOf, machineInputs } from './machines';
 import { measureNext } from './measure-next';
-import { needOf } from './needs';
-import { isEnough, type Order, orderSentence } from './order';
+import { needOf, ordersOf } from './needs';
+import type { Order } from './order';
+import { isEnough, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
 import { monthsAhead, sizeChecks, sizeOutcome, speedMonths } from './outcome';
-import { diskOrderMessages, unknownDiskNotes } from './verdict/disks';
+import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
-import { smallFirstDiskNotes } from './verdict/small-first-disk';
 
 export interface SizeOptions {
   readonly language: Language;
@@ -64,21 +64,19 @@ function figuring(described: Description, options: SizeOptions) {
   const { language, horizon = usualHorizon } = options;
   const { demand } = described;
   const { subject } = demand;
-  const { cluster, plan } = subject;
-  const profile = plan?.profile?.value ?? 'physical';
-  const other = profiles.find((name) => name !== profile) ?? profile;
+  const other = otherProfile(subject.profile);
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem } as const;
   const capped = outOfReach(counters, demand, { month: horizon, end: 'high' });
   const second = countedSheet(described, demandOf(subject, other), horizon);
   const context = figureContextOf(described, language);
-  const caches = machineCaches(cluster);
+
   const own = [
     ...figuresOf(context, sheet, ''),
     ...presentFigures(context),
     ...capacityFigures(context),
-    ...cacheFigures(context, caches),
+    ...cacheFigures(context),
     ...memoryFigures(context, horizon),
     ...tableFigures(context),
     ...spaceFigures(context, horizon),
@@ -88,8 +86,8 @@ function figuring(described: Description, options: SizeOptions) {
     ...sizeAssumptions(described, horizon, sheet),
     ...(capped === undefined ? [] : [capped]),
   ];
-  const growth = growthOf(described);
-  return { ok: true, profile, counters, orders, sheet, context, figures, assumptions, growth } as const;
+  const growth = growthOf(described, options.today);
+  return { ok: true, counters, orders, sheet, context, figures, assumptions, growth } as const;
 }
 
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
@@ -98,8 +96,8 @@ export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>
 export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
   const found = figuring(described, options);
   if (!found.ok) return found;
-  const growth = found.growth.map((row) => toGrowthLimit(row, options.today));
-  const words = { growth, assumptions: withoutRepeats(found.assumptions) };
+
+  const words = { growth: found.growth, assumptions: withoutRepeats(found.assumptions) };
   return {
     ok: true,
     result: { figures: found.figures, ...rendered<Omit<SizeFigures, 'figures'>>(words, options.language) },
@@ -110,10 +108,10 @@ export function sizeFigures(described: Description, options: SizeOptions): Resul
 export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
   const found = figuring(described, options);
   if (!found.ok) return found;
-  const { profile, counters, orders, sheet, context, figures, assumptions, growth } = found;
+  const { counters, orders, sheet, context, figures, assumptions, growth } = found;
   const { language, today, horizon = usualHorizon } = options;
   const { subject } = described.demand;
-  const { cluster } = subject;
+  const { cluster, profile } = subject;
   const safeCounts = safeCountsOf(described, orders, horizon);
   const needs = orders.map((order, at) => ({
     ...needOf(order, counters, horizon, today),
@@ -150,7 +148,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     bill,
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
     additions,
-    measureNext: measureNext(described, needs, { counters, profile, horizon }),
+    measureNext: measureNext(described, needs, horizon),
     bottleneck: bottleneckOf(uses, needs, today),
     uses,
     latency:
@@ -163,7 +161,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures: [],
-    growth: growth.map((row) => toGrowthLimit(row, today)),
+    growth,
     forecast: forecastOf(subject, sheet, growth),
     curve: limitCurve(described, counters, needs, { horizon, today }),
     ...(notes.length === 0 ? {} : { notes }),
@@ -182,8 +180,7 @@ export function sizeAssumptions(
   horizon: number,
   sheet = countedSheet(described, described.demand, horizon).sheet,
 ): Message[] {
-  const { subject, assumptions } = described.demand;
-  return [...assumptionsOf(described, subject.plan?.profile?.value ?? 'physical', sheet), ...assumptions];
+  return [...assumptionsOf(described, sheet), ...described.demand.assumptions];
 }
 
 /** The headline of `size` for these orders, with the objectives of these `names`. It reads no range and derives no figure. */
@@ -209,34 +206,18 @@ export function judgeOrders(
   return { outcome: sizeOutcome(described, checks, horizon), uses, objectives };
 }
 
-/** The figures of one profile; `suffix` is put behind their names. */
-export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string): Figure[] {
-  const rows = figureRows.flatMap((row) => figureOf(context, sheet, row, suffix));
-  const usable = usableFigure(context, sheet, suffix);
-  const at = rows.findIndex(({ name }) => name.startsWith('regions.'));
-  return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
-}
-
-/** None where the files do not give what the figure needs. */
-export function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
-  if (!isKnown(row, context, sheet)) return [];
-  const derivation = sheet.derivation(row.formula, context.language);
-  return derivation === undefined ? [] : [figure(context, `${row.name}${suffix}`, row.scope, derivation)];
-}
-
-function isKnown({ name, needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
-  if (subject.isTikvAlone && name.startsWith('tidb.')) return false;
-  if (needs === undefined) return true;
-  switch (needs) {
-    case 'data':
-      return subject.workload.knowsData;
-    case 'queries':
-      return subject.workload.knowsQueries;
-    case 'backups':
-      return keepsBackups(subject.plan);
-    case 'backup-price':
-      return keepsBackups(subject.plan) && subject.plan?.prices.s3 !== undefined;
-    case 'tiflash':
-      return (sheet.value('tiflash_count')?.mid ?? 0) > 0 || subject.shapes.tiflash.count > 0;
-  }
+/** Returns the formulas of a demand with the counts, the machines and their prices filled in. */
+function countedSheet(cluster: Description, demand: Demand, horizon: number) {
+  const { subject, sheet } = demand;
+  const counters = countersOf(cluster, demand);
+  const orders = ordersOf(cluster, horizon, demand, counters);
+  const given: [string, GivenValue][] = [
+    ...countedInputs(cluster, demand, counters, horizon),
+    ...machineInputs(subject, orders),
+    ...hotDataInputs(cluster),
+    ...durationInputs(cluster, demand, horizon),
+    ...billedMonthInputs(demand, horizon),
+    ['cpu_skew', value(cpuSkew(cluster, demand), sources.topology)],
+  ];
+  return { counters, orders, sheet: sheet.with(given) };
 }

@@ -3,6 +3,7 @@
 import type { Interval } from '../../base/units/quantity';
 import type { Sheet } from '../../engines/formula/sheet';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { diskPoolOf } from '../../model/capacity/fleet';
 import { allUp } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import type { End } from '../../model/sizing/growing';
@@ -28,9 +29,7 @@ function usableAt(cluster: Description, sheet: Sheet, share: number, end: End): 
   if (perByte === undefined || perByte <= 0) return undefined;
   const stores = allUp(placedFleetOf(cluster)).flatMap(({ group, shares }) =>
     shares.flatMap(({ component, index, room }) => {
-      const pool = group.pools.find(
-        ({ resource, users }) => resource === 'disk-space' && users.includes(index),
-      );
+      const pool = diskPoolOf(group, { index });
       const disk = pool?.capacity ?? diskBytes;
       return component === 'tikv' && room > 0 ? [{ room, free: disk * share - (pool?.foreign ?? 0) }] : [];
     }),

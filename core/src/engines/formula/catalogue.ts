@@ -24,6 +24,11 @@ export type Profile = 'textbook' | 'physical';
 
 export const profiles: readonly Profile[] = ['textbook', 'physical'];
 
+/** Returns the profile whose figures `size` prints for comparison. */
+export function otherProfile(profile: Profile): Profile {
+  return profile === 'physical' ? 'textbook' : 'physical';
+}
+
 const shared = [
   ...storage,
   ...disks,

@@ -1,6 +1,6 @@
 /** How a figure came about: a tree of plain data, for hovers, reports and the JSON of `size`. */
 
-import { type Language, render, tr } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
@@ -44,31 +44,24 @@ export function printFigureInterval(interval: Interval, unit: string, family?: B
   return low === high ? `${mid}` : `${mid} (${low}–${high})`;
 }
 
-const words = {
-  given: tr('given'),
-} as const;
+const depthMost = 6;
 
 /**
  * The tree as indented lines: `storage_provisioned = data * replicas * … = 2.7 TB`. What was told once is not
  * told again below.
  */
-export function derivationLines(
-  derivation: Derivation,
-  language: Language,
-  family?: ByteFamily,
-  depthLimit = 6,
-): string[] {
+export function derivationLines(derivation: Derivation, language: Language, family?: ByteFamily): string[] {
   const lines: string[] = [];
   const signs = punctuation(language);
   const stated = new Set<string>();
   const report = (node: Derivation, depth: number): void => {
     const value = printFigureInterval(node, node.unit, family);
-    const given = node.source === '' ? render({ template: words.given, args: {} }, language) : node.source;
+    const given = node.source === '' ? render(message(tr('given')), language) : node.source;
     const formula = node.children.length === 0 ? signs.remark(given) : ` = ${node.expression}`;
     lines.push('  '.repeat(depth) + node.title + signs.colon + value + formula);
     // Two processes on one machine have the same formulas, with values of their own.
     const key = `${node.name} ${node.mid}`;
-    if (stated.has(key) || depth >= depthLimit) return;
+    if (stated.has(key) || depth >= depthMost) return;
     stated.add(key);
     for (const child of node.children) report(child, depth + 1);
   };

@@ -150,36 +150,20 @@ export class Sheet {
     const format = (messages: Template | string) =>
       typeof messages === 'string' ? messages : render({ template: messages, args: {} }, language);
     const entry = this.entries.get(name);
-    if (entry === undefined) {
-      const title = this.inputs.get(name)?.title ?? verbatim(name);
-      const { source = '', from = [] } = this.given.get(name) ?? {};
-      const children = this.deriveAll(from, language, left);
-      const expression = children.length === 0 ? '' : format(source);
-      return {
-        name,
-        ...value,
-        title: format(title),
-        expression,
-        source: format(source),
-        explanation: '',
-        children,
-      };
-    }
+    const given = this.given.get(name);
+    const used = entry ? [...new Set(entry.parts.flatMap(namesIn))] : (given?.from ?? []);
+    const children = used.flatMap((one) => this.derive(one, language, left) ?? []);
+    const source = format(entry?.source ?? given?.source ?? '');
     return {
       name,
       ...value,
-      title: format(entry.title),
-      expression: entry.text,
-      source: format(entry.source),
-      explanation: format(entry.explanation),
-      children: this.deriveAll([...new Set(entry.parts.flatMap(namesIn))], language, left),
+      title: format(entry?.title ?? this.inputs.get(name)?.title ?? verbatim(name)),
+      // No expression says how an input follows from its parts, so its source does.
+      expression: entry?.text ?? (children.length === 0 ? '' : source),
+      source,
+      explanation: format(entry?.explanation ?? ''),
+      children,
     };
-  }
-
-  private deriveAll(names: readonly string[], language: Language, left: { nodes: number }): Derivation[] {
-    return names
-      .map((name) => this.derive(name, language, left))
-      .filter((derivation) => derivation !== undefined);
   }
 
   private workOut(name: string): Value | undefined {

@@ -9,7 +9,7 @@ import type { Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import type { Fleet } from '../../model/capacity/fleet';
-import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
+import { beyondLimits, needsNodes } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf } from '../../model/sizing/components';
@@ -290,7 +290,7 @@ export class MachineSearch {
         ({ component }) => roleOf(component) === role || (component === 'pd' && runsPd),
       ),
     });
-    const lack = judgeCapacity(fleet, own(demand), outlook).shortfalls.find((one) =>
+    const lack = beyondLimits(fleet, own(demand), outlook).find((one) =>
       one.component === 'pd'
         ? runsPd && ['cpu', 'memory'].includes(one.resource)
         : one.component === 'tiflash-write' || (one.component === counted && !needsNodes(one)),

@@ -5,7 +5,7 @@ import type { SizedRole } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
-import { cacheBytes } from '../../model/sizing/memory/cache-bytes';
+import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { gracefulSeconds, type Layout, type Machine } from './layout';
 import { comment, survivalWords } from './messages';
 import { hostLine, serverSection } from './sections';
@@ -119,9 +119,9 @@ const mib = 1024 ** 2;
 
 /** Source: TiDB documentation, hybrid-deployment-topology. The memory limit is TiKV's default, 75 %, of the share. */
 function shareLines({ stores, cpuCores, memoryBytes, diskBytes }: NonNullable<Layout['split']>): string[] {
-  const each = (bytes = 0) => `${Math.floor(bytes / stores / mib)}MiB`;
+  const each = (bytes: number) => `${Math.floor(bytes / stores / mib)}MiB`;
   return [
-    `    storage.block-cache.capacity: ${each(cacheBytes({ memoryBytes }))}`,
+    `    storage.block-cache.capacity: ${each(defaultCacheShare() * memoryBytes)}`,
     `    memory-usage-limit: ${each(0.75 * memoryBytes)}`,
     `    readpool.unified.max-thread-count: ${Math.floor((0.8 * cpuCores) / stores)}`,
     `    raftstore.capacity: ${each(diskBytes)}`,

@@ -10,7 +10,7 @@ import type { PodSet } from '../../input/cluster/pod-set';
 import { amountIn, instanceSettings } from '../../input/config/instance-settings';
 import { findPath } from '../../input/formats/keys';
 import { componentDisk, dataVolume, groupDisk, quantityOf } from '../../input/formats/operator/resources';
-import { cacheKeys } from '../../model/sizing/memory/stated-cache';
+import { cacheKeys } from '../../model/sizing/memory/cache-bytes';
 import { type NewSize, processLimit, writeSizes } from '../../rules/resources/memory/write-sizes';
 import type { Part } from './planned-sizes';
 import { kubernetesSize } from './sizes';

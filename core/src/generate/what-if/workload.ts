@@ -8,7 +8,7 @@ import type { Observed, Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { familiesOf } from '../../model/sizing/families';
-import { dataAfter } from '../../model/sizing/months';
+import { dataAfter } from '../../model/sizing/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { Draft } from './draft';
 import { type Knob, type Writing, written } from './knob';

@@ -1,24 +1,19 @@
 /** What fills the memory of each machine and Pod, and the space of each disk. */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Description } from '../description/describe';
 import type { Budget } from '../results/budget';
+import { bytesBy } from '../sizing/disk/part';
 import { lazily } from '../sizing/intervals';
 import type { OwnBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
 import { memoryBudgetsOf } from './memory/loaded';
 
-const byMonth = remembered((_: Description) => new Map<number, readonly OwnBudget[]>());
-
 /** The budgets of the nodes that are there, `month` months from now: memory first, each kind in the order of the file. */
 export function budgetsOf(described: Description, month: number): readonly OwnBudget[] {
-  return cached(byMonth(described), month, () => [
-    ...memoryBudgetsOf(described, month),
-    ...spaceBudgetsOf(described, month),
-  ]);
+  return [...memoryBudgetsOf(described, month), ...spaceBudgetsOf(described, month)];
 }
 
 /** Returns budgets with equal figures together, in the order of their first. */
@@ -33,7 +28,11 @@ export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
   return equalBudgets(budgets).map((equal) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
       equal;
-    const whole = parts.map(({ name, of, bytes }) => ({ name, ...(of && { of }), bytes: rounded(bytes) }));
+    const whole = parts.map(({ name, of, bytes }) => ({
+      name,
+      ...(of && { of }),
+      bytes: bytesBy((end) => bytes[end]),
+    }));
     const mid = sum(whole.map(({ bytes }) => bytes.mid));
     return {
       resource,
@@ -53,8 +52,4 @@ export function mergedBudgets(budgets: readonly OwnBudget[]): Budget[] {
 function figuresOf({ resource, components, totalBytes, limitBytes, status, parts }: OwnBudget): string {
   const bytes = parts.map(({ name, bytes }) => `${name} ${Math.round(bytes.mid)}`).sort();
   return `${resource} ${components} ${totalBytes} ${limitBytes} ${status} ${bytes}`;
-}
-
-function rounded(bytes: Interval): Interval {
-  return lazily((end) => Math.round(bytes[end]));
 }

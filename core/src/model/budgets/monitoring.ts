@@ -5,9 +5,8 @@ import { allInputs, formulasOf } from '../../engines/formula/catalogue';
 import { derived } from '../../engines/formula/formula';
 import { Sheet } from '../../engines/formula/sheet';
 import type { Plan } from '../../input/formats/plan/plan';
-import { sources } from '../sizing/assumptions';
-import { value } from '../sizing/given';
-import { systemNeeds } from '../sizing/memory/system-needs';
+import { planOverrides, value } from '../sizing/given';
+import { systemNeeds } from '../sizing/memory/process-needs';
 
 /** TiUP's default. */
 const retentionSeconds = 30 * 86_400;
@@ -25,8 +24,7 @@ export function monitoringNeeds(
     ['monitored_instances', value(processes + programs.length, derived)],
     ['metrics_retention', value(retentionSeconds, derived)],
   ]);
-  const own = plan.formulas.map(({ name, expression }) => ({ name, expression, source: sources.formulas }));
-  const sheet = new Sheet(formulasOf.physical, allInputs, given, own);
+  const sheet = new Sheet(formulasOf.physical, allInputs, given, planOverrides(plan));
   const bytes = (formula: string) => sheet.value(formula)?.mid ?? 0;
   return {
     memoryBytes: sum(programs.map(bytes)) + systemNeeds(bytes('prometheus_caches'), true, plan).bytes.mid,

@@ -8,6 +8,7 @@ import { hotLeaderUse } from '../capacity/limit/hot-region';
 import { measuredStep } from '../capacity/other-bytes';
 import { onStatedDisks } from '../capacity/stated-disks';
 import type { Usage } from '../capacity/usage';
+import { isBeyond } from '../capacity/usage';
 import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import { fullestMeasured } from '../description/store-disks';
@@ -30,7 +31,7 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, at): Use[] => {
-    const month = fewest((tried) => (usagesIn(tried)[at]?.use ?? 0) > limit + 1e-9, horizon, horizon) ?? null;
+    const month = fewest((tried) => isBeyond(usagesIn(tried)[at]?.use ?? 0, limit), horizon, horizon) ?? null;
     // A deadline that is met says nothing about how busy the nodes are.
     if (isDeadline && month === null) return [];
     return Number.isFinite(use) && use > 0 ? [{ scope, component, resource, use, limit, month }] : [];

@@ -1,7 +1,6 @@
 /** Backups, a restore and the first import on the nodes that are there. */
 
 import { remembered } from '../../base/collections/remembered';
-import type { Interval } from '../../base/units/quantity';
 import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import type { Description } from '../description/describe';
 import type { Duration } from '../results/size-result';
@@ -9,6 +8,7 @@ import { sources } from '../sizing/assumptions';
 import { billedMonthInputs } from '../sizing/billed-month';
 import type { Demand } from '../sizing/demand';
 import { value } from '../sizing/given';
+import { atEachEnd, byEnd } from '../sizing/intervals';
 import type { Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { nodeParts } from './node-parts';
@@ -16,7 +16,7 @@ import { nodeParts } from './node-parts';
 /** The inputs of the formulas of backups that depend on the month and on where the copies are. */
 export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
-  const growth = (end: keyof Interval) => demand.growing.data(month, end);
+
   const largestShare = (of: 'copies' | 'leaders'): number => {
     const work: Work = {
       component: 'tikv',
@@ -34,7 +34,10 @@ export function durationInputs(cluster: Description, demand: Demand, month: numb
   return [
     [
       'snapshot_growth',
-      value({ low: growth('low'), mid: growth('mid'), high: growth('high') }, sources.grown),
+      value(
+        atEachEnd((end) => demand.growing.data(month, end)),
+        sources.grown,
+      ),
     ],
     ['fullest_store_share', value(largestShare('copies'), sources.topology)],
     ['leading_store_share', value(largestShare('leaders'), sources.topology)],
@@ -58,8 +61,6 @@ export function durationsOf(cluster: Description, month: number): Duration[] {
   const sheet = backupSheet(cluster, month);
   return (['backup', 'restore', 'import'] as const).flatMap((what) => {
     const seconds = sheet.value(`${what}_time`);
-    if (seconds === undefined) return [];
-    const ms = (end: keyof Interval) => Math.round(seconds[end] * 1000);
-    return [{ what, ms: { low: ms('low'), mid: ms('mid'), high: ms('high') } }];
+    return seconds === undefined ? [] : { what, ms: byEnd((end) => seconds[end] * 1000) };
   });
 }

@@ -34,42 +34,20 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
   return [...wide, ...narrow];
 }
 
-export interface MachineFailure extends SingleFailure {
-  readonly lost: Group['processes'];
-}
-
-/** The failures on the first machine of a group: of the whole machine, or of each of its processes. */
-export function failuresOn(
-  groups: readonly Group[],
-  group: Group,
-  unit: 'process' | 'machine',
-): MachineFailure[] {
-  const others = withoutOne(groups, group);
-  const { processes } = group;
+/** Returns the failures on the first machine of a group: of the whole machine, or of each of its processes. */
+function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'machine'): SingleFailure[] {
+  const others = [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
   const nodes = group.machines[0] ?? [];
   if (unit === 'machine')
-    return [
-      { domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others, lost: processes },
-    ];
-  return processes.map((lost) => {
+    return [{ domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others }];
+  return group.processes.map((lost) => {
     const node = nodes[lost.index];
-    const left = processes.filter((one) => one !== lost);
+    const left = group.processes.filter((one) => one !== lost);
     return {
       domain: node ? processDomain(node.role, node.id, node.name) : '',
       survivors: [...others, ...partOf(group, 0, 1, left)],
-      lost: [lost],
     };
   });
-}
-
-/** One group of each kind. The failure of one of its machines stands for that of all others of the kind. */
-export function firstOfEachKind(groups: readonly Group[]): Group[] {
-  return oneOfEach(groups, kindsInDomain(groups));
-}
-
-/** The groups without the first machine of one of them. */
-function withoutOne(groups: readonly Group[], group: Group): Group[] {
-  return [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
 }
 
 function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {

@@ -210,17 +210,19 @@ export function processesOf({ processes }: Group, component: Component): Process
   return processes.filter((one) => one.component === component);
 }
 
-/** Bytes of a store's disk, or of the usual one where that is not known. */
-export function diskOf({ pools }: Group, { index, diskWeight }: Process): number {
-  const own = pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index));
-  return own?.capacity ?? diskWeight;
+/** Returns the disk space that a store draws on. */
+export function diskPoolOf({ pools }: Group, { index }: Pick<Process, 'index'>): Pool | undefined {
+  return pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index));
+}
+
+/** Returns the bytes of a store's disk, or of the usual one where that is not known. */
+export function diskOf(group: Group, store: Process): number {
+  return diskPoolOf(group, store)?.capacity ?? store.diskWeight;
 }
 
 /** Returns the bytes on a store's disk that are no store's data. */
-export function foreignBytesOf({ pools }: Group, { index }: Process): number {
-  return (
-    pools.find(({ resource, users }) => resource === 'disk-space' && users.includes(index))?.foreign ?? 0
-  );
+export function foreignBytesOf(group: Group, store: Process): number {
+  return diskPoolOf(group, store)?.foreign ?? 0;
 }
 
 export function nodeCount(groups: readonly Group[], component: Component): number {

@@ -7,8 +7,7 @@ import type { Description } from '../description/describe';
 import { sources } from '../sizing/assumptions';
 import { value } from '../sizing/given';
 import { times } from '../sizing/intervals';
-import { machineCaches } from '../sizing/memory/block-cache';
-import { cacheBytes } from '../sizing/memory/cache-bytes';
+import { idleNeeds } from '../sizing/memory/process-needs';
 import { placedFleetOf } from './assumed-domains';
 import { processesOf } from './fleet';
 import { spreadCopies, spreadLeaders } from './spread';
@@ -56,11 +55,8 @@ function cachesRead(cluster: Description, onlyLeaders: boolean): (number | undef
   const shares = onlyLeaders
     ? spreadLeaders(stores, holdings, rules)
     : holdings.map((holding) => sum([...holding.values()]));
-  const bytesById = new Map(
-    machineCaches(cluster.demand.subject.cluster).flatMap(({ caches }) =>
-      caches.map((cache) => [cache.instance.id, cacheBytes(cache)]),
-    ),
-  );
+  const { cluster: files, plan } = cluster.demand.subject;
+  const bytesById = new Map([...idleNeeds(files, plan)].map(([{ id }, { cacheBytes }]) => [id, cacheBytes]));
   return stores
     .filter((_, at) => (shares[at] ?? 0) > 0)
     .flatMap(({ group, process: { index } }) =>

@@ -11,7 +11,7 @@ import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsened } from './coarsen';
 import type { CopyRule } from './copy-rules';
-import { type SingleFailure, singleFailures } from './failures';
+import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
 import { placedCopies } from './placed-copies';
@@ -65,7 +65,7 @@ export function judgeCapacity(fleet: Fleet, demand: Demand, outlook: Outlook): C
   return {
     usages: usagesOf(allUp(fleet), loadsOf(demand.works, coarsened(fleet).groups, outlook)),
     shortfalls: beyondLimits(fleet, demand, outlook),
-    tooFew: tooFewOf(coarsened(fleet), demand, judgedFailures(fleet, demand)),
+    tooFew: tooFewOf(fleet, demand),
   };
 }
 
@@ -82,7 +82,7 @@ export function lacksNodes(
   components: readonly Component[],
 ): boolean {
   // Counting costs nothing, so it comes first.
-  const tooFew = tooFewOf(coarsened(fleet), demand, judgedFailures(fleet, demand));
+  const tooFew = tooFewOf(fleet, demand);
   return (
     tooFew.some(({ component }) => components.includes(component)) ||
     lacksRoom(fleet, demand, outlook, components)
@@ -195,9 +195,10 @@ export function needsNodes({ scalable, limit }: Usage): boolean {
   return isBeyond(scalable, limit);
 }
 
-function tooFewOf(fleet: Fleet, demand: Demand, failures: readonly SingleFailure[]): TooFew[] {
+/** Returns only the `tooFew` of `judgeCapacity`. */
+export function tooFewOf(fleet: Fleet, demand: Demand): TooFew[] {
   const { subject } = demand;
-  const { groups, rules, tolerance } = fleet;
+  const { groups, rules, tolerance } = coarsened(fleet);
   const result: TooFew[] = [...leastNodes(subject)].flatMap(([component, least]) =>
     nodeCount(groups, component) < least ? [{ component }] : [],
   );
@@ -220,7 +221,9 @@ function tooFewOf(fleet: Fleet, demand: Demand, failures: readonly SingleFailure
     ...(knowsLoad(demand, 'tiflash-compute') ? (['tiflash-compute'] as const) : []),
   ];
   const allLost = serving.flatMap((component) => {
-    const fatal = failures.find(({ survivors }) => nodeCount(survivors, component) === 0);
+    const fatal = judgedFailures(fleet, demand).find(
+      ({ survivors }) => nodeCount(survivors, component) === 0,
+    );
     return fatal === undefined ? [] : [{ component, failure: fatal.domain }];
   });
   return [...allLost, ...result];

@@ -13,7 +13,7 @@ import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { hardLimits, holdsUpQueries, isHardLimit } from './hard-limits';
-import { judgeCapacity } from './judge';
+import { exceeds } from './judge';
 import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
@@ -130,8 +130,6 @@ export function mayBeOverloaded(cluster: Description): boolean {
     demand.subject.shapes[roleOf(component)].cpuCores === undefined;
   return (
     demand.works.some(isGuessed) &&
-    judgeCapacity(placedFleetOf(cluster), demand, now).shortfalls.some(
-      (one) => isGuessed(one) && one.isAssumed && one.use > 1,
-    )
+    exceeds(placedFleetOf(cluster), demand, now, (one) => isGuessed(one) && one.isAssumed && one.use > 1)
   );
 }

@@ -4,6 +4,7 @@ import { remembered } from '../../base/collections/remembered';
 import type { Component } from '../results/size-result';
 import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
+import { diskWorkOf } from '../sizing/demand';
 import { diskParts } from '../sizing/disk-parts';
 import type { Subject } from '../sizing/subject';
 
@@ -27,9 +28,6 @@ export const onStatedDisks = remembered((demand: Demand): Demand => {
 });
 
 /** Whether the component holds data on disks of unknown size. None of its stores can then be called spare. */
-export function fillsUnknownDisks({ subject, works }: Demand, component: Component): boolean {
-  return (
-    withUnknownDisks(subject).includes(component) &&
-    works.some((work) => work.component === component && work.resource === 'disk-space')
-  );
+export function fillsUnknownDisks(demand: Demand, component: Component): boolean {
+  return withUnknownDisks(demand.subject).includes(component) && diskWorkOf(demand, component) !== undefined;
 }

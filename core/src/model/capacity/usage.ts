@@ -5,7 +5,6 @@
 
 import { append, cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { roleOf } from '../sizing/components';
@@ -98,17 +97,6 @@ export function usagesBeyond(situation: Situation, loads: readonly Load[]): Usag
   return peaksOf(situation, loads)
     .filter(({ use, drawer }) => isBeyond(rounded(use), drawer.work.limit))
     .map(usageOf);
-}
-
-/** How much of a load lies beyond its limit, on all nodes together, in the unit of its work. */
-export function excessOf(situation: Situation, load: Load): number {
-  const { limit, usual = 0 } = load.work;
-  const [peak] = peaksOf(situation, [load]);
-  const excesses = peak?.drawer.rows.map(({ group, pool }, at) => {
-    const use = rounded(peak.uses[at] ?? 0);
-    return isBeyond(use, limit) ? (use - limit) * (pool.capacity ?? usual) * group.count : 0;
-  });
-  return sum(excesses ?? []);
 }
 
 export function isBeyond(use: number, limit: number): boolean {

@@ -177,7 +177,7 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
     applicationOf(plan, nodes, classes),
     earlier?.subject,
   );
-  const demand = demandOf(subject, plan?.profile?.value ?? 'physical');
+  const demand = demandOf(subject);
   const data = dataOf(demand, splitBytes);
   const at = storesOf(cluster, {
     nodes,

@@ -238,6 +238,8 @@ export interface GrowthLimit {
   readonly limit: 'lowSpace' | 'headroom' | 'regions';
   /** The first month in which it is passed; 0: it is passed already. */
   readonly month: number;
+  /** Whether `month` is 0. */
+  readonly reached: boolean;
   /** That month in the calendar, `2027-06`; null if it is not known. */
   readonly date: string | null;
   readonly low: number;

@@ -49,3 +49,8 @@ const byComponent = remembered((instances: readonly Instance[]) => groupBy(insta
 export function instancesOf({ instances }: Cluster, component: Component): readonly Instance[] {
   return byComponent(instances).get(component) ?? [];
 }
+
+/** Returns the name of an instance's machine. A Pod counts as a machine of its own. */
+export function machineOf({ host, id }: Instance): string {
+  return host?.value ?? id;
+}

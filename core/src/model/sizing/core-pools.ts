@@ -6,6 +6,7 @@ import { sum } from '../../base/collections/sum';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
+import { machineOf } from './components';
 
 /** Cores that all processes of a machine with the same key share. */
 export interface CorePool {
@@ -57,16 +58,14 @@ function listLength(list: string): number {
   );
 }
 
-/** The cores of each of these nodes. Cores that several of them share are divided among them. */
+/** Returns the cores of each of these nodes. Cores that several of them share are divided among them. */
 export function coresOf(nodes: readonly Instance[]): (number | undefined)[] {
-  const all = nodes.map((node) => ({ machine: node.host?.value ?? node.id, pools: corePools(node) }));
-  const onMachine = groupBy(all, ({ machine }) => machine);
-  return all.map(({ machine, pools }) => {
-    const users = (key: string | undefined) =>
-      key === undefined
-        ? 1
-        : (onMachine.get(machine)?.filter((other) => other.pools.some((pool) => pool.key === key)).length ??
-          1);
-    return pools.length === 0 ? undefined : Math.min(...pools.map(({ key, cores }) => cores / users(key)));
+  const onMachine = groupBy(nodes, machineOf);
+  return nodes.map((node) => {
+    const neighbours = onMachine.get(machineOf(node)) ?? [node];
+    const users = (key: string) =>
+      neighbours.filter((one) => corePools(one).some((pool) => pool.key === key)).length;
+    const parts = corePools(node).map(({ key, cores }) => (key === undefined ? cores : cores / users(key)));
+    return parts.length === 0 ? undefined : Math.min(...parts);
   });
 }

@@ -12,11 +12,11 @@ import type { Planned } from '../../input/formats/plan/plan';
 import { busyShare } from '../results/overload';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
-import { restoreRateOf } from './backups/restore-rate';
 import { isLoaded } from './companions';
+import type { Growth } from './growing';
 import { type Growing, growingOf } from './growing';
+import { lazily } from './intervals';
 import { memoryLoadsByComponent } from './memory/loads';
-import type { Growth } from './months';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
@@ -31,7 +31,11 @@ export interface Demand extends FilledSheet {
 }
 
 /** The demand by the formulas of `profile`. Ranges are sampled only when they are read. */
-export function demandOf(subject: Subject, profile: Profile, sampling: Sampling = usualSampling): Demand {
+export function demandOf(
+  subject: Subject,
+  profile = subject.profile,
+  sampling: Sampling = usualSampling,
+): Demand {
   const { plan } = subject;
   const { sheet, assumptions } = fillSheet(subject, profile, sampling);
   const growing = growingOf(plan?.workload ?? {}, sheet);
@@ -44,7 +48,7 @@ export function demandOf(subject: Subject, profile: Profile, sampling: Sampling 
 export function futuresOf(demand: Demand, count: number): Demand[] {
   const { subject, sheet: whole } = demand;
   const { plan } = subject;
-  const ofCpu = measuredSheet(subject, plan?.profile?.value ?? 'physical', usualSampling)?.samples(count);
+  const ofCpu = measuredSheet(subject, subject.profile, usualSampling)?.samples(count);
   const [growth, qpsGrowth] = (['growth', 'qpsGrowth'] as const).map((name) => {
     const rate = plan?.workload[name];
     if (rate === undefined) return [];
@@ -61,7 +65,7 @@ export function futuresOf(demand: Demand, count: number): Demand[] {
 function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): Sheet | undefined {
   const { plan } = subject;
   const isMeasured = (plan?.observed.tidbCpu ?? plan?.observed.tikvCpu) !== undefined;
-  return isMeasured && profile === 'textbook' && plan?.profile?.value === profile
+  return isMeasured && profile === 'textbook' && subject.profile === profile
     ? fillSheet(subject, 'physical', sampling).sheet
     : undefined;
 }
@@ -109,17 +113,22 @@ function dataWorks(source: Source): Work[] {
   ];
 }
 
-/** A restore writes every copy. */
+/** Returns how fast the stores must write to meet `objectives.restore`. A restore writes every copy. */
 function restoreWorks(source: Source): Work[] {
-  const rate = restoreRateOf(source.subject, source.sheet);
-  if (rate === undefined) return [];
-  const usual = source.sheet.value('restore_speed')?.mid;
-  return work(source, 'tikv', 'restore', rate.today, { grows: 'data', copied: 1, limit: 1, usual }).map(
-    (one) => ({
-      ...one,
-      amount: (outlook, stores) => Math.min(rate.most, one.amount(outlook, stores)),
-    }),
-  );
+  const { sheet, subject } = source;
+  const goalMs = subject.plan?.objectives.restore?.value.mid;
+  if (goalMs === undefined) return [];
+  const snapshot = sheet.value('snapshot_today');
+  const seconds = goalMs / 1000 - (sheet.value('restore_start')?.mid ?? 0);
+  const most = sheet.value('restore_speed_most')?.mid ?? 0;
+  // More stores do not restore faster than `most`. Where even that misses the goal today, none is worth ordering.
+  if (snapshot === undefined || snapshot.mid >= most * seconds) return [];
+  const rate = lazily((end) => snapshot[end] / seconds);
+  const usual = sheet.value('restore_speed')?.mid;
+  return work(source, 'tikv', 'restore', rate, { grows: 'data', copied: 1, limit: 1, usual }).map((one) => ({
+    ...one,
+    amount: (outlook, stores) => Math.min(most, one.amount(outlook, stores)),
+  }));
 }
 
 function cpuWorks(source: Source): Work[] {
@@ -269,4 +278,9 @@ function memoryWorks(source: Source): Work[] {
 /** Whether the plan or a dump gives any load of the component. */
 export function knowsLoad({ works }: Demand, component: Component): boolean {
   return works.some((one) => one.component === component && one.resource !== 'memory');
+}
+
+/** Returns the work of a component's disk space. Undefined where the amount of its data is unknown. */
+export function diskWorkOf({ works }: Demand, component: Component): Work | undefined {
+  return works.find((one) => one.component === component && one.resource === 'disk-space');
 }

@@ -1,4 +1,5 @@
 /** The failure domains that TiKV's copies are spread over. */
+import { groupBy } from '../../base/collections/maps';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
@@ -26,20 +27,17 @@ export function domainsOf(cluster: Cluster, level?: string): Domains {
   const wanted = level ?? levels.find((name) => !isMachineLevel(name));
   const index = levels.findIndex((name) => name.toLowerCase() === wanted?.toLowerCase());
   const where = standings(cluster);
-  const byDomain = new Map<string, Map<string, Instance[]>>();
+
   const stores = cluster.instances.filter(({ role }) => role === 'tikv');
   const domainValue = (store: Instance) => where.get(store)?.location[index];
   const labelled = index >= 0 && stores.every((store) => domainValue(store) !== undefined);
-  for (const store of stores) {
-    const machine = where.get(store)?.machine ?? store.id;
-    const path = labelled ? `${levels[index]}=${domainValue(store)}` : `machine=${machine}`;
-    const machines = byDomain.get(path) ?? new Map<string, Instance[]>();
-    machines.set(machine, [...(machines.get(machine) ?? []), store]);
-    byDomain.set(path, machines);
-  }
+  const machineOf = (store: Instance) => where.get(store)?.machine ?? store.id;
+  const byDomain = groupBy(stores, (store) =>
+    labelled ? `${levels[index]}=${domainValue(store)}` : `machine=${machineOf(store)}`,
+  );
   return {
     level: labelled ? levels[index] : undefined,
-    domains: [...byDomain].map(([path, machines]) => ({ path, machines: [...machines.values()] })),
+    domains: [...byDomain].map(([path, own]) => ({ path, machines: [...groupBy(own, machineOf).values()] })),
   };
 }
 

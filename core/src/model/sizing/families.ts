@@ -23,21 +23,11 @@ export function familiesOf(cluster: Cluster, plan: Plan | undefined): Families {
       const origin = resources[what]?.origin;
       return origin !== undefined && origin !== 'plan';
     });
-  const disk =
-    first(machines, ({ disks }) => disks.find(({ size }) => size !== undefined)?.size?.value.family) ??
-    (stated('diskBytes') ? 'binary' : 'decimal');
-  const memory = first(machines, (machine) => machine.memory?.value.family);
-  return {
-    data: plan?.workload.data?.value.family ?? disk,
-    disk,
-    memory: memory ?? (stated('memoryBytes') ? 'binary' : 'decimal'),
-  };
-}
-
-function first<T, R>(items: readonly T[], of: (item: T) => R | undefined): R | undefined {
-  for (const item of items) {
-    const found = of(item);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  const [disk = stated('diskBytes') ? 'binary' : 'decimal'] = machines.flatMap(({ disks }) =>
+    disks.flatMap(({ size }) => size?.value.family ?? []),
+  );
+  const [memory = stated('memoryBytes') ? 'binary' : 'decimal'] = machines.flatMap(
+    (machine) => machine.memory?.value.family ?? [],
+  );
+  return { data: plan?.workload.data?.value.family ?? disk, disk, memory };
 }

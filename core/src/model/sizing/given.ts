@@ -2,7 +2,9 @@
 
 import type { Message, Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
-import type { GivenValue } from '../../engines/formula/sheet';
+import type { GivenValue, Override } from '../../engines/formula/sheet';
+import type { Plan } from '../../input/formats/plan/plan';
+import { sources } from './assumptions';
 
 export interface Inputs {
   readonly given: readonly (readonly [string, GivenValue])[];
@@ -12,4 +14,13 @@ export interface Inputs {
 /** A number or a range in base units, with where it comes from. */
 export function value(number: number | Interval, source: Template): GivenValue {
   return { value: typeof number === 'number' ? exactly(number) : number, source };
+}
+
+/** Returns the formulas that the plan writes over ours. */
+export function planOverrides(plan: Plan | undefined): Override[] {
+  return (plan?.formulas ?? []).map(({ name, expression }) => ({
+    name,
+    expression,
+    source: sources.formulas,
+  }));
 }

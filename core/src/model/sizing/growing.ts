@@ -1,8 +1,8 @@
-/** How much more there is after some months than today. */
+/** How much more there is after some months than today, and when growing data reaches a limit. */
 
 import type { Interval } from '../../base/units/quantity';
 import type { Values } from '../../engines/formula/sheet';
-import { dataAfter, type Growth } from './months';
+import type { Planned } from '../../input/formats/plan/plan';
 
 export type End = keyof Interval;
 
@@ -39,4 +39,35 @@ export function grown(amount: Interval, growth: Growing[Grower], month: number, 
   const [ofAmount, ofGrowth] = [Math.log(amount[end] / amount.mid), Math.log(growth(month, end) / factor)];
   if (!(ofAmount * ofGrowth > 0)) return amount[end] * growth(month, end);
   return amount.mid * factor * Math.exp(Math.sign(ofAmount) * Math.hypot(ofAmount, ofGrowth));
+}
+
+const monthsOfYear = 12;
+const secondsOfMonth = (365 * 86_400) / monthsOfYear;
+
+export type Growth = Planned<'growth'> | Planned<'byteRate'>;
+
+/**
+ * Months until `data` has grown to `limit`: a share a year is compounded, bytes a second add up. Infinity
+ * where it never does, 0 where it has.
+ */
+export function monthsUntil(data: number, limit: number, growth: Growth, end: End): number {
+  if (data >= limit) return 0;
+  const { value } = growth;
+  const rate = value[end];
+  if (rate <= 0 || data <= 0) return Number.POSITIVE_INFINITY;
+  if (value.dimension === 'byteRate') return (limit - data) / (rate * secondsOfMonth);
+  return (Math.log(limit / data) / Math.log(1 + rate)) * monthsOfYear;
+}
+
+/** The bytes a second by which `data` grows today. */
+export function growthRate(data: number, { value }: Growth, end: End): number {
+  if (value.dimension === 'byteRate') return value[end];
+  return Math.max(0, (data * Math.log(1 + value[end])) / (monthsOfYear * secondsOfMonth));
+}
+
+/** What `data` has grown to after some months. */
+export function dataAfter(data: number, months: number, { value }: Growth, end: End): number {
+  const rate = value[end];
+  if (value.dimension === 'byteRate') return data + rate * secondsOfMonth * months;
+  return data * (1 + rate) ** (months / monthsOfYear);
 }

@@ -5,21 +5,22 @@ import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import { machineOf } from './components';
 import { coresOf } from './core-pools';
 import { diskParts } from './disk-parts';
 
-/** What one node of a role has; absent where nothing says it. Bytes and cores. */
+/** What one node of a role has; undefined where nothing says it. Bytes and cores. */
 export interface StatedShape {
   readonly count: number;
   /** The cores of all of them, in nodes of `cpuCores`. */
   readonly usualNodes: number;
-  readonly cpuCores?: number;
-  readonly memoryBytes?: number;
+  readonly cpuCores: number | undefined;
+  readonly memoryBytes: number | undefined;
   /** What a Pod requests, and 0 without a request. A machine that is assumed for it is at least this large. */
   readonly requested: { readonly cpuCores: number; readonly memoryBytes: number };
-  readonly diskBytes?: number;
-  readonly diskIops?: number;
-  readonly diskBytesPerSecond?: number;
+  readonly diskBytes: number | undefined;
+  readonly diskIops: number | undefined;
+  readonly diskBytesPerSecond: number | undefined;
   /** The plan says something of it, and not the topology alone. */
   readonly planned: boolean;
 }
@@ -36,10 +37,7 @@ export function statedShapes(
       nodes.length > 0 ? undefined : (plan?.hardware.get(role) ?? plan?.hardware.get('default'));
     const cores = coresOf(nodes);
     const cpuCores = median(cores) ?? planned?.cpu?.value.mid;
-    const memoryBytes = median(memoryOf(nodes)) ?? planned?.memory?.value.mid;
-    const diskBytes = median(nodes.map(diskOf)) ?? planned?.disks[0]?.size?.value.mid;
-    const diskIops = median(nodes.map(({ resources }) => resources.diskIops?.value));
-    const diskBytesPerSecond = median(nodes.map(({ resources }) => resources.diskBytesPerSecond?.value));
+
     return {
       count: nodes.length,
       usualNodes: cpuCores ? sum(cores.map((own = cpuCores) => own / cpuCores)) : nodes.length,
@@ -52,11 +50,11 @@ export function statedShapes(
         nodes.some(({ resources: { cpuCores, memoryBytes, diskBytes } }) =>
           [cpuCores, memoryBytes, diskBytes].some((stated) => stated?.origin === 'plan'),
         ),
-      ...(cpuCores === undefined ? {} : { cpuCores }),
-      ...(memoryBytes === undefined ? {} : { memoryBytes }),
-      ...(diskBytes === undefined ? {} : { diskBytes }),
-      ...(diskIops === undefined ? {} : { diskIops }),
-      ...(diskBytesPerSecond === undefined ? {} : { diskBytesPerSecond }),
+      cpuCores,
+      memoryBytes: median(memoryOf(nodes)) ?? planned?.memory?.value.mid,
+      diskBytes: median(nodes.map(diskOf)) ?? planned?.disks[0]?.size?.value.mid,
+      diskIops: median(nodes.map(({ resources }) => resources.diskIops?.value)),
+      diskBytesPerSecond: median(nodes.map(({ resources }) => resources.diskBytesPerSecond?.value)),
     };
   };
   return {
@@ -70,14 +68,14 @@ export function statedShapes(
   };
 }
 
-/** Bytes for each of these nodes. A machine's memory is divided among those on it; a limit is the node's own. */
+/** Returns the bytes of each of these nodes. A machine's memory is divided among those on it, and a limit is the node's own. */
 export function memoryOf(nodes: readonly Instance[]): (number | undefined)[] {
-  const onHost = groupBy(nodes, ({ host, id }) => host?.value ?? id);
-  return nodes.map(({ host, id, resources: { memoryBytes } }) =>
-    memoryBytes?.origin === 'plan'
-      ? memoryBytes.value / (onHost.get(host?.value ?? id)?.length ?? 1)
-      : memoryBytes?.value,
-  );
+  const onMachine = groupBy(nodes, machineOf);
+  return nodes.map((node) => {
+    const memory = node.resources.memoryBytes;
+    const users = memory?.origin === 'plan' ? onMachine.get(machineOf(node))?.length : 1;
+    return memory && memory.value / (users ?? 1);
+  });
 }
 
 /** The lower median of the values that are known. */

@@ -16,7 +16,7 @@ import { isLoaded } from './companions';
 import { meanConnectionLimit } from './connections';
 import { type Inputs, value } from './given';
 import type { StatedShape } from './hardware';
-import { add, times } from './intervals';
+import { add, scaled } from './intervals';
 import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
@@ -25,13 +25,13 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
   const nodes = nodeInputs(subject, profile);
   const storage = storageInputs(subject);
   const line = subject.plan?.network.bandwidth?.value;
-  const survival = survivalInputs(subject);
+
   return {
     given: [
       ...subject.workload.given,
       ...clusterInputs(subject),
       ...nodes.given,
-      ...survival.given,
+      ...survivalInputs(subject),
       ...storage.given,
       ...(line === undefined ? [] : [['machine_bandwidth', value(line, sources.plan)] as const]),
       ...connectionInputs(subject),
@@ -40,18 +40,12 @@ export function inputsOf(subject: Subject, profile: Profile): Inputs {
       ...failureInputs(subject),
       ...backupInputs(subject),
     ],
-    assumptions: [...survival.assumptions, ...nodes.assumptions, ...storage.assumptions],
+    assumptions: [...nodes.assumptions, ...storage.assumptions],
   };
 }
 
-function clusterInputs({
-  cluster,
-  plan,
-  stores,
-  replicas,
-  regionBytes,
-  shapes,
-}: Subject): [string, GivenValue][] {
+function clusterInputs(subject: Subject): [string, GivenValue][] {
+  const { cluster, plan, stores, replicas, regionBytes, shapes } = subject;
   const { replication } = cluster;
   const headroom = plan?.objectives.headroom?.value;
   const written = replication.maxReplicas.origin === 'default' ? sources.pd : sources.topology;
@@ -112,20 +106,15 @@ export function statedBy({ planned }: StatedShape): Template {
   return planned ? sources.plan : sources.topology;
 }
 
-/** How many failure domains there are, and whether a whole one may fail. */
-function survivalInputs({ plan, wanted }: Subject): Inputs {
+/** Returns how many failure domains there are, and whether a whole one may fail. */
+function survivalInputs({ plan, wanted }: Subject): [string, GivenValue][] {
   const { domains, survives } = wanted;
   const count = domains.level === undefined ? 1 : domains.domains.length;
-  return {
-    given: [
-      ['zones', value(Math.max(1, count), sources.topology)],
-      [
-        'survive_zone',
-        value(survives ? 1 : 0, plan?.objectives.survive === undefined ? sources.assumption : sources.plan),
-      ],
-    ],
-    assumptions: [],
-  };
+  const source = plan?.objectives.survive === undefined ? sources.assumption : sources.plan;
+  return [
+    ['zones', value(Math.max(1, count), sources.topology)],
+    ['survive_zone', value(survives ? 1 : 0, source)],
+  ];
 }
 
 /** What the plan has no price for costs nothing; without the price of a node there is no total. */
@@ -154,21 +143,15 @@ function priceInputs({ plan, wanted, application }: Subject): [string, GivenValu
 /** The cluster's failure rate, from the plan's rates for one domain or disk. Empty if none of them applies. */
 function failureInputs({ cluster, plan }: Subject): [string, GivenValue][] {
   const { levels, repair } = plan?.failures ?? {};
-  const rates = [...(levels ?? [])].map(([level, rate]): Interval => {
-    const count = countOf(cluster, level);
-    return times(rate.value, { low: count, mid: count, high: count });
-  });
-  const all = add(rates);
+  const all = add([...(levels ?? [])].map(([level, rate]) => scaled(rate.value, countOf(cluster, level))));
   if (all.high <= 0) return [];
-  const given = (value: Interval): GivenValue => ({ value, source: sources.plan });
-  const hours = ({ low, mid, high }: Interval) => times({ low, mid, high }, perMs);
-  return [
-    ['failures_of_all', given(all)],
-    ...(repair === undefined ? [] : [['repair_time', given(hours(repair.value))] as [string, GivenValue]]),
-  ];
+  const given: [string, GivenValue][] = [['failures_of_all', value(all, sources.plan)]];
+  return repair === undefined
+    ? given
+    : [...given, ['repair_time', value(scaled(repair.value, hoursPerMs), sources.plan)]];
 }
 
-const perMs: Interval = { low: 1 / 3_600_000, mid: 1 / 3_600_000, high: 1 / 3_600_000 };
+const hoursPerMs = 1 / 3_600_000;
 
 function countOf(cluster: Subject['cluster'], level: string): number {
   const { instances, replication } = cluster;

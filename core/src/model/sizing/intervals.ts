@@ -11,17 +11,18 @@ export function scaled({ low, mid, high }: Interval, factor: number): Interval {
   return { low: low * factor, mid: mid * factor, high: high * factor };
 }
 
+/** Returns the interval that has these ends. */
+export function atEachEnd(at: (end: keyof Interval) => number): Interval {
+  return { low: at('low'), mid: at('mid'), high: at('high') };
+}
+
 /** Returns an interval of whole numbers, such as bytes or milliseconds. */
 export function byEnd(at: (end: keyof Interval) => number): Interval {
-  return { low: Math.round(at('low')), mid: Math.round(at('mid')), high: Math.round(at('high')) };
+  return atEachEnd((end) => Math.round(at(end)));
 }
 
 export function add(all: readonly Interval[]): Interval {
-  return {
-    low: sum(all.map(({ low }) => low)),
-    mid: sum(all.map(({ mid }) => mid)),
-    high: sum(all.map(({ high }) => high)),
-  };
+  return atEachEnd((end) => sum(all.map((one) => one[end])));
 }
 
 /** Returns an interval whose ends are worked out when they are first read, because they need samples of the formulas. */

@@ -4,8 +4,8 @@ import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { constant } from '../../engines/formula/formula';
 import type { Override } from '../../engines/formula/sheet';
+import { replicaOnDisk } from '../../input/formats/plan/other-sizes';
 import { sources } from './assumptions';
-import type { Measured } from './measured';
 import type { Subject } from './subject';
 import { sourceOf } from './workload';
 
@@ -39,22 +39,12 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
   return [...cores('tidb', tidbCpu, 'tidb_servers'), ...cores('tikv', tikvCpu, 'stores')];
 }
 
-export interface MeasuredOn {
-  readonly measured: Measured;
-  /** TiKV stores, which share what they hold. */
-  readonly stores: number;
-  /** Bytes a second, as the plan observed it. */
-  readonly ingest: Interval | undefined;
-  /** Bytes of one replica, where the plan gives the data by its size on disk. */
-  readonly replicaBytes: Interval | undefined;
-}
-
 /** The textbook profile models use its own way: it takes only what PD itself counts. */
-export function measuredFormulas(
-  { measured, stores, ingest, replicaBytes }: MeasuredOn,
-  profile: Profile,
-): Override[] {
+export function measuredFormulas({ plan, measured, stores }: Subject, profile: Profile): Override[] {
   const { regions, peers, usedBytes, tiflashBytes } = measured;
+  const { data, dataFrom } = plan?.workload ?? {};
+  const ingest = plan?.observed.ingest?.value;
+  const replicaBytes = data && dataFrom === 'sizeOnDisk' ? replicaOnDisk(data.value) : undefined;
   const overrides: Override[] = [];
   const add = (name: string, expression: Override['expression'], source: Override['source']) =>
     overrides.push({ name, expression, source });

@@ -3,12 +3,14 @@
  * starts from it.
  */
 
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { Cluster } from '../../input/cluster/cluster';
 import { peerRoles, type RunningRegions, type RunningStore } from '../../input/cluster/running';
 import type { Plan } from '../../input/formats/plan/plan';
 import { componentOf } from './components';
+import { scaled } from './intervals';
 
 export interface Measurement {
   readonly value: Interval;
@@ -66,12 +68,12 @@ export function withMoreCopies(measured: Measured, factor: number, tiflashFactor
     ...(peers !== undefined && { peers: peers * factor }),
     ...(tiflashBytes !== undefined &&
       Number.isFinite(tiflashFactor) && { tiflashBytes: tiflashBytes * tiflashFactor }),
-    ...(usedBytes && { usedBytes: { ...usedBytes, value: observed(usedBytes.value, factor).value } }),
+    ...(usedBytes && { usedBytes: { ...usedBytes, value: scaled(usedBytes.value, factor) } }),
   };
 }
 
-function observed({ low, mid, high }: Interval, times: number): Measurement {
-  return { value: { low: low * times, mid: mid * times, high: high * times }, isCounted: false };
+function observed(value: Interval, factor: number): Measurement {
+  return { value: scaled(value, factor), isCounted: false };
 }
 
 /** Nothing where PD has counted no Regions, or not what they take. */
@@ -98,15 +100,12 @@ function countedOf({ instances, running }: Cluster, copies: number): Measured {
 /** Below this part of the copies that the stores count a dump of Regions is one of some alone. */
 const wholeShare = 0.9;
 
-/** Copies that a dump of Regions lists; there may be millions. */
-const listed = new WeakMap<RunningRegions, number>();
+/** Returns the copies that a dump of Regions lists. There may be millions. */
+const listedCopies = remembered(({ roles }: RunningRegions) =>
+  roles.reduce((count, role) => count + (peerRoles[role] === undefined ? 0 : 1), 0),
+);
 
 /** Whether a dump lists all Regions: `pd-ctl region topsize 10` lists the largest, and PD counts many more. */
 export function isWholeDump(regions: RunningRegions, stores: readonly RunningStore[]): boolean {
-  const counted = stores.reduce((sum, store) => sum + (store.regions ?? 0), 0);
-  const known = listed.get(regions);
-  const copies =
-    known ?? regions.roles.reduce((sum, role) => sum + (peerRoles[role] === undefined ? 0 : 1), 0);
-  if (known === undefined) listed.set(regions, copies);
-  return copies >= counted * wholeShare;
+  return listedCopies(regions) >= sum(stores.map((store) => store.regions ?? 0)) * wholeShare;
 }

@@ -1,15 +1,16 @@
 /** The formulas of a profile over one cluster and its plan. */
 
+import { groupBy } from '../../base/collections/maps';
 import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasOf, type Profile } from '../../engines/formula/catalogue';
 import { constant } from '../../engines/formula/formula';
 import { type Sampling, usualSampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
-import { replicaOnDisk } from '../../input/formats/plan/other-sizes';
 import { sources } from './assumptions';
 import { keepsBackups } from './backups/inputs';
 import { changefeedOverrides } from './companions';
+import { planOverrides } from './given';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured-formulas';
 import type { Subject } from './subject';
@@ -40,28 +41,15 @@ export function fillSheet(
  */
 function overridesOf(subject: Subject, profile: Profile): Override[] {
   const { plan, shapes } = subject;
-  const own = (plan?.formulas ?? []).map(({ name, expression }) => ({
-    name,
-    expression,
-    source: sources.formulas,
-  }));
-  const { data, dataFrom } = plan?.workload ?? {};
+
   const disk = shapes.tikv.diskBytes;
   const stated =
     disk === undefined
       ? measuredDisk(subject)
       : [{ name: 'store_disk', expression: `${disk} B`, source: statedBy(shapes.tikv) }];
   const all = [
-    ...own,
-    ...measuredFormulas(
-      {
-        measured: subject.measured,
-        stores: subject.stores,
-        ingest: plan?.observed.ingest?.value,
-        replicaBytes: data && dataFrom === 'sizeOnDisk' ? replicaOnDisk(data.value) : undefined,
-      },
-      profile,
-    ),
+    ...planOverrides(plan),
+    ...measuredFormulas(subject, profile),
     ...(profile === 'physical' ? measuredCores(subject) : []),
     ...stated,
     ...statedQueries(subject),
@@ -69,9 +57,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...analyticOverrides(plan),
     ...unknown(subject),
   ];
-  const first = new Map<string, Override>();
-  for (const override of all) if (!first.has(override.name)) first.set(override.name, override);
-  return [...first.values()];
+  return [...groupBy(all, ({ name }) => name).values()].map(([first]) => first);
 }
 
 /** Sysbench prepares about ten statements. A statement that is planned anew each time leaves no plan, and takes three times as long. */

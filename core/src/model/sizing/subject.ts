@@ -1,9 +1,10 @@
-/** What sizing reads out of a cluster and its plan, the same for both profiles. */
+/** What sizing reads out of a cluster and its plan. */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
+import type { Profile } from '../../engines/formula/catalogue';
 import type { Cluster } from '../../input/cluster/cluster';
 import { mergeBytes } from '../../input/config/merge-size';
 import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-size';
@@ -11,14 +12,15 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
 import { type Measured, measuredOf, measuredTiflash, withMoreCopies } from './measured';
-import { machineCaches } from './memory/block-cache';
-import { cacheBytes } from './memory/cache-bytes';
+import { idleNeeds } from './memory/process-needs';
 import { usualStoreSettings } from './usual-settings';
 import { type RegionSizes, type WorkloadInputs, workloadInputs } from './workload';
 
 export interface Subject {
   readonly cluster: Cluster;
   readonly plan: Plan | undefined;
+  /** The formulas that the plan chooses. */
+  readonly profile: Profile;
   readonly shapes: Readonly<Record<SizedRole, StatedShape>>;
   /** By the widest level above the machine. */
   readonly domains: Domains;
@@ -91,6 +93,7 @@ export function subjectOf(
   return {
     cluster,
     plan,
+    profile: plan?.profile?.value ?? 'physical',
     application,
     isTikvAlone: isTikvAlone(cluster, plan),
     shapes,
@@ -103,9 +106,7 @@ export function subjectOf(
     measured,
     observedOn,
     regionBytes,
-    blockCacheBytes: sum(
-      machineCaches(cluster).flatMap(({ caches }) => caches.map((cache) => cacheBytes(cache) ?? 0)),
-    ),
+    blockCacheBytes: sum([...idleNeeds(cluster, plan).values()].map(({ cacheBytes }) => cacheBytes ?? 0)),
     statesRegionSize: statedSplitBytes(cluster) !== undefined,
     workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, held)),
   };

@@ -31,8 +31,8 @@ export const usualStoreSettings = remembered((cluster: Cluster): InstanceSetting
   };
 });
 
-/** Most stores have only their labels, which are under `server`. */
-function hasOwnSettings({ config }: Instance): boolean {
+/** Returns whether an instance sets more than its labels, which are under `server`. Most do not, and a keystroke may look at a thousand. */
+export function hasOwnSettings({ config }: Instance): boolean {
   const map = asMap(config);
-  return map !== undefined && [...entries(map)].some(({ key }) => !/^server\b/.test(key.text));
+  return map !== undefined && entries(map).some(({ key }) => !/^server\b/.test(key.text));
 }

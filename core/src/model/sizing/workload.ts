@@ -6,9 +6,9 @@ import type { GivenValue } from '../../engines/formula/sheet';
 import { dataPerDiskByte, otherSizes } from '../../input/formats/plan/other-sizes';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumed, sources } from './assumptions';
-import { add, times } from './intervals';
+import { growthRate } from './growing';
+import { add, atEachEnd, times } from './intervals';
 import type { Measured, Measurement } from './measured';
-import { growthRate } from './months';
 import { tableBytes } from './tables/bytes';
 import { tableInputs } from './tables/inputs';
 import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';
@@ -69,9 +69,7 @@ export function workloadInputs(
 /** Bytes a second. */
 function newData(plan: Plan | undefined, data: number): Interval {
   const growth = plan?.workload.growth;
-  if (growth === undefined) return exactly(0);
-  const at = (end: keyof Interval) => growthRate(data, growth, end);
-  return { low: at('low'), mid: at('mid'), high: at('high') };
+  return growth === undefined ? exactly(0) : atEachEnd((end) => growthRate(data, growth, end));
 }
 
 interface Data {

@@ -4,15 +4,15 @@ import { cached } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { databaseRoles } from '../../../base/facts/hardware';
 import { tr, trAs } from '../../../base/messages/message';
-import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
+import { instancesOf } from '../../../model/sizing/components';
 import { diskParts } from '../../../model/sizing/disk-parts';
 import { usableBytes } from '../usable';
-import { computed, type FigureContext, figure } from './figure';
+import { computed, type FigureContext, figure, stated } from './figure';
 
 const titles = {
   usable: tr('Data that fits'),
@@ -40,13 +40,7 @@ export function usableFigure(context: FigureContext, sheet: Sheet, suffix: strin
     'B',
     expression,
     usableSource,
-    [
-      capacity(
-        context,
-        subject.cluster.instances.filter(({ role }) => role === 'tikv'),
-      ),
-      ...children,
-    ],
+    [capacity(context, instancesOf(subject.cluster, 'tikv')), ...children],
   );
   return figure(context, `storage.usable${suffix}`, 'cluster', derivation);
 }
@@ -58,7 +52,7 @@ function capacity(context: FigureContext, stores: readonly Instance[]): Derivati
   const usual = shapes.tikv.diskBytes;
   if (usual === undefined) return undefined;
   const bytes = stores.reduce((sum, store) => sum + (diskOf(cluster)(store) ?? usual), 0);
-  return computed(context, 'storage_capacity', titles.capacity, exactly(bytes), 'B', '', sources.topology);
+  return stated(context, 'storage_capacity', titles.capacity, bytes, sources.topology);
 }
 
 /** The disks: of the cluster, of each failure domain, of each store. */
@@ -92,8 +86,7 @@ export function presentFigures(context: FigureContext): Figure[] {
   return databaseRoles.flatMap((role) => {
     const { count } = context.subject.shapes[role];
     if (count === 0) return [];
-    const name = `${role}_present`;
-    const derivation = computed(context, name, titles.present, exactly(count), 'count', '', sources.topology);
+    const derivation = stated(context, `${role}_present`, titles.present, count, sources.topology, 'count');
     return [figure(context, `${role}.present`, 'cluster', derivation)];
   });
 }

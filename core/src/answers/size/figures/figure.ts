@@ -3,6 +3,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import { type Language, type Template, translate } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
+import { exactly } from '../../../base/units/quantity';
 import type { ByteFamily } from '../../../base/units/unit';
 import { type Derivation, printFigureInterval } from '../../../engines/formula/derivation';
 import type { Description } from '../../../model/description/describe';
@@ -62,6 +63,18 @@ export function computed(
     explanation: '',
     children: children.filter((child) => child !== undefined),
   };
+}
+
+/** Returns the derivation of a number that the files state. It is in bytes unless `unit` says otherwise. */
+export function stated(
+  context: FigureContext,
+  name: string,
+  title: Template,
+  value: number,
+  source: Template,
+  unit = 'B',
+): Derivation {
+  return computed(context, name, title, exactly(value), unit, '', source);
 }
 
 /** Region sizes are always powers of two; memory has a family of its own. */

@@ -1,6 +1,7 @@
-/** The memory budgets as figures, so that `--explain` derives them. */
+/** The memory budgets and the block caches as figures, so that `--explain` derives them. */
 
-import { cached } from '../../../base/collections/maps';
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
 import { type Template, tr } from '../../../base/messages/message';
 import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
@@ -9,9 +10,10 @@ import { equalBudgets } from '../../../model/budgets/budgets';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
+import { instancesOf, machineOf } from '../../../model/sizing/components';
 import type { MemoryBudget } from '../../../model/sizing/memory/machines';
-import type { ProcessNeeds } from '../../../model/sizing/memory/process-needs';
-import { computed, type FigureContext, figure } from './figure';
+import { idleNeeds } from '../../../model/sizing/memory/process-needs';
+import { computed, type FigureContext, figure, stated } from './figure';
 
 const titles = {
   needed: tr('Memory that is needed'),
@@ -20,6 +22,8 @@ const titles = {
   limits: tr('Limits of the processes together'),
   total: tr('Memory of the machine'),
   use: tr('Processes against the machine’s memory'),
+  caches: tr('Block caches of the machine'),
+  cacheUse: tr('Block caches against memory'),
 };
 
 /**
@@ -31,12 +35,10 @@ export function memoryFigures(context: FigureContext, month: number): Figure[] {
   const needed = equalBudgets(budgets).map(([budget]) =>
     figure(context, 'memory.needed', scopeOf(budget), neededDerivation(context, budget)),
   );
-  const known = new Map<ProcessNeeds, Derivation | undefined>();
-  const limitOf = (needs: ProcessNeeds) =>
-    cached(known, needs, () => needs.sheet.derivation(needs.limitFormula ?? '', context.language));
+
   const limits = budgets.flatMap((budget) => {
     const each = budget.processes.flatMap(({ instance, needs }) => {
-      const limit = limitOf(needs);
+      const limit = needs.sheet.derivation(needs.limitFormula ?? '', context.language);
       return limit === undefined ? [] : [figure(context, 'memory.process', instance.id, limit)];
     });
     return [...each, ...machineUse(context, budget, each)];
@@ -58,16 +60,7 @@ function neededDerivation(context: FigureContext, budget: MemoryBudget): Derivat
     }),
   );
   const others =
-    tenants &&
-    computed(
-      context,
-      'other_clusters',
-      titles.tenants,
-      exactly(tenants.memoryBytes),
-      'B',
-      '',
-      sources.topology,
-    );
+    tenants && stated(context, 'other_clusters', titles.tenants, tenants.memoryBytes, sources.topology);
   const children = [...parts, others, system.sheet.derivation('system_memory', language)];
   const title = isComplete ? titles.needed : titles.atLeast;
   return computed(context, 'needed_memory', title, neededBytes, 'B', 'sum', derived, children);
@@ -95,4 +88,52 @@ function machineUse(context: FigureContext, budget: MemoryBudget, limits: readon
     ],
   );
   return [figure(context, 'memory.machineUse', scopeOf(budget), use)];
+}
+
+/** Returns `memory.blockCache` for each TiKV, and for each machine with several of them. Such a machine also has `memory.blockCacheUse`. */
+export function cacheFigures(context: FigureContext): Figure[] {
+  const { cluster, plan } = context.subject;
+  const needs = idleNeeds(cluster, plan);
+  return [...groupBy(instancesOf(cluster, 'tikv'), machineOf)].flatMap(([machine, stores]) => {
+    const each = stores.flatMap((store) => {
+      const cache = needs.get(store)?.sheet.derivation('block_cache', context.language);
+      return cache === undefined ? [] : figure(context, 'memory.blockCache', store.id, cache);
+    });
+    if (each.length < 2 || each.length < stores.length) return each;
+    const memory = stores.map(({ resources }) => resources.memoryBytes).find((one) => one?.origin === 'plan');
+    const caches = each.map(({ derivation }) => derivation);
+    return [...each, ...machineCaches(context, `machine=${machine}`, caches, memory?.value)];
+  });
+}
+
+function machineCaches(
+  context: FigureContext,
+  scope: string,
+  caches: readonly Derivation[],
+  memoryBytes: number | undefined,
+): Figure[] {
+  const bytes = exactly(sum(caches.map(({ mid }) => mid)));
+  const all = computed(
+    context,
+    'machine_block_cache',
+    titles.caches,
+    bytes,
+    'B',
+    'sum',
+    sources.topology,
+    caches,
+  );
+  const total = figure(context, 'memory.blockCache', scope, all);
+  if (memoryBytes === undefined) return [total];
+  const use = computed(
+    context,
+    'block_cache_use',
+    titles.cacheUse,
+    exactly(bytes.mid / memoryBytes),
+    'share',
+    'machine_block_cache / machine_memory',
+    sources.topology,
+    [all, stated(context, 'machine_memory', titles.total, memoryBytes, sources.plan)],
+  );
+  return [total, figure(context, 'memory.blockCacheUse', scope, use)];
 }

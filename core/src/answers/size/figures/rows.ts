@@ -1,7 +1,77 @@
 /** Which formulas are printed, under which names. */
-import { computeFigures } from './compute';
-import type { FigureRow } from './row';
-import { storageFigures } from './storage';
+
+import type { Sheet } from '../../../engines/formula/sheet';
+import type { Figure } from '../../../model/results/size-result';
+import { keepsBackups } from '../../../model/sizing/backups/inputs';
+import { usableFigure } from './capacity';
+import { type FigureContext, figure } from './figure';
+
+/** A formula that `size --all` prints. */
+interface FigureRow {
+  readonly name: string;
+  readonly formula: string;
+  /** `cluster`, or the component of which it is one node's. */
+  readonly scope: string;
+  /** Without it the figure would say nothing. */
+  readonly needs?: 'data' | 'queries' | 'tiflash' | 'backups' | 'backup-price';
+}
+
+const storage: readonly FigureRow[] = [
+  { name: 'storage.logical', formula: 'data', scope: 'cluster', needs: 'data' },
+  { name: 'storage.replicated', formula: 'storage_replicated', scope: 'cluster', needs: 'data' },
+  { name: 'storage.provisioned', formula: 'storage_provisioned', scope: 'cluster', needs: 'data' },
+  { name: 'storage.perStore', formula: 'storage_per_store', scope: 'tikv', needs: 'data' },
+  {
+    name: 'storage.perStoreWithHeadroom',
+    formula: 'storage_per_store_with_headroom',
+    scope: 'tikv',
+    needs: 'data',
+  },
+  { name: 'storage.diskClass', formula: 'disk_class', scope: 'tikv', needs: 'data' },
+  { name: 'storage.disk', formula: 'store_disk', scope: 'tikv' },
+];
+
+const regions: readonly FigureRow[] = [
+  { name: 'regions.size', formula: 'region_size', scope: 'cluster' },
+  { name: 'regions.count', formula: 'regions_count', scope: 'cluster', needs: 'data' },
+  { name: 'regions.peersPerStore', formula: 'peers_per_store', scope: 'tikv', needs: 'data' },
+  { name: 'memory.peers', formula: 'memory_peers', scope: 'tikv', needs: 'data' },
+  { name: 'pd.heartbeats', formula: 'region_heartbeats', scope: 'cluster', needs: 'data' },
+  { name: 'pd.regionMemory', formula: 'pd_region_memory', scope: 'pd', needs: 'data' },
+  { name: 'pd.timestamps', formula: 'tso_rate', scope: 'cluster', needs: 'queries' },
+];
+
+const writes: readonly FigureRow[] = [
+  { name: 'tikv.diskWork', formula: 'disk_work', scope: 'tikv', needs: 'queries' },
+  { name: 'tikv.backgroundTraffic', formula: 'background_traffic', scope: 'tikv', needs: 'queries' },
+  { name: 'tikv.diskSaturation', formula: 'disk_saturation', scope: 'tikv' },
+  { name: 'tikv.writeLimit', formula: 'cluster_disk_saturation', scope: 'cluster' },
+  { name: 'tikv.hotWrites', formula: 'hot_writes', scope: 'tikv', needs: 'queries' },
+];
+
+const tiflash: readonly FigureRow[] = [
+  { name: 'tiflash.perReplica', formula: 'tiflash_replica_storage', scope: 'cluster', needs: 'tiflash' },
+  { name: 'tiflash.firstDisk', formula: 'tiflash_first_disk', scope: 'tiflash', needs: 'tiflash' },
+  { name: 'tiflash.cacheShare', formula: 'tiflash_cache_share', scope: 'cluster', needs: 'tiflash' },
+];
+
+const hotData: readonly FigureRow[] = [
+  { name: 'memory.cacheShare', formula: 'hot_cache_share', scope: 'cluster' },
+  { name: 'memory.forHotData', formula: 'hot_data_memory', scope: 'tikv' },
+  { name: 'tiflash.hotCacheShare', formula: 'tiflash_hot_cache_share', scope: 'cluster', needs: 'tiflash' },
+];
+
+const compute: readonly FigureRow[] = [
+  { name: 'tidb.traffic', formula: 'tidb_traffic', scope: 'cluster', needs: 'queries' },
+  { name: 'tikv.diskTraffic', formula: 'disk_traffic', scope: 'cluster', needs: 'queries' },
+  { name: 'tikv.diskOperations', formula: 'disk_operations', scope: 'cluster', needs: 'queries' },
+  { name: 'tidb.coresNeeded', formula: 'tidb_cores_needed', scope: 'cluster', needs: 'queries' },
+  { name: 'tikv.coresNeeded', formula: 'tikv_cores_needed', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.cpuUse', formula: 'busiest_cpu_use', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.readP99', formula: 'read_latency', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.writeP99', formula: 'write_latency', scope: 'cluster', needs: 'queries' },
+  { name: 'latency.p99', formula: 'query_latency', scope: 'cluster', needs: 'queries' },
+];
 
 const roles = ['tikv', 'tidb', 'pd', 'tiflash'] as const;
 const sums = ['cores', 'memory', 'disk'] as const;
@@ -51,10 +121,46 @@ const backups: readonly FigureRow[] = [
 ];
 
 export const figureRows: readonly FigureRow[] = [
-  ...storageFigures,
-  ...computeFigures,
+  ...storage,
+  ...regions,
+  ...writes,
+  ...tiflash,
+  ...hotData,
+  ...compute,
   ...nodes,
   ...totals,
   ...uses,
   ...backups,
 ];
+
+/** The figures of one profile; `suffix` is put behind their names. */
+export function figuresOf(context: FigureContext, sheet: Sheet, suffix: string): Figure[] {
+  const rows = figureRows.flatMap((row) => figureOf(context, sheet, row, suffix));
+  const usable = usableFigure(context, sheet, suffix);
+  const at = rows.findIndex(({ name }) => name.startsWith('regions.'));
+  return usable === undefined ? rows : [...rows.slice(0, at), usable, ...rows.slice(at)];
+}
+
+/** None where the files do not give what the figure needs. */
+export function figureOf(context: FigureContext, sheet: Sheet, row: FigureRow, suffix: string): Figure[] {
+  if (!isKnown(row, context, sheet)) return [];
+  const derivation = sheet.derivation(row.formula, context.language);
+  return derivation === undefined ? [] : [figure(context, `${row.name}${suffix}`, row.scope, derivation)];
+}
+
+function isKnown({ name, needs }: FigureRow, { subject }: FigureContext, sheet: Sheet): boolean {
+  if (subject.isTikvAlone && name.startsWith('tidb.')) return false;
+  if (needs === undefined) return true;
+  switch (needs) {
+    case 'data':
+      return subject.workload.knowsData;
+    case 'queries':
+      return subject.workload.knowsQueries;
+    case 'backups':
+      return keepsBackups(subject.plan);
+    case 'backup-price':
+      return keepsBackups(subject.plan) && subject.plan?.prices.s3 !== undefined;
+    case 'tiflash':
+      return (sheet.value('tiflash_count')?.mid ?? 0) > 0 || subject.shapes.tiflash.count > 0;
+  }
+}

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Template, tr } from '../../../base/messages/message';
-import { exactly } from '../../../base/units/quantity';
 import type { Derivation } from '../../../engines/formula/derivation';
 import { namesIn } from '../../../engines/formula/expression';
 import { derived } from '../../../engines/formula/formula';
@@ -10,7 +9,7 @@ import { type SpaceBudget, spaceBudgetsOf } from '../../../model/budgets/disk/sp
 import { partTitle } from '../../../model/budgets/part-names';
 import type { Figure } from '../../../model/results/size-result';
 import { bytesBy, bytesIn, type DiskPart } from '../../../model/sizing/disk/part';
-import { computed, type FigureContext, figure } from './figure';
+import { computed, type FigureContext, figure, stated } from './figure';
 
 const totals = {
   disk: tr('Space needed on the disk at the horizon'),
@@ -77,7 +76,7 @@ function partDerivation(
   const children = namesIn(expression).map((used) => {
     const factor = factors.find((one) => one.name === used);
     if (factor === undefined) return sheet.derivation(used, context.language);
-    return computed(context, used, factor.title, exactly(factor.value), factor.unit, '', factor.source);
+    return stated(context, used, factor.title, factor.value, factor.source, factor.unit);
   });
   return computed(
     context,

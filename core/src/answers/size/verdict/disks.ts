@@ -3,6 +3,7 @@
 import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, roundedUp } from '../../../base/units/print';
+import type { Cluster } from '../../../input/cluster/cluster';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
 import { budgetMark, storeComponents } from '../../../model/results/budget';
@@ -17,6 +18,9 @@ const messages = {
   each: tr('Each {name} needs a disk of at least {size}'),
   one: tr('{scope} needs a disk of at least {size}'),
   ask: tr('The size of some disks is unknown. Give it in the plan as {keys}.'),
+  smallFirst: tr(
+    'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
+  ),
   small: {
     ...tr('The disk of {scope} is too small: {total}, needs {size}'),
     short: tr('A disk is too small: {total}, needs {size}'),
@@ -104,4 +108,20 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
   };
   const found = trouble(failing === undefined ? 'warning' : 'failed', message(messages.small, args));
   return { ...found, amount: leastBytes / (totalBytes || 1) };
+}
+
+/** Names the first TiFlash node that cannot use all its disks because the first one is small. More nodes would not help it. */
+export function smallFirstDiskNotes({ instances }: Cluster): Message[] {
+  const node = instances.find(({ resources }) => resources.smallFirstDisk !== undefined);
+  const { smallFirstDisk: disk, diskBytes } = node?.resources ?? {};
+  if (node === undefined || disk === undefined || diskBytes === undefined) return [];
+  return [
+    message(messages.smallFirst, {
+      id: node.id,
+      path: disk.path,
+      size: printBytes(disk.sizeBytes),
+      usable: printBytes(diskBytes.value),
+      all: printBytes(disk.allBytes),
+    }),
+  ];
 }

@@ -35,7 +35,7 @@ export function trafficNotes(wish: Wish, { cluster, design }: Found, horizon: nu
     'formulas.query_bytes': `${Math.round(sheet.value('query_bytes')?.mid ?? 0)} B`,
   });
   const measured = { ...subject, plan: subject.plan && { ...subject.plan, formulas: plan.formulas } };
-  const known = demandOf(measured, plan.profile?.value ?? 'physical');
+  const known = demandOf(measured);
   const after = spreadOf(known.sheet.with(billedMonthInputs(known, horizon)).value('traffic_cost'));
   return after > before / 2
     ? []

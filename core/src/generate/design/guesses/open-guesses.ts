@@ -6,7 +6,7 @@ import { exactly } from '../../../base/units/quantity';
 import { usualSampling } from '../../../engines/formula/sampling';
 import type { Workload } from '../../../input/formats/plan/plan';
 import { type Demand, demandOf } from '../../../model/sizing/demand';
-import type { Growth } from '../../../model/sizing/months';
+import type { Growth } from '../../../model/sizing/growing';
 
 export interface OpenGuess {
   /** The key of the plan that settles it. */
@@ -105,9 +105,9 @@ const exampleGrowth = 0.3;
 
 /** Each range at its high end with all else in the middle, and each growth that the plan leaves out. */
 export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
-  const { plan, workload } = subject;
+  const { plan, profile, workload } = subject;
   if (plan === undefined) return [];
-  const profile = plan.profile?.value ?? 'physical';
+
   const ofRanges = ranges.flatMap(({ key, names, print, applies, template }) => {
     if (applies?.(plan.workload) === false) return [];
     const demand = demandOf(subject, profile, { ...usualSampling, raised: new Set(names) });
@@ -120,7 +120,7 @@ export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
     const grown = { ...plan, workload: { ...plan.workload, [name]: rate } };
     return {
       key: `workload.${name}`,
-      demand: demandOf({ ...subject, plan: grown }, profile),
+      demand: demandOf({ ...subject, plan: grown }),
       names: [],
       template: withoutGrowth[name],
       args: { rate: printShare(exampleGrowth) },

@@ -61,7 +61,7 @@ function* savingOf(
   if (candidate === undefined || wish.plan.objectives.p99 !== undefined) return 0;
   const { subject } = cheapest.cluster.demand;
   const sampling = { ...usualSampling, pinned: new Set(names) };
-  const demand = demandOf(subject, subject.plan?.profile?.value ?? 'physical', sampling);
+  const demand = demandOf(subject, subject.profile, sampling);
   const room = new Room(demand, wish.options.horizon ?? usualHorizon);
   const odds = { room, misses: missesFor(recommendedShare) };
   const { nodes: _, ...arrangement } = candidate;

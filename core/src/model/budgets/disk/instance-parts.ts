@@ -1,17 +1,20 @@
-/** What each instance puts on its disk. */
+/** What each instance puts on its disk, and TiFlash into its bucket. */
 
 import { cached } from '../../../base/collections/maps';
+import { type Template, tr } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import { placedFleetOf } from '../../capacity/assumed-domains';
-import { type Room, roomsOf } from '../../capacity/room';
+import type { Room } from '../../capacity/node-parts';
+import { roomsOf } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
 import { storeDisks } from '../../description/store-disks';
 import type { Component } from '../../results/resource';
 import { componentOf } from '../../sizing/components';
+import type { Demand } from '../../sizing/demand';
+import { diskWorkOf } from '../../sizing/demand';
 import { ownPartsReader } from '../../sizing/disk/own-parts';
-import type { DiskPart } from '../../sizing/disk/part';
+import { type DiskPart, type Factor, formulaPart, grownPart } from '../../sizing/disk/part';
 import { hasWorkload } from '../../sizing/subject';
-import { storeParts } from './copies';
 
 const noRoom: Room = { held: 0, repair: 0 };
 
@@ -28,7 +31,7 @@ export function partsReader(
     const room = rooms.get(id) ?? noRoom;
     const disk = storeDisks(cluster).get(id);
     const { usedBytes } = demand.subject.measured;
-    const work = demand.works.find((one) => one.component === 'tikv' && one.resource === 'disk-space');
+    const work = diskWorkOf(demand, 'tikv');
     if (month > 0 || component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
     // Today a store holds what the dump shows. In later months PD has balanced the stores.
     const held = (work.copies * disk.ownBytes) / usedBytes.value.mid;
@@ -41,4 +44,46 @@ export function partsReader(
     const room = { held, repair: hasWorkload(demand.subject) ? repair : 0 };
     return cached(known, `${component} ${held} ${repair}`, () => storeParts(demand, month, component, room));
   };
+}
+
+const titles = {
+  held: tr('This store’s share of all copies'),
+  repair: tr('Share of all copies that a failure adds to it'),
+  placement: tr('PD’s placement, by the labels, the rules and the sizes of the disks'),
+  failure: tr('PD’s placement after the worst failure of objectives.survive, by default that of one store'),
+};
+
+const formulas = {
+  tikv: { all: 'stored_copies', data: 'stored_data', old: 'stored_old_versions' },
+  tiflash: { all: 'tiflash_storage', data: 'tiflash_live_data', old: 'tiflash_old_versions' },
+} as const;
+
+/** The judge's load on the disk of one store, in parts. Nothing where the amount of data is not known. */
+function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash', room: Room): DiskPart[] {
+  const work = diskWorkOf(demand, component);
+  if (work === undefined) return [];
+  const { all, data, old } = formulas[component];
+  const share = (of: keyof Room, source: Template): Factor => ({
+    name: `${of}_share`,
+    title: titles[of],
+    value: room[of] / work.copies,
+    unit: 'share',
+    source,
+  });
+  const held = share('held', titles.placement);
+  return [
+    ...grownPart('data', demand, month, data, 'data', held),
+    ...grownPart('old-versions', demand, month, old, 'data', held),
+    ...(work.perNode === undefined ? [] : formulaPart('raft-log', demand.sheet, 'raft_log')),
+    ...grownPart('repair', demand, month, all, 'data', share('repair', titles.failure)),
+  ];
+}
+
+/** Every replica has files of its own in S3. */
+export function bucketParts(demand: Demand, month: number): DiskPart[] {
+  const { data, old } = formulas.tiflash;
+  return [
+    ...grownPart('data', demand, month, data, 'data'),
+    ...grownPart('old-versions', demand, month, old, 'data'),
+  ];
 }

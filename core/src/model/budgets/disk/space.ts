@@ -18,8 +18,7 @@ import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
 import { bytesBy, bytesIn, type DiskPart, type Factor } from '../../sizing/disk/part';
 import { componentsOf, type OwnBudget } from '../../sizing/own-budget';
-import { bucketParts } from './copies';
-import { partsReader } from './instance-parts';
+import { bucketParts, partsReader } from './instance-parts';
 
 export interface SpaceBudget extends OwnBudget {
   readonly parts: readonly (DiskPart & { readonly of?: string })[];
@@ -76,7 +75,7 @@ function diskBudget(
   partsOf: (instance: Instance) => readonly DiskPart[],
 ): SpaceBudget[] {
   const { sheet, subject } = cluster.demand;
-  const isTextbook = subject.plan?.profile?.value === 'textbook';
+  const isTextbook = subject.profile === 'textbook';
   const measured = instances
     .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
     .filter(({ isMeasured }) => isMeasured);

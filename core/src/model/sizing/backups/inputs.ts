@@ -6,8 +6,9 @@ import type { Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
-import { instancesOf } from '../components';
+import { instancesOf, machineOf } from '../components';
 import { value } from '../given';
+import { atEachEnd } from '../intervals';
 import { writeSpeed } from '../storage-inputs';
 import type { Subject } from '../subject';
 
@@ -41,15 +42,14 @@ export function backupInputs(subject: Subject): [string, GivenValue][] {
 function slowestStore(subject: Subject): GivenValue {
   const line = subject.plan?.network.bandwidth?.value.mid ?? Number.POSITIVE_INFINITY;
   let slowest = line;
-  for (const stores of groupBy(
-    instancesOf(subject.cluster, 'tikv'),
-    ({ host, id }) => host?.value ?? id,
-  ).values())
+  for (const stores of groupBy(instancesOf(subject.cluster, 'tikv'), machineOf).values())
     for (const { resources } of stores) {
       const disk = writeSpeed(resources.diskBytesPerSecond?.value, resources.diskIops?.value);
       slowest = Math.min(slowest, line / stores.length, disk ?? slowest);
     }
   if (knowsDiskSpeeds(subject)) return value(slowest, sources.plan);
-  const at = (end: keyof Interval) => Math.min(slowest, usualSpeed[end]);
-  return value({ low: at('low'), mid: at('mid'), high: at('high') }, sources.assumption);
+  return value(
+    atEachEnd((end) => Math.min(slowest, usualSpeed[end])),
+    sources.assumption,
+  );
 }

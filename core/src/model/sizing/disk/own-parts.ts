@@ -14,8 +14,7 @@ import type { DiskPartName } from '../../results/budget';
 import { sources } from '../assumptions';
 import type { Demand } from '../demand';
 import { value } from '../given';
-import { grownPart } from './grown-part';
-import { type DiskPart, type Factor, formulaPart } from './part';
+import { type DiskPart, type Factor, formulaPart, grownPart } from './part';
 
 const cacheKey = 'storage.remote.cache.capacity';
 const sizeKey = 'storage_retention_size';

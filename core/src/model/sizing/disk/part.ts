@@ -1,11 +1,14 @@
 /** A part of a disk's budget, with what `--explain` needs to derive it. */
 
 import { sum } from '../../../base/collections/sum';
-import type { Template } from '../../../base/messages/message';
+import { type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { DiskPartName } from '../../results/budget';
+import { sources } from '../assumptions';
+import type { Demand } from '../demand';
 import type { End } from '../growing';
+import { type Grower, grown } from '../growing';
 import { lazily } from '../intervals';
 
 /** A number that follows from the cluster, and not from a formula. */
@@ -41,4 +44,40 @@ export function formulaPart(name: DiskPartName, sheet: Sheet, formula: string): 
   const value = sheet.value(formula);
   if (value === undefined) return [];
   return [{ name, bytes: bytesBy((end) => value[end]), expression: formula, sheet, factors: [] }];
+}
+
+const titles = {
+  data: tr('Growth of the data until the horizon'),
+  queries: tr('Growth of the queries until the horizon'),
+} as const satisfies Readonly<Record<Grower, Template>>;
+
+/** A formula after `month` months of growth, or a share of that. Nothing where it has no value. */
+export function grownPart(
+  name: DiskPartName,
+  { sheet, growing }: Demand,
+  month: number,
+  formula: string,
+  grows: Grower,
+  share?: Factor,
+): DiskPart[] {
+  const today = sheet.value(formula);
+  if (today === undefined) return [];
+  const value = growing[grows](month, 'mid');
+  const growth: Factor = {
+    name: 'growth',
+    title: titles[grows],
+    value,
+    unit: 'factor',
+    source: sources.plan,
+  };
+  const factors = [...(share === undefined ? [] : [share]), ...(value === 1 ? [] : [growth])];
+  return [
+    {
+      name,
+      bytes: bytesBy((end) => (share?.value ?? 1) * grown(today, growing[grows], month, end)),
+      expression: [formula, ...factors.map((factor) => factor.name)].join(' * '),
+      sheet,
+      factors,
+    },
+  ];
 }

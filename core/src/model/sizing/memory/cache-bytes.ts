@@ -1,16 +1,11 @@
-/** What a block cache takes of the memory that its TiKV sees. */
+/** The size of TiKV's block cache: by default, and as the settings give it. */
+
+import { sum } from '../../../base/collections/sum';
+import { atLeast } from '../../../base/facts/versions';
 import { allInputs } from '../../../engines/formula/catalogue';
 import { memory } from '../../../engines/formula/catalogue/memory';
 import { Sheet } from '../../../engines/formula/sheet';
-
-export interface CacheSize {
-  /** What it is set to; absent where TiKV takes its share of the memory. Bytes. */
-  readonly configuredBytes?: number;
-  /** What the process sees: the machine's memory, or its own limit. */
-  readonly memoryBytes?: number;
-  /** With the engine `partitioned-raft-kv`, which takes a smaller share. */
-  readonly isPartitioned?: boolean;
-}
+import { amountIn, type InstanceSettings } from '../../../input/config/instance-settings';
 
 const share = new Sheet(memory, allInputs, new Map()).value('block_cache_share')?.mid ?? 0;
 
@@ -22,8 +17,27 @@ export function defaultCacheShare(isPartitioned = false): number {
   return isPartitioned ? partitionedShare : share;
 }
 
-/** What a TiKV takes: as it is set, else its share of the memory that it sees. */
-export function cacheBytes({ configuredBytes, memoryBytes, isPartitioned }: CacheSize): number | undefined {
-  if (configuredBytes !== undefined || memoryBytes === undefined) return configuredBytes;
-  return defaultCacheShare(isPartitioned) * memoryBytes;
+const capacityKey = 'storage.block-cache.capacity';
+const familyKeys = ['defaultcf', 'writecf', 'lockcf'].map((family) => `rocksdb.${family}.block-cache-size`);
+const raftKey = 'raftdb.defaultcf.block-cache-size';
+
+/** All settings that give the block cache a size. */
+export const cacheKeys = [capacityKey, ...familyKeys, raftKey];
+
+/**
+ * Bytes, and the key that gives them. Undefined where TiKV takes its share of the memory. Where the three column families
+ * have a size each, as old files do, their sum is the cache. Since v7.3 it even replaces the capacity.
+ * Source: TiKV, src/config/mod.rs, compatible_adjust.
+ */
+export function statedCache({
+  stated,
+  version,
+}: InstanceSettings): { bytes: number; key: string } | undefined {
+  const bytesAt = (key: string) => amountIn(stated(key)) ?? 0;
+  const capacity = bytesAt(capacityKey);
+  if (familyKeys.every(bytesAt) && (capacity === 0 || atLeast(version, 'v7.3.0'))) {
+    const bytes = sum([...familyKeys, raftKey].map(bytesAt));
+    return { bytes, key: 'rocksdb.*.block-cache-size' };
+  }
+  return capacity === 0 ? undefined : { bytes: capacity, key: capacityKey };
 }

@@ -8,8 +8,14 @@ import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster'
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
 import { componentsOf, neededOf, type OwnBudget } from '../own-budget';
-import { idleNeeds, type ProcessNeeds, planOfIdleMemory } from './process-needs';
-import { type SystemNeeds, storingBytes, systemNeeds } from './system-needs';
+import {
+  idleNeeds,
+  type ProcessNeeds,
+  planOfIdleMemory,
+  type SystemNeeds,
+  storingBytes,
+  systemNeeds,
+} from './process-needs';
 
 /** A process on its machine. */
 export interface BudgetedProcess {
@@ -224,5 +230,5 @@ export function worstExcessFirst(a: MemoryExcess, b: MemoryExcess): number {
 
 /** Returns 0 for a process without a block cache, or with one of unknown size. */
 export function cacheBytesOf({ needs }: BudgetedProcess): number {
-  return needs.parts.find(({ name }) => name === 'block-cache')?.bytes.mid ?? 0;
+  return needs.cacheBytes ?? 0;
 }

@@ -4,19 +4,20 @@ import { cached } from '../../../base/collections/maps';
 import { once, remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Role } from '../../../base/facts/roles';
-import type { Interval } from '../../../base/units/quantity';
+import { tr } from '../../../base/messages/message';
+import { exactly, type Interval } from '../../../base/units/quantity';
 import { allInputs } from '../../../engines/formula/catalogue';
 import { memory } from '../../../engines/formula/catalogue/memory';
 import { regions } from '../../../engines/formula/catalogue/regions';
 import { serverMemory } from '../../../engines/formula/catalogue/server-memory';
 import { tidbMemory } from '../../../engines/formula/catalogue/tidb-memory';
-import { constant } from '../../../engines/formula/formula';
+import { constant, derived } from '../../../engines/formula/formula';
 import { type GivenValue, type Override, Sheet } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { MemoryPartName } from '../../results/budget';
 import { sources } from '../assumptions';
-import { value } from '../given';
+import { planOverrides, value } from '../given';
 import { memorySettings } from './settings';
 
 /** A part of a budget with the formula that gives it. */
@@ -34,6 +35,8 @@ export interface ProcessNeeds {
   readonly parts: readonly MemoryPart[];
   /** The sum of the parts' middles. */
   readonly bytes: number;
+  /** Of the block cache. Undefined for a process without one, and where its size is not known. */
+  readonly cacheBytes: number | undefined;
   /** False where a part is a share of a memory that no file gives. That part is left out. */
   readonly isComplete: boolean;
   /** What it allows itself. Undefined where it has no limit, or the limit is not known. */
@@ -131,12 +134,8 @@ export function memorySheet(
   plan: Plan | undefined,
 ): Sheet {
   const { formulas, inputs } = catalogue();
-  const own = (plan?.formulas ?? []).map(({ name, expression }) => ({
-    name,
-    expression,
-    source: sources.formulas,
-  }));
-  return new Sheet(formulas, inputs, new Map(given), [...overrides, ...own]);
+
+  return new Sheet(formulas, inputs, new Map(given), [...overrides, ...planOverrides(plan)]);
 }
 
 /** Without the memory of the machine, the limit of the cache is unknown, and the need is that of all tables. */
@@ -212,8 +211,33 @@ function needsOf(kind: Kind, sheet: Sheet): ProcessNeeds {
     // Queries take nothing in the middle of an idle process, but the high end counts.
     parts: known.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
     bytes: sum(known.map(({ bytes }) => bytes.mid)),
+    cacheBytes: known.find(({ name }) => name === 'block-cache')?.bytes.mid,
     isComplete: known.length === kind.parts.length,
     limitBytes: kind.limit === undefined ? undefined : sheet.value(kind.limit)?.mid,
     limitFormula: kind.limit,
   };
+}
+
+/** What the operating system and its page cache need of a machine or a Pod. */
+export interface SystemNeeds {
+  /** Derives `system_memory`. */
+  readonly sheet: Sheet;
+  readonly bytes: Interval;
+}
+
+const outside = {
+  name: 'operating_system',
+  expression: '0 B',
+  source: tr('outside the limit of the Pod or process'),
+};
+
+/** The memory of an idle process that the page cache is measured against: that of stores and of Prometheus. */
+export function storingBytes({ role }: Instance, idle: ProcessNeeds): number {
+  return role === 'tikv' || role === 'tiflash' || role === 'monitoring' ? idle.bytes : 0;
+}
+
+/** A cgroup pays for its page cache, and only a whole machine for the operating system. */
+export function systemNeeds(storing: number, isMachine: boolean, plan: Plan | undefined): SystemNeeds {
+  const sheet = memorySheet([['storing_memory', value(storing, derived)]], isMachine ? [] : [outside], plan);
+  return { sheet, bytes: sheet.value('system_memory') ?? exactly(0) };
 }

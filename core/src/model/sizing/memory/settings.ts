@@ -4,13 +4,12 @@ import { remembered } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
 import { tr } from '../../../base/messages/message';
-import { asMap, entries } from '../../../base/text/tree/walk';
 import type { Override } from '../../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { amountIn, type InstanceSettings, instanceSettings } from '../../../input/config/instance-settings';
 import { isPartitionedEngine } from '../../../input/config/storage-engine';
-import { partitionedShare } from './cache-bytes';
-import { statedCache } from './stated-cache';
+import { hasOwnSettings } from '../usual-settings';
+import { partitionedShare, statedCache } from './cache-bytes';
 
 const readers = { tikv: ofTiKV, tidb: ofTiDB, tiflash: ofTiFlash, tiproxy: ofTiProxy };
 
@@ -24,12 +23,6 @@ export const memorySettings = remembered((cluster: Cluster) => {
   }
   return (instance: Instance) => byRole.get(instance.role)?.(instance) ?? [];
 });
-
-/** Most instances set nothing but their labels, and a keystroke may look at a thousand. */
-export function hasOwnSettings({ config }: Instance): boolean {
-  const map = asMap(config);
-  return map !== undefined && entries(map).some(({ key }) => !key.text.startsWith('server'));
-}
 
 function set(name: string, expression: string, key: string): Override {
   return { name, expression, source: tr('topology: {key}', { key }) };

@@ -1,9 +1,9 @@
 /** The load of the queries that run in TiFlash, as a plan has measured or described it. */
 
-import type { Interval } from '../../../base/units/quantity';
 import type { Override } from '../../../engines/formula/sheet';
 import type { AnalyticQuery, Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
+import type { End } from '../growing';
 
 /** Each key of `observed` with the resource that it measures. */
 export const tiflashMeasures = [
@@ -24,8 +24,6 @@ export function hasTiflashQueries(plan: Plan | undefined): boolean {
     tiflashMeasures.some(([key]) => plan?.observed[key]?.value.mid)
   );
 }
-
-type End = keyof Interval;
 
 /** Returns the formulas for the cores that `workload.analytics` takes: in the mean, and to meet the tightest deadline. */
 export function analyticOverrides(plan: Plan | undefined): Override[] {
