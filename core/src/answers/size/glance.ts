@@ -37,7 +37,7 @@ export function glanceAtSize(
   const counters = countersOf(described, demand);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem };
-  const orders = ordersOf(described, horizon, demand, counters);
+  const orders = ordersOf(described, horizon);
   const steps = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);

@@ -18,7 +18,7 @@ export const countsOf = remembered((described: Description) => {
   const problem = outOfReach(counters, demand, { month: usualHorizon, end: 'mid' });
   return {
     problem,
-    orders: problem === undefined ? ordersOf(described, usualHorizon, demand, counters) : [],
+    orders: problem === undefined ? ordersOf(described) : [],
     guesses: guessesOf(described),
     uses: usesOf(described, usualHorizon),
   };

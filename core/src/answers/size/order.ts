@@ -86,12 +86,8 @@ export interface OrderContext {
 
 /** The answer of `size`: what is to be ordered of each component, or that nothing is. */
 export function orderSentence(needs: readonly Unrendered<Need>[], context: OrderContext): Message {
-  const {
-    uses: [first],
-    disks,
-    months,
-    today,
-  } = context;
+  const { uses, disks, months, today } = context;
+  const [first] = uses;
   const due = replacement(needs)?.sentence;
   const orders = [
     ...needs.flatMap((need) => orderMessages(need, context)),

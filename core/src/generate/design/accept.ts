@@ -57,7 +57,7 @@ export function* accept(
   wish: Wish,
   knownCodes: ReadonlySet<string> = new Set(),
 ): Steps<Accepted | Refused> {
-  const { language, horizon = usualHorizon } = wish.options;
+  const { language, horizon } = wish.options;
   const analysis = analyse(files, { language });
   yield;
   const chosen = chooseCluster(analysis, undefined);
@@ -70,7 +70,7 @@ export function* accept(
   const counters = countersOf(cluster, cluster.demand);
   const problem = outOfReach(counters, cluster.demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { cause: 'other', reason: problem };
-  const needs = ordersOf(cluster, horizon, cluster.demand, counters);
+  const needs = ordersOf(cluster, horizon);
   const { outcome, uses } = judgeOrders(cluster, needs, horizon, wish.isTrial ? [] : undefined);
   const words = { outcome, bottleneck: bottleneckOf(uses, needs) };
   const size = { needs, uses, ...rendered<Pick<SizeResult, 'outcome' | 'bottleneck'>>(words, language) };

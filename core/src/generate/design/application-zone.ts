@@ -14,7 +14,7 @@ export function sitesInOrder({ plan: { sites, workload } }: Wish): readonly Site
 /** Names for so many zones of a plan without sites, that of the application first. */
 export function exampleZones({ plan, options }: Wish, count: number): string[] {
   const own = plan.workload.zone?.value;
-  const examples = Array.from({ length: count }, (_, at) => exampleZone(options.platform ?? 'tiup', at));
+  const examples = Array.from({ length: count }, (_, at) => exampleZone(options.platform, at));
   if (own === undefined) return examples;
   return [own, ...examples.filter((one) => one !== own.toLowerCase())].slice(0, count);
 }

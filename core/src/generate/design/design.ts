@@ -1,7 +1,6 @@
 /** `design`: from a workload and objectives to the cluster to buy, and its files. */
 
 import { speedNotes } from '../../answers/conditions/disk-speed';
-import { usualHorizon } from '../../answers/size/count-nodes';
 import { futureCount, holdsOf, runsOutOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, tr } from '../../base/messages/message';
@@ -9,20 +8,24 @@ import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import { durationsOf } from '../../model/capacity/durations';
+import { hotDataInputs } from '../../model/capacity/hot-data';
+import type { Description } from '../../model/description/describe';
+import type { Design } from '../../model/results/design-result';
 import {
-  type Design,
   type DesignResult,
   type ObjectiveCost,
   printLikelihood,
   recommendedShare,
 } from '../../model/results/design-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
+import { sources } from '../../model/sizing/assumptions';
+import { value } from '../../model/sizing/given';
+import { isDisaggregated } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
 import type { Attempt, Found, Search } from './attempt';
 import { billAssumptions, trafficNotes } from './bill/assumptions';
 import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
-import { computeCacheOf } from './bill/compute-cache';
 import { purchasesOf } from './bill/purchases';
 import { costPoints, relativeCosts } from './catalogue';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
@@ -124,7 +127,7 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
  * likely to last as the other designs.
  */
 function* saferDesign(wish: Wish, cheapest: Found, best: Found): Steps<Found | undefined> {
-  const { horizon = usualHorizon } = wish.options;
+  const { horizon } = wish.options;
   const share = Math.max(holdsOf(cheapest.cluster, horizon), holdsOf(best.cluster, horizon));
   const grade = flawsOf(wish, best).length === 0 ? wantedGrade(wish) : 'tests';
   function* withCopies(own: Wish, copies: number): Steps<Found | undefined> {
@@ -144,7 +147,7 @@ function* answer(task: Task): Steps<Designed> {
   const attempt = yield* search(wish);
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
-  const { onlyCheapest, from, language, horizon = usualHorizon } = wish.options;
+  const { onlyCheapest, from, language, horizon } = wish.options;
   yield 0.3;
   const sound = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
   const best = sound.found ?? (yield* nearestDesign(wish, cheapest, search));
@@ -203,7 +206,7 @@ function rejectedOf({ options: { language } }: Wish, all: Attempt['rejected']): 
 }
 
 function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult> {
-  const { language, horizon = usualHorizon } = wish.options;
+  const { language, horizon } = wish.options;
   const text = (one: Message) => render(one, language);
   const rejected = rejectedOf(wish, attempt.rejected);
   return {
@@ -231,7 +234,7 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
 /** Without what takes more searches. `found` is the recommended design. */
 function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResult> {
   const { wish } = task;
-  const { language, horizon = usualHorizon, onlyCheapest } = wish.options;
+  const { language, horizon, onlyCheapest } = wish.options;
   const text = (one: Message) => render(one, language);
   const { design, cluster, findings } = found;
   const isIdle = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
@@ -281,7 +284,7 @@ function* resultOf(task: Task, cheapest: Found, found: Found): Steps<DesignResul
 }
 
 function* designOf(name: Design['name'], { wish, search }: Task, found: Found): Steps<Design> {
-  const { language, horizon = usualHorizon } = wish.options;
+  const { language, horizon } = wish.options;
   const { design, cluster } = found;
   return {
     name,
@@ -295,4 +298,16 @@ function* designOf(name: Design['name'], { wish, search }: Task, found: Found): 
     ...computeCacheOf(cluster, horizon),
     durations: durationsOf(cluster, horizon),
   };
+}
+
+/** Returns how much of TiFlash's data in S3 the Compute Nodes can cache in month `horizon`, by the middle figures. */
+function computeCacheOf(cluster: Description, horizon: number): Pick<Design, 'computeCache'> {
+  const { subject, sheet, growing } = cluster.demand;
+  if (!isDisaggregated(subject.cluster)) return {};
+  // The formulas know today's data. The same caches over more data are as good as smaller ones.
+  const caches = (sheet.value('compute_caches')?.mid ?? 0) / growing.data(horizon, 'mid');
+  const later = sheet.with([...hotDataInputs(cluster), ['compute_caches', value(caches, sources.grown)]]);
+  const share = later.value('tiflash_cache_share')?.mid;
+  const hotShare = later.value('tiflash_hot_cache_share')?.mid ?? null;
+  return share === undefined ? {} : { computeCache: { share, hotShare } };
 }

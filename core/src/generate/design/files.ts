@@ -6,12 +6,11 @@ import { podShareOf } from '../../base/facts/pod-share';
 import { flowText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { type Description, describeCluster } from '../../model/description/describe';
+import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import type { InputFile } from '../../workspace/files';
-import { openWorkspace } from '../../workspace/workspace';
-import { clusterFiles } from '../new/cluster-files';
+import { clusterFiles, describeWritten } from '../new/cluster-files';
 import { exampleAddress, type Layout, share } from '../new/layout';
 import { comment } from '../new/messages';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
@@ -29,7 +28,7 @@ export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml'
 
 /** The topology and its plan, and the policy for the bucket of TiFlash on S3. */
 export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish, candidate)): InputFile[] {
-  const { language, platform = 'tiup', name = fileNames.topology } = wish.options;
+  const { language, platform, name = fileNames.topology } = wish.options;
   const { level, nodes } = candidate;
   const { machines, zones } = layout;
   const purpose = {
@@ -87,10 +86,7 @@ export function filesOf(wish: Wish, candidate: Candidate, layout = layoutOf(wish
 
 /** The candidate as every command sees its files. */
 export function describeCandidate(wish: Wish, candidate: Candidate): Description {
-  const { clusters, plans } = openWorkspace(filesOf(wish, candidate));
-  const [cluster] = clusters;
-  if (cluster === undefined) throw new Error('the files of a candidate hold a cluster');
-  return describeCluster(cluster, plans.get(cluster));
+  return describeWritten(filesOf(wish, candidate));
 }
 
 /** As a plan writes it, in the unit that has fewer digits. */

@@ -1,12 +1,11 @@
 /** Where nothing fits: changes of the wish with which a design is found. */
 
 import { modelledLatency } from '../../answers/objectives/latency';
-import { usualHorizon } from '../../answers/size/count-nodes';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { localized, type Message, message, render, type Template, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import type { Steps } from '../../base/steps';
 import { flowText, stringText } from '../../base/text/edit/render';
 import { printNumber } from '../../base/units/print';
@@ -132,7 +131,7 @@ function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
   const within = (time: string | undefined) => changed(wish, { 'objectives.restore': time });
   const free = (yield* search({ ...within(undefined), isTrial: true })).found;
   if (free === undefined) return [];
-  const sheet = backupSheet(free.cluster, wish.options.horizon ?? usualHorizon);
+  const sheet = backupSheet(free.cluster, wish.options.horizon);
   const [least = 0, most = 0] = ['restore_time_least', 'restore_time'].map((name) => sheet.value(name)?.mid);
   const times = roundTimes(Math.max(goalMs / 1000, least), most);
   function* isMet(at: number): Steps<boolean> {
@@ -183,14 +182,8 @@ function* loosen(
 }
 
 function sentence(found: Found, done: readonly Loosened[], template: Template = messages.works): Message {
-  const all = done.flatMap(({ changes }) => changes(found));
   return message(template, {
-    changes: localized((language) =>
-      joinList(
-        all.map((one) => render(one, language)),
-        language,
-      ),
-    ),
+    changes: listOf(done.flatMap(({ changes }) => changes(found))),
     cost: costMessage(found.design.costPerMonth, found.design.costUnit),
   });
 }

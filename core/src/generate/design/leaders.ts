@@ -7,11 +7,11 @@ import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
-import { type Description, describeCluster } from '../../model/description/describe';
+import type { Description } from '../../model/description/describe';
 import type { Design } from '../../model/results/design-result';
 import { widestLevel } from '../../model/sizing/round-trips';
 import type { InputFile } from '../../workspace/files';
-import { openWorkspace } from '../../workspace/workspace';
+import { describeWritten } from '../new/cluster-files';
 import { storeLabel } from '../new/kubernetes-file';
 import type { Layout } from '../new/layout';
 import type { Wish } from './wish';
@@ -43,7 +43,7 @@ const names = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
   if (zone === undefined) return [];
-  const { platform = 'tiup', language } = options;
+  const { platform, language } = options;
   const keyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
   const region = layout.machines[0]?.region;
   const rule = (id: string, role: string, count: number, key: string, op: string, value: string) => ({
@@ -101,9 +101,7 @@ export function leadersOf(files: readonly InputFile[], cluster: Description): Re
   const zone = cluster.demand.subject.plan?.workload.zone?.value;
   const others = files.filter(({ path }) => path !== names.rules);
   if (zone === undefined || others.length === files.length) return null;
-  const { clusters, plans } = openWorkspace(others);
-  const [spread] = clusters.map((one) => describeCluster(one, plans.get(one)));
-  return { zone, p99Ms: p99Of(cluster), spreadP99Ms: spread === undefined ? null : p99Of(spread) };
+  return { zone, p99Ms: p99Of(cluster), spreadP99Ms: p99Of(describeWritten(others)) };
 }
 
 function p99Of(cluster: Description): number | null {

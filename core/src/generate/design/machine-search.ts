@@ -1,6 +1,6 @@
 /** The cheapest machine for one role. The counts come from the search of `size`. */
 
-import { countersOf, usualHorizon } from '../../answers/size/count-nodes';
+import { countersOf } from '../../answers/size/count-nodes';
 import { shortfallsOf } from '../../answers/size/futures';
 import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
@@ -14,6 +14,7 @@ import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
+import { diskWorkOf } from '../../model/sizing/demand';
 import { evenCount } from './application-zone';
 import { type Arrangement, leastCount } from './arrangements';
 import { costMessage, type Rejection } from './attempt';
@@ -130,11 +131,8 @@ export class MachineSearch {
     for (;;) {
       let best: Kind | undefined;
       for (const kind of this.kinds) {
-        const {
-          machine,
-          bound: { count },
-          cost,
-        } = kind;
+        const { machine, cost } = kind;
+        const { count } = kind.bound;
         if (banned.has(machine) || count > (machine.available ?? Number.MAX_SAFE_INTEGER)) continue;
         if (
           best === undefined ||
@@ -276,7 +274,7 @@ export class MachineSearch {
       work.resource === 'cpu' && role !== 'pd' ? { ...work, limit: work.limit * cpuShare } : work,
     );
     const demand = { ...cluster.demand, works };
-    const outlook = { month: wish.options.horizon ?? usualHorizon, end: 'mid' } as const;
+    const outlook = { month: wish.options.horizon, end: 'mid' } as const;
     const beyond = runsPd ? beyondPd(demand, outlook.month) : undefined;
     if (beyond !== undefined) return { count: Number.POSITIVE_INFINITY, reason: beyond, cause: 'load' };
     const counted = this.isOnS3 ? 'tiflash-compute' : role;
@@ -305,15 +303,10 @@ export class MachineSearch {
         const [worst] = shortfallsOf(fleet, other(own(cluster.demand)), outlook.month);
         return worst === undefined ? 0 : worst.use / worst.limit;
       });
-    const disks =
-      role === 'tikv' ? own(demand).works.find(({ resource }) => resource === 'disk-space') : undefined;
+    const disks = role === 'tikv' ? diskWorkOf(demand, role) : undefined;
+    const writeNodes = this.isOnS3 ? (arrangement.tiflash?.stores ?? 0) : 0;
     return {
-      count: inEveryZone(
-        wish,
-        zones,
-        role,
-        Math.max(least, machines + (this.isOnS3 ? (arrangement.tiflash?.stores ?? 0) : 0)),
-      ),
+      count: inEveryZone(wish, zones, role, Math.max(least, machines + writeNodes)),
       excess,
       ...(disks && { storeBytes: (boundShare * disks.amount(outlook, least)) / disks.limit }),
     };
@@ -369,6 +362,6 @@ export function withWriteNodes(wish: Wish, arrangement: Arrangement): Arrangemen
   if (machine === undefined) return arrangement;
   const seed = seedCluster(wish, arrangement, 'tiflash', machine);
   const counter = countersOf(seed, seed.demand).find(({ component }) => component === 'tiflash-write');
-  const stores = counter?.count({ month: wish.options.horizon ?? usualHorizon, end: 'high' }) ?? 0;
+  const stores = counter?.count({ month: wish.options.horizon, end: 'high' }) ?? 0;
   return { ...arrangement, tiflash: { ...tiflash, stores: Math.max(stores, tiflash.stores) } };
 }

@@ -1,6 +1,6 @@
 /** What each objective costs: the cheapest design against the cheapest without it. */
 
-import { costIn } from '../../answers/size/bill';
+import { cents, costIn } from '../../answers/size/bill';
 import { sum } from '../../base/collections/sum';
 import { formatIn, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -47,7 +47,7 @@ function costOf(
 ): ObjectiveCost {
   const { language } = wish.options;
   const format = formatIn(language);
-  const costPerMonth = Math.max(0, Math.round(100 * (design.costPerMonth - without.costPerMonth)) / 100);
+  const costPerMonth = Math.max(0, cents(design.costPerMonth - without.costPerMonth));
   const share = costPerMonth === 0 ? 0 : costPerMonth / without.costPerMonth;
   const nodes = [...new Set(design.nodes.map(({ component }) => component))].flatMap((component) => {
     const countIn = ({ nodes }: Found['design']) =>

@@ -1,13 +1,12 @@
 /** The verdict on the recommended design, and what a design risks. */
 
-import { usualHorizon } from '../../answers/size/count-nodes';
 import { holdsOf, shortagesOf } from '../../answers/size/futures';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { isCompanion } from '../../base/facts/hardware';
 import type { Finding } from '../../base/findings/finding';
-import { localized, type Message, message, render, tr } from '../../base/messages/message';
-import { joinList, punctuation } from '../../base/messages/punctuation';
+import { localized, type Message, message, tr } from '../../base/messages/message';
+import { listOf, punctuation } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -44,7 +43,7 @@ export function isAboutLoad({ code }: Finding): boolean {
 
 /** Why a design is not sound. Empty where it is. */
 export function risksOf(wish: Wish, found: Found): Message[] {
-  const { horizon = usualHorizon } = wish.options;
+  const { horizon } = wish.options;
   const holds = holdsOf(found.cluster, horizon);
   const shortages = holds < recommendedShare ? shortagesOf(found.cluster, horizon).slice(0, 1) : [];
   return [
@@ -81,7 +80,7 @@ export function sentenceOf(wish: Wish, { design }: Found): Message {
 /** The conditions of `size` on the design, and the design's own. The headline names the design, unless that is not sound. */
 export function designOutcome(wish: Wish, found: Found): AnswerOutcome {
   const { size, cluster, findings, design } = found;
-  const { language, from, horizon = usualHorizon, onlyCheapest } = wish.options;
+  const { language, from, horizon, onlyCheapest } = wish.options;
   const wordings = headlinesOf(design, wish);
   const cost = costMessage(design.costPerMonth, design.costUnit);
   const priced = wordings.map((one) => message(messages.priced, { headline: one, cost }));
@@ -128,19 +127,10 @@ function headlinesOf(
   const isGrown = options.from !== undefined;
   // The table has the companions. Monitoring survives no failure.
   const added = all.filter((one) => one.added > 0 && (isGrown || !isCompanion(one.component)));
-  const nodes = localized((language) =>
-    joinList(
-      [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(
-        ([component, own]) =>
-          render(
-            message(messages.nodes, {
-              count: sum(own.map((one) => one.added)),
-              name: componentNames[component],
-            }),
-            language,
-          ),
-      ),
-      language,
+  const nodes = listOf(
+    [...groupBy(added, ({ component }) => (isGrown ? component : roleOf(component)))].map(
+      ([component, own]) =>
+        message(messages.nodes, { count: sum(own.map((one) => one.added)), name: componentNames[component] }),
     ),
   );
   if (isGrown) return [message(added.length === 0 ? messages.enough : messages.add, { nodes })];

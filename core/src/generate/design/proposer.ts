@@ -2,12 +2,11 @@
 
 import { modelledLatency } from '../../answers/objectives/latency';
 import { serviceLines, totalOf } from '../../answers/size/bill';
-import { usualHorizon } from '../../answers/size/count-nodes';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { localized, type Message, message, tr } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { mapInSteps, type Steps } from '../../base/steps';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { componentNames } from '../../model/sizing/components';
@@ -88,7 +87,7 @@ export class Proposer {
     const { traffic, s3 } = wish.plan.prices;
     const services =
       (traffic ?? s3) && hasPrices(wish)
-        ? serviceLines(describeCandidate(wish, candidate), wish.options.horizon ?? usualHorizon)
+        ? serviceLines(describeCandidate(wish, candidate), wish.options.horizon)
         : [];
     return { candidate, cost: machineCost(wish, candidate) + totalOf(services) };
   }
@@ -148,12 +147,7 @@ export class Proposer {
           .some(({ cause }) => cause === 'stock'),
     );
     const named = [unfit, lacking].find(({ length }) => length > 0) ?? roles;
-    const role = localized((language) =>
-      joinList(
-        named.map((one) => componentNames[one]),
-        language,
-      ),
-    );
+    const role = listOf(named.map((one) => componentNames[one]));
     return unfit.length > 0
       ? { cause: 'machine', what: this.what, reason: message(messages.noMachine, { role }) }
       : { cause: 'stock', what: this.what, reason: message(messages.stock, { role }) };

@@ -1,7 +1,6 @@
 /** Cheaper layouts for a workload that leaves the smallest production cluster nearly idle. Each is tried before it is offered. */
 
 import { serviceLines, totalOf } from '../../answers/size/bill';
-import { usualHorizon } from '../../answers/size/count-nodes';
 import { holdsAtLeast } from '../../answers/size/futures';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -49,13 +48,8 @@ export function* smallLayouts(wish: Wish, { candidate, design }: Found): Steps<M
 
 /** Returns what three of the design's TiKV machines cost, if they last with all processes on them. Source: TiDB documentation, three-nodes-hybrid-deployment. */
 function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps<number | undefined> {
-  const {
-    level,
-    places,
-    tiflash,
-    companions = [],
-    nodes: { tikv },
-  } = candidate;
+  const { level, places, tiflash, companions = [] } = candidate;
+  const { tikv } = candidate.nodes;
   const isPlain = (level === 'host' || level === 'zone') && tiflash === undefined && companions.length === 0;
   if (!isPlain || tikv.count !== replicas || wish.options.platform === 'kubernetes') return undefined;
   const zones = { count: places.length, given: places.map(({ zone }) => zone) };
@@ -69,10 +63,10 @@ function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps
   );
   if ('cause' in verdict || verdict.size.outcome.status === 'warning' || !isLasting(wish, verdict))
     return undefined;
-  const services = isPriced ? serviceLines(verdict.cluster, wish.options.horizon ?? usualHorizon) : [];
+  const services = isPriced ? serviceLines(verdict.cluster, wish.options.horizon) : [];
   return replicas * costOf(tikv.machine) + totalOf(services);
 }
 
 function isLasting({ options }: Wish, { cluster }: Accepted): boolean {
-  return holdsAtLeast(cluster, options.horizon ?? usualHorizon, recommendedShare);
+  return holdsAtLeast(cluster, options.horizon, recommendedShare);
 }

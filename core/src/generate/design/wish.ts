@@ -1,5 +1,6 @@
 /** What a design must do: a plan, with the flags that stand in for its keys. */
 
+import { usualHorizon } from '../../answers/size/count-nodes';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
@@ -24,7 +25,7 @@ import { type PlanChanges, planLines } from './plan-lines';
 import type { Odds, Reserve } from './recommend/room';
 
 /** The flags that override a key of the plan. */
-export const planFlags = {
+const planFlags = {
   data: 'workload.data',
   'innodb-size': 'workload.innodbSize',
   'export-size': 'workload.exportSize',
@@ -62,7 +63,8 @@ export type Grade = (typeof grades)[number];
 export interface Wish {
   readonly plan: Plan;
   readonly machines: readonly CatalogueMachine[];
-  readonly options: DesignOptions;
+  /** With the defaults filled in. */
+  readonly options: DesignOptions & { readonly horizon: number; readonly platform: Platform };
   /** Changes the demand that nodes are counted for. Default: its middle figures. */
   readonly reserve?: Reserve;
   /** How many futures a new cluster may miss, with all resources together. `reserve` then has the same for each alone. */
@@ -124,17 +126,14 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   }
   const { plan } = reread(own.plan, changes);
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
-  const asked = { plan, machines, options, problemAt };
+  const { horizon = usualHorizon, platform = 'tiup' } = options;
+  const asked = { plan, machines, options: { ...options, horizon, platform }, problemAt };
   const wish = options.from === undefined ? withListPrices(asked) : asked;
   if (survivalOf(wish).unit === 'nothing' && plan.objectives.rto !== undefined)
     return { ok: false, problem: problemAt(({ objectives }) => objectives.rto?.at, message(messages.rto)) };
   return plan.objectives.budget === undefined || hasPrices(wish) || options.from !== undefined
     ? { ok: true, result: wish }
-    : { ok: false, problem: budgetProblem(wish) };
-}
-
-function budgetProblem({ problemAt }: Wish): Message {
-  return problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget));
+    : { ok: false, problem: problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget)) };
 }
 
 /** The wish with other keys in its plan. Its machines stay. */

@@ -1,8 +1,11 @@
 /** Writes the topology of a new cluster and its plan, for `new` and `design`. */
+
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
+import { type Description, describeCluster } from '../../model/description/describe';
 import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
+import { openWorkspace } from '../../workspace/workspace';
 import { kubernetesFile, type Pods } from './kubernetes-file';
 import type { Layout, Machine } from './layout';
 import { comment } from './messages';
@@ -44,4 +47,12 @@ function hostLines(machines: readonly Machine[], language: Language): readonly s
     .filter(({ tikv, tiflash }) => !tikv && !tiflash)
     .map((machine) => `  ${stringText(machine.address)}: { labels: { ${placeLabels(machine)} } }`);
   return lines.length === 0 ? [] : [...comment('places', language, 0), 'hosts:', ...lines];
+}
+
+/** Returns the cluster of files that `clusterFiles` wrote, as every command sees it. */
+export function describeWritten(files: readonly InputFile[]): Description {
+  const { clusters, plans } = openWorkspace(files);
+  const [cluster] = clusters;
+  if (cluster === undefined) throw new Error('the written files hold a cluster');
+  return describeCluster(cluster, plans.get(cluster));
 }

@@ -4,13 +4,12 @@ import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { judgeCapacity, needsNodes } from '../../model/capacity/judge';
-import { describeCluster } from '../../model/description/describe';
+import { exceeds, needsNodes } from '../../model/capacity/judge';
+import type { Usage } from '../../model/capacity/usage';
 import type { End } from '../../model/sizing/growing';
 import type { InputFile } from '../../workspace/files';
-import { openWorkspace } from '../../workspace/workspace';
 import { machinesMost } from './answers';
-import { clusterFiles } from './cluster-files';
+import { clusterFiles, describeWritten } from './cluster-files';
 import { usualPods } from './kubernetes-file';
 import { type Layout, layOut } from './layout';
 import { comment } from './messages';
@@ -37,22 +36,22 @@ const usualDiskBytes = [500e9, 750e9, 1e12, 1.5e12, 2e12, 3e12, largestDiskBytes
 export function starterFiles(wishes: Wishes, name: string, language: Language): StarterFiles {
   const diskBytes = diskOf(wishes);
   if (diskBytes === undefined) return { ok: false, machines: machinesFor(wishes) };
-  const [topology, plan] = write(wishes, { name, diskBytes }, language);
+  const [topology, plan] = write(wishes, name, diskBytes, language);
   return { ok: true, topology: { name, text: topology.text }, plan: { name: plan.path, text: plan.text } };
 }
 
 /** The topology alone, its volumes of a usual size: made at once. */
 export function starterTopology(wishes: Wishes, name: string, language: Language): string {
-  const [topology] = write(wishes, { name, diskBytes: undefined }, language);
+  const [topology] = write(wishes, name, undefined, language);
   return topology.text;
 }
 
-interface Details {
-  readonly name: string;
-  readonly diskBytes: number | undefined;
-}
-
-function write(wishes: Wishes, { name, diskBytes }: Details, language: Language): [InputFile, InputFile] {
+function write(
+  wishes: Wishes,
+  name: string,
+  diskBytes: number | undefined,
+  language: Language,
+): [InputFile, InputFile] {
   const layout = layOut(wishes);
   const planLines = planLinesOf(layout, wishes, diskBytes, language);
   const text = { platform: wishes.platform, name, purpose: wishes, pods: usualPods(diskBytes), planLines };
@@ -94,10 +93,6 @@ function planLinesOf(
   ];
 }
 
-function diskOf(wishes: Wishes): number | undefined {
-  return diskFor((diskBytes) => write(wishes, { name: usualNames.tiup, diskBytes }, 'en'));
-}
-
 /** The fewest machines whose files the judge accepts. */
 function machinesFor(wishes: Wishes): number | undefined {
   const given = wishes.machines.count;
@@ -109,17 +104,14 @@ function machinesFor(wishes: Wishes): number | undefined {
 }
 
 /**
- * The smallest usual disk that is enough even if the data compresses badly, else the largest if it is enough at the
- * usual compression. Bytes; undefined where the cluster needs more stores.
+ * Returns the bytes of the smallest usual disk that is enough even if the data compresses badly, else of the largest if it
+ * is enough at the usual compression. Undefined where the cluster needs more stores.
  */
-function diskFor(filesWith: (diskBytes: number) => readonly InputFile[]): number | undefined {
+function diskOf(wishes: Wishes): number | undefined {
   const isEnough = (diskBytes: number, end: End) => {
-    const { clusters, plans } = openWorkspace(filesWith(diskBytes));
-    return clusters.every((cluster) => {
-      const described = describeCluster(cluster, plans.get(cluster));
-      const { shortfalls } = judgeCapacity(placedFleetOf(described), described.demand, { month: 0, end });
-      return !shortfalls.some((one) => needsNodes(one) && (end === 'mid' || one.resource === 'disk-space'));
-    });
+    const cluster = describeWritten(write(wishes, usualNames.tiup, diskBytes, 'en'));
+    const matters = (one: Usage) => needsNodes(one) && (end === 'mid' || one.resource === 'disk-space');
+    return !exceeds(placedFleetOf(cluster), cluster.demand, { month: 0, end }, matters);
   };
   return isEnough(largestDiskBytes, 'mid')
     ? (usualDiskBytes.find((bytes) => isEnough(bytes, 'high')) ?? largestDiskBytes)

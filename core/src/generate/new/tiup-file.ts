@@ -29,7 +29,7 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     `      server.labels: { ${hasZones || machine.rack ? `${placeLabels(machine)}, ` : ''}host: ${host} }`;
   const tidbLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
-  return lines([
+  return [
     ...format(survivalWords[wishes.survive], 0, { machines: machines.length, zones: layout.zones.length }),
     ...(wishes.machines.given === undefined ? format('exampleAddresses', 0) : []),
     ...format('deploy', 0),
@@ -106,7 +106,8 @@ export function tiupFile(layout: Layout, wishes: Purpose, name: string, language
     ...section('monitoring'),
     ...section('monitoring', undefined, 'grafana'),
     ...section('monitoring', undefined, 'alertmanager'),
-  ]);
+    '',
+  ].join('\n');
 }
 
 /** `region: east, zone: z1`, or `rack: rack1`. */
@@ -156,6 +157,7 @@ function replicationLines(
 ): readonly string[] {
   const { hasZones, stores, zones, copies, isolation, machines } = layout;
   if (stores < replicas) return [...format('oneCopy', 4), '    replication.max-replicas: 1'];
+  const inOneZone = zones.length > 1 ? 'twoZones' : machines[0]?.rack ? 'rackLevels' : 'hostLevel';
   const isolated = [
     ...format(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
     `    replication.isolation-level: ${isolation}`,
@@ -163,22 +165,9 @@ function replicationLines(
   return [
     ...format(copies > replicas ? 'fiveCopies' : 'copies', 4),
     `    replication.max-replicas: ${copies}`,
-    ...format(
-      hasZones
-        ? 'zoneLevels'
-        : zones.length > 1
-          ? 'twoZones'
-          : machines[0]?.rack
-            ? 'rackLevels'
-            : 'hostLevel',
-      4,
-    ),
+    ...format(hasZones ? 'zoneLevels' : inOneZone, 4),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,
     // With as many machines as copies it would keep PD from nothing and be told as a risk, unless they have several stores.
     ...(stores > copies || layout.split || isolation !== 'host' ? isolated : []),
   ];
-}
-
-function lines(all: readonly string[]): string {
-  return `${all.join('\n')}\n`;
 }

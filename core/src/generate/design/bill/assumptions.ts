@@ -4,6 +4,7 @@ import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import type { Interval } from '../../../base/units/quantity';
+import { grows } from '../../../model/capacity/limit/deciding';
 import { billedMonthInputs } from '../../../model/sizing/billed-month';
 import { demandOf } from '../../../model/sizing/demand';
 import type { Found } from '../attempt';
@@ -63,8 +64,7 @@ export function billAssumptions({ cluster, design }: Found): Message[] {
       }),
     );
   }
-  if ((plan?.workload.growth ?? plan?.workload.qpsGrowth) === undefined)
-    assumed.push(message(messages.noGrowth));
+  if (!grows(cluster.demand)) assumed.push(message(messages.noGrowth));
   if (costIn(design, 'traffic') > 0 && subject.workload.knowsQueries && !isSet('crossing_traffic'))
     assumed.push(
       message(messages.traffic, {

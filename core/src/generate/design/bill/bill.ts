@@ -1,7 +1,6 @@
 /** The monthly bill of a design: that of `size` for its files, or points where the machines have no prices. */
 
 import { billOf, costIn, machineLine, totalOf } from '../../../answers/size/bill';
-import { usualHorizon } from '../../../answers/size/count-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { Design, DesignNodes } from '../../../model/results/design-result';
 import type { Wish } from '../wish';
@@ -16,7 +15,7 @@ export function priced(
   isPriced: boolean,
 ): Priced {
   const bill = isPriced
-    ? billOf(cluster, options.horizon ?? usualHorizon)
+    ? billOf(cluster, options.horizon)
     : nodes.map(({ component, costPerMonth }) => machineLine(component, costPerMonth));
   const s3CostPerMonth = costIn({ bill }, 's3');
   return {

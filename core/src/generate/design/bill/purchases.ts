@@ -1,10 +1,11 @@
 /** What to buy now and what later: the fewest of a design's own machines that last each quarter of the horizon. */
 
 import { cents } from '../../../answers/size/bill';
-import { countersOf, usualHorizon } from '../../../answers/size/count-nodes';
+import { countersOf } from '../../../answers/size/count-nodes';
 import { holdsOf, missesFor } from '../../../answers/size/futures';
 import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
+import { grows } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Purchase, recommendedShare } from '../../../model/results/design-result';
 import type { Component } from '../../../model/results/size-result';
@@ -33,9 +34,9 @@ interface Lasting extends Stage {
 
 /** One purchase without growth. A smaller cluster that is refused is left out, so its nodes are bought earlier. */
 export function* purchasesOf(wish: Wish, found: Found, search: Search): Steps<Purchase[]> {
-  const { horizon = usualHorizon } = wish.options;
-  const { growth, qpsGrowth } = wish.plan.workload;
-  const quarters = (growth ?? qpsGrowth) ? [3, 2, 1].map((at) => Math.ceil((horizon * at) / 4)) : [];
+  const { horizon } = wish.options;
+
+  const quarters = grows(found.cluster.demand) ? [3, 2, 1].map((at) => Math.ceil((horizon * at) / 4)) : [];
   let next: Lasting = { cluster: found.cluster, counts: found.design.nodes, untilMonth: horizon };
   const stages = [next];
   // A design that is likely to last stays so in every step. The others follow the middle figures.
@@ -83,7 +84,7 @@ function* smallerStage(trial: Wish, found: Found, next: Stage, search: Search): 
 /** The candidate with the machines that `size` counts for the trial's horizon. */
 function fewerMachines(trial: Wish, cluster: Description, candidate: Candidate, next: Stage): Candidate {
   const counters = countersOf(cluster, trial.reserve?.(cluster.demand) ?? cluster.demand);
-  const outlook = { month: trial.options.horizon ?? usualHorizon, end: 'mid' } as const;
+  const outlook = { month: trial.options.horizon, end: 'mid' } as const;
   const places = candidate.places.length;
   const fewer = (role: 'tikv' | 'tidb' | 'tiflash', choice: Choice): Choice => {
     const nodes = counters.find(({ component }) => component === role)?.count(outlook);

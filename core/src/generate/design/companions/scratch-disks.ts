@@ -1,6 +1,5 @@
 /** The disks of TiDB and TiCDC. They hold no Regions, so their budgets judge them, and not the capacity judge. */
 
-import { usualHorizon } from '../../../answers/size/count-nodes';
 import { leastDiskOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
 import { instancesOf } from '../../../model/sizing/components';
@@ -13,7 +12,7 @@ import type { Wish } from '../wish';
  */
 export function countForDisks(wish: Wish, cluster: Description, role: Role, diskBytes: number): number {
   if ((role !== 'tidb' && role !== 'ticdc') || diskBytes === 0) return 0;
-  const each = leastDiskOf(cluster, role, wish.options.horizon ?? usualHorizon);
+  const each = leastDiskOf(cluster, role, wish.options.horizon);
   if (role === 'ticdc')
     return Math.ceil((each * instancesOf(cluster.demand.subject.cluster, role).length) / diskBytes);
   const hasBetter =

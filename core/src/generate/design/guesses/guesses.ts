@@ -4,7 +4,7 @@ import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
-import { joinList } from '../../../base/messages/punctuation';
+import { listOf } from '../../../base/messages/punctuation';
 import type { Steps } from '../../../base/steps';
 import { printNumber } from '../../../base/units/print';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
@@ -46,7 +46,7 @@ export function* guessesOf(judged: Judged, horizon: number, language: Language):
     const after = needsOf(judged, demand, horizon);
     const [traffic, room] = [after.traffic - before.traffic, after.busy - before.busy];
     const costPerMonth = cents(Math.max(0, after.machines - before.machines) + traffic);
-    const effect = effectOf(after.lacking, traffic, language);
+    const effect = effectOf(after.lacking, traffic);
     const sentence = render(message(template, { ...args, key, effect }), language);
     if (costPerMonth > 0 || room > 1e-9) ranked.push({ guess: { key, costPerMonth, sentence }, room, names });
     yield;
@@ -86,11 +86,8 @@ function needsOf({ cluster, design }: Judged, demand: Demand, month: number) {
   };
 }
 
-function effectOf(lacking: readonly Message[], traffic: number, language: Language): Message {
-  const nodes = joinList(
-    lacking.map((one) => render(one, language)),
-    language,
-  );
+function effectOf(lacking: readonly Message[], traffic: number): Message {
+  const nodes = listOf(lacking);
   const [withNodes, without] =
     traffic >= 1 ? [messages.both, messages.traffic] : [messages.more, messages.none];
   return message(lacking.length > 0 ? withNodes : without, { nodes, usd: printNumber(Math.round(traffic)) });

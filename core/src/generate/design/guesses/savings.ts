@@ -1,7 +1,6 @@
 /** Which measurement saves most: the recommended design is searched again with one guess at its middle value for certain. */
 
 import { cents } from '../../../answers/size/bill';
-import { usualHorizon } from '../../../answers/size/count-nodes';
 import { missesFor } from '../../../answers/size/futures';
 import { formatIn, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
@@ -62,7 +61,7 @@ function* savingOf(
   const { subject } = cheapest.cluster.demand;
   const sampling = { ...usualSampling, pinned: new Set(names) };
   const demand = demandOf(subject, subject.profile, sampling);
-  const room = new Room(demand, wish.options.horizon ?? usualHorizon);
+  const room = new Room(demand, wish.options.horizon);
   const odds = { room, misses: missesFor(recommendedShare) };
   const { nodes: _, ...arrangement } = candidate;
   const other = yield* new Proposer(

@@ -1,6 +1,5 @@
 /** The design to order: the cheapest that is likely to last, on machines for production. */
 
-import { usualHorizon } from '../../../answers/size/count-nodes';
 import { futureCount, holdsOf, missesFor, missesOf } from '../../../answers/size/futures';
 import { remembered } from '../../../base/collections/remembered';
 import type { Steps } from '../../../base/steps';
@@ -20,7 +19,7 @@ const roomOf = remembered(({ cluster }: Found, horizon: string) => new Room(clus
  * budget allow none otherwise, TiDB gets more servers than its own load asks for.
  */
 export function* lasting(wish: Wish, cheapest: Found, share: number, search: Search): Steps<Attempt> {
-  const { horizon = usualHorizon, from } = wish.options;
+  const { horizon, from } = wish.options;
   const room = roomOf(cheapest, `${horizon}`);
   const odds = { room, misses: missesFor(share) };
   const attempt = yield* keeping(wish, odds, search);
@@ -29,7 +28,7 @@ export function* lasting(wish: Wish, cheapest: Found, share: number, search: Sea
 }
 
 function* keeping(wish: Wish, odds: Odds, search: Search): Steps<Attempt> {
-  const { horizon = usualHorizon } = wish.options;
+  const { horizon } = wish.options;
   // `--from` counts for each work alone, and other hardware changes the futures a little, so the files decide.
   for (let stride = 1, { misses } = odds; ; stride *= 2) {
     const attempt = yield* search(withOdds(wish, { ...odds, misses }));
@@ -47,13 +46,13 @@ export function withOdds(wish: Wish, odds: Odds): Wish {
 
 /** Whether a design has all that is asked of a recommended one. */
 export function isSound(wish: Wish, found: Found): boolean {
-  const { horizon = usualHorizon } = wish.options;
+  const { horizon } = wish.options;
   return unwantedFlaws(wish, found).length === 0 && holdsOf(found.cluster, horizon) >= recommendedShare;
 }
 
 /** Returns the sound design to order, or what stands in its way. */
 export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps<Attempt> {
-  const { horizon = usualHorizon, from } = wish.options;
+  const { horizon, from } = wish.options;
   const plain = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
   const tidbMisses = missesOf(cheapest.cluster, horizon, 'tidb');
   if (plain && (from || tidbMisses === 0 || tidbMisses <= roomOf(cheapest, `${horizon}`).tidbMisses))
@@ -67,7 +66,7 @@ export function* soundDesign(wish: Wish, cheapest: Found, search: Search): Steps
  * machines that are too small even for tests.
  */
 export function* nearestDesign(wish: Wish, cheapest: Found, search: Search): Steps<Found> {
-  const { horizon = usualHorizon } = wish.options;
+  const { horizon } = wish.options;
   const flaws = flawsOf(wish, cheapest);
   const holds = holdsOf(cheapest.cluster, horizon);
   const isWeak = flaws.some(({ grade }) => grade === 'any');
