@@ -1,12 +1,13 @@
 /** The dumps of a run, and the clusters that they are of. */
 
 import type { Finding } from '../base/findings/finding';
+import { newFinding } from '../base/findings/finding';
 import type { Cluster } from '../input/cluster/cluster';
 import type { RunningState } from '../input/cluster/running';
 import { withState } from '../input/formats/pd/apply';
 import type { Dump } from '../input/formats/pd/dump';
 import { matchStores } from '../input/formats/pd/match';
-import { dumpCode, dumpFinding, messages } from '../input/formats/pd/messages';
+import { dumpCode, messages } from '../input/formats/pd/messages';
 import { stateOf } from '../input/formats/pd/state';
 import { folderOf, resolvePath } from './paths';
 import type { PlannedClusters } from './plans';
@@ -50,8 +51,8 @@ function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump
     theirs.size > 0 || whole.length === 0
       ? []
       : [
-          dumpFinding([dumpCode.noCluster, 'warning'], state.place, messages.noCluster, {
-            count: whole.length,
+          newFinding(dumpCode.noCluster, 'warning', state.place, messages.noCluster, {
+            args: { count: whole.length },
           }),
         ];
   return { clusters, plans, findings: [...planned.findings, ...findings, ...others] };

@@ -1,4 +1,5 @@
 import type { Message } from '../messages/message';
+import { type Arguments, message, type Template } from '../messages/message';
 import type { Edit, Place } from '../text/tree/node';
 
 /** What each severity means is fixed: see `rules/rule.ts`. */
@@ -38,4 +39,26 @@ export interface Finding {
   readonly perPlace?: readonly string[];
   readonly topic?: string;
   readonly tags?: readonly ('deprecated' | 'unnecessary')[];
+}
+
+/** The parts of a finding that most findings do without. `args` fill its template. */
+export interface Details extends Partial<Pick<Finding, 'related' | 'fixes' | 'upstreamPath' | 'topic'>> {
+  readonly args?: Arguments;
+}
+
+/** Returns a finding. Readers make theirs with it, while rules return violations. */
+export function newFinding(
+  code: string,
+  severity: Severity,
+  { block, from, to }: Place,
+  template: Template,
+  { args, ...details }: Details = {},
+): Finding {
+  const at = { block, from, to };
+  return { code, severity, message: message(template, args), at, related: [], fixes: [], ...details };
+}
+
+/** Returns a fix that replaces the text at one place. */
+export function replacement(title: Message, safe: boolean, { block, from, to }: Place, newText: string): Fix {
+  return { title, safe, edits: [{ at: { block, from, to }, newText }] };
 }

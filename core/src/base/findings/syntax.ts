@@ -1,10 +1,9 @@
 import { jsonFixes, jsonMessages } from '../messages/json';
 import { message, type Template } from '../messages/message';
-import { syntaxFixes, syntaxMessages, textMessages } from '../messages/syntax';
-import type { JsonReason } from '../text/json/json';
+import { syntaxFixes, syntaxMessages, textMessages, yamlFixes } from '../messages/syntax';
 import type { ParsedFile, SyntaxProblem } from '../text/tree/node';
-import type { SyntaxReason } from '../text/yaml/errors';
 import type { Finding, Fix, Severity } from './finding';
+import { newFinding } from './finding';
 
 /**
  * What is wrong with the text of a file, as findings in the order of the file's problems. `deployed`: a cluster is made
@@ -18,14 +17,8 @@ export function syntaxFindings(file: ParsedFile, deployed = true): readonly Find
 /** The bytes were not in UTF-8, and read as what they look like: told where the first of them stands that shows it. */
 export function encodingFinding({ path, text }: ParsedFile, encoding: string): Finding {
   const from = Math.max(0, text.search(/[^\0-\x7f]/));
-  return {
-    code: 'yaml/binary',
-    severity: 'error',
-    message: message(textMessages.otherEncoding, { encoding }),
-    at: { block: { path, text, start: 0 }, from, to: Math.min(text.length, from + 1) },
-    related: [],
-    fixes: [],
-  };
+  const at = { block: { path, text, start: 0 }, from, to: Math.min(text.length, from + 1) };
+  return newFinding('yaml/binary', 'error', at, textMessages.otherEncoding, { args: { encoding } });
 }
 
 /** What lies beyond a limit of ours may be right, and in such a file nothing is passed for it. */
@@ -48,30 +41,15 @@ export function syntaxFinding(problem: SyntaxProblem): Finding {
 }
 
 /** Errors are what the deployers refuse and what nobody checked; a template is fine once rendered. */
-function severityOf(problem: SyntaxProblem): Severity {
-  switch (problem.code) {
-    case 'yaml/template':
-      return 'information';
-    case 'json/duplicate-key':
-      return 'warning';
-    case 'yaml/too-large':
-    case 'yaml/too-deep':
-    case 'yaml/syntax':
-    case 'yaml/duplicate-key':
-    case 'yaml/tab':
-    case 'yaml/full-width':
-    case 'yaml/undefined-alias':
-    case 'yaml/alias-expansion':
-    case 'yaml/binary':
-    case 'json/syntax':
-      return 'error';
-  }
+function severityOf({ code }: SyntaxProblem): Severity {
+  if (code === 'yaml/template') return 'information';
+  return code === 'json/duplicate-key' ? 'warning' : 'error';
 }
 
 function templateOf(problem: SyntaxProblem): Template {
   switch (problem.code) {
     case 'yaml/syntax':
-      return syntaxMessages[reasonOf(problem)];
+      return syntaxMessages[reasonIn(syntaxMessages, problem)];
     case 'yaml/binary':
       return binaryTemplate(problem.args.reason);
     case 'yaml/duplicate-key':
@@ -91,7 +69,7 @@ function templateOf(problem: SyntaxProblem): Template {
     case 'yaml/template':
       return problem.args.count === 1 ? textMessages.template : textMessages.templates;
     case 'json/syntax':
-      return jsonMessages[jsonReasonOf(problem)];
+      return jsonMessages[reasonIn(jsonMessages, problem)];
     case 'json/duplicate-key':
       return textMessages.jsonDuplicateKey;
   }
@@ -107,24 +85,6 @@ function binaryTemplate(reason: string | number | undefined): Template {
   return reason === 'encoding' ? textMessages.encoding : textMessages.binaryFile;
 }
 
-function reasonOf(problem: SyntaxProblem): SyntaxReason {
-  const reason = problem.args.reason;
-  return isReason(reason) ? reason : 'unexpected';
-}
-
-function jsonReasonOf(problem: SyntaxProblem): JsonReason {
-  const { reason } = problem.args;
-  return isJsonReason(reason) ? reason : 'unexpected';
-}
-
-function isJsonReason(reason: unknown): reason is JsonReason {
-  return typeof reason === 'string' && Object.hasOwn(jsonMessages, reason);
-}
-
-function isReason(reason: unknown): reason is SyntaxReason {
-  return typeof reason === 'string' && Object.hasOwn(syntaxMessages, reason);
-}
-
 /** The change that the reader made for itself, offered to the user. Safe where only one thing can be meant. */
 function fixesOf(problem: SyntaxProblem): readonly Fix[] {
   const { repair } = problem;
@@ -137,30 +97,23 @@ function fixesOf(problem: SyntaxProblem): readonly Fix[] {
 /** Nothing but the comma or the quotes can be meant; a comment holds what somebody wrote down. */
 function isSafeJson(problem: SyntaxProblem): boolean {
   return (
-    problem.code === 'json/syntax' && ['trailing-comma', 'single-quotes'].includes(jsonReasonOf(problem))
+    problem.code === 'json/syntax' &&
+    ['trailing-comma', 'single-quotes'].includes(reasonIn(jsonMessages, problem))
   );
 }
 
 function fixTitle(problem: SyntaxProblem): Template | undefined {
   if (problem.code === 'yaml/full-width') return isSpace(problem) ? syntaxFixes.blank : syntaxFixes.replace;
   if (problem.code === 'yaml/tab') return syntaxFixes.spaces;
-  if (problem.code === 'json/syntax') return jsonFixes[jsonReasonOf(problem)];
+  if (problem.code === 'json/syntax') return jsonFixes[reasonIn(jsonMessages, problem)];
   if (problem.code !== 'yaml/syntax') return undefined;
-  switch (reasonOf(problem)) {
-    case 'unclosed-quote':
-    case 'unclosed-bracket':
-      return syntaxFixes.close;
-    case 'missing-colon':
-      return syntaxFixes.colon;
-    case 'missing-space':
-      return syntaxFixes.space;
-    case 'fence':
-      return syntaxFixes.fence;
-    case 'reserved-character':
-      return syntaxFixes.quote;
-    case 'escape':
-      return syntaxFixes.backslash;
-    default:
-      return undefined;
-  }
+  return yamlFixes[reasonIn(syntaxMessages, problem)];
+}
+
+/** Returns the reason of a problem as a key of the table of its messages. */
+function reasonIn<Reason extends string>(
+  table: Readonly<Record<Reason | 'unexpected', Template>>,
+  { args }: SyntaxProblem,
+): Reason | 'unexpected' {
+  return (Object.keys(table) as Reason[]).find((reason) => reason === args.reason) ?? 'unexpected';
 }

@@ -1,8 +1,7 @@
-import type { JsonReason } from '../text/json/json';
 import { type Template, tr } from './message';
 
 /** What is said about `json/syntax`, by what is wrong. `{found}` is the text at the place. */
-export const jsonMessages: Readonly<Record<JsonReason, Template>> = {
+export const jsonMessages = {
   comment: tr('JSON has no comments: PD refuses the file. Remove it.'),
   'trailing-comma': tr('JSON allows no comma after the last item: remove it.'),
   'missing-comma': tr('A comma is missing before `{found}`.'),
@@ -18,6 +17,8 @@ export const jsonMessages: Readonly<Record<JsonReason, Template>> = {
   ),
   unexpected: tr('`{found}` is not expected here.'),
 };
+
+export type JsonReason = keyof typeof jsonMessages;
 
 /** Titles of the quick fixes, where there is one. */
 export const jsonFixes: Readonly<Partial<Record<JsonReason, Template>>> = {

@@ -1,8 +1,7 @@
-import type { SyntaxReason } from '../text/yaml/errors';
 import { type Template, tr } from './message';
 
 /** What is said about `yaml/syntax`, by what is wrong. `{found}` is the text at the place. */
-export const syntaxMessages: Readonly<Record<SyntaxReason, Template>> = {
+export const syntaxMessages = {
   'unclosed-quote': tr('This quote is never closed.'),
   'unclosed-bracket': tr('This bracket is never closed.'),
   'missing-colon': tr('`{found}` is neither a value nor a key: a key needs a colon behind it.'),
@@ -29,6 +28,8 @@ export const syntaxMessages: Readonly<Record<SyntaxReason, Template>> = {
   directive: tr('`{found}` is not a directive of YAML.'),
   unexpected: tr('`{found}` is not expected here.'),
 };
+
+export type SyntaxReason = keyof typeof syntaxMessages;
 
 /** What is said about the other faults of a text, by code (and reason). */
 export const textMessages = {
@@ -65,10 +66,15 @@ export const syntaxFixes = {
   replace: tr('Replace it by “{wanted}”'),
   blank: tr('Replace it by a plain space'),
   spaces: tr('Indent with spaces'),
-  close: tr('Close it at the end of the line'),
-  colon: tr('Add the colon'),
-  space: tr('Add the space'),
+};
+
+/** Titles of the quick fixes of `yaml/syntax`, where there is one. */
+export const yamlFixes: Readonly<Partial<Record<SyntaxReason, Template>>> = {
+  'unclosed-quote': tr('Close it at the end of the line'),
+  'unclosed-bracket': tr('Close it at the end of the line'),
+  'missing-colon': tr('Add the colon'),
+  'missing-space': tr('Add the space'),
   fence: tr('Remove it'),
-  quote: tr('Put it in quotes'),
-  backslash: tr('Write two backslashes'),
+  'reserved-character': tr('Put it in quotes'),
+  escape: tr('Write two backslashes'),
 };

@@ -1,8 +1,7 @@
-import type { TomlFault } from '../text/toml/faults';
-import { type Template, tr } from './message';
+import { tr } from './message';
 
 /** What is wrong with a line of TOML, as half a sentence. */
-export const tomlFaults: Readonly<Record<TomlFault, Template>> = {
+export const tomlFaults = {
   'open-string': tr('a text without its closing quote'),
   'open-table-name': tr('a table name without its ]'),
   'open-array': tr('a list without its ]'),
@@ -29,3 +28,5 @@ export const tomlFaults: Readonly<Record<TomlFault, Template>> = {
   'too-deep': tr('nested too deeply'),
   'too-large': tr('too large to be read'),
 };
+
+export type TomlFault = keyof typeof tomlFaults;

@@ -2,6 +2,7 @@
  * JSON to the same tree as YAML's. Strict as Go's decoder, which reads what `pd-ctl` is given, but after each slip
  * (a comment, a trailing comma, single quotes, a bare key) it says so and goes on as if it were mended.
  */
+import type { JsonReason } from '../../messages/json';
 import { limits } from '../tree/limits';
 import type {
   Block,
@@ -16,21 +17,6 @@ import type {
   YamlNode,
 } from '../tree/node';
 import { quotable } from '../tree/quotable';
-
-/** What is wrong at a place of `json/syntax`. */
-export type JsonReason =
-  | 'comment'
-  | 'trailing-comma'
-  | 'missing-comma'
-  | 'missing-colon'
-  | 'missing-value'
-  | 'single-quotes'
-  | 'bare-word'
-  | 'unclosed-quote'
-  | 'unclosed-bracket'
-  | 'escape'
-  | 'control'
-  | 'unexpected';
 
 /** Parses a JSON file; never throws. Everything is one block: an edit reads it all again. */
 export function parseJson(whole: Block): ParsedFile {

@@ -1,30 +1,5 @@
-/** What can be wrong with TOML inside a scalar; each has its half sentence in `messages/toml.ts`. */
-export type TomlFault =
-  | 'open-string'
-  | 'open-table-name'
-  | 'open-array'
-  | 'open-inline-table'
-  | 'missing-key'
-  | 'missing-newline'
-  | 'missing-equals'
-  | 'missing-value'
-  | 'missing-comma'
-  | 'repeated-key'
-  | 'control-character'
-  | 'forbidden-character'
-  | 'broken-line'
-  | 'broken-inline-table'
-  | 'underscore'
-  | 'space'
-  | 'quotes'
-  | 'date'
-  | 'leading-zero'
-  | 'trailing-comma'
-  | 'escape'
-  | 'dots'
-  | 'unexpected'
-  | 'too-deep'
-  | 'too-large';
+/** Tells the faults of TOML apart by the messages of the parser. */
+import type { TomlFault } from '../../messages/toml';
 
 /** The parser has no codes, only sentences: how those begin. */
 const sentences: readonly (readonly [string, TomlFault])[] = [

@@ -1,9 +1,10 @@
 import { type AST, ParseError, parseTOML } from 'toml-eslint-parser';
+import type { TomlFault } from '../../messages/toml';
 import { limits } from '../tree/limits';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../tree/node';
 import { type ScalarOffsets, scalarOffsets } from '../tree/scalar-offsets';
 import { tooDeepAt } from '../yaml/depth';
-import { type TomlFault, tomlFaultOf } from './faults';
+import { tomlFaultOf } from './faults';
 
 /** A TOML text as the same tree as YAML's, with places in the block that holds it. */
 export interface ParsedToml {

@@ -1,27 +1,6 @@
 import type { YAMLError } from 'yaml';
+import type { SyntaxReason } from '../../messages/syntax';
 import { lineEnd, lineStart } from './lexical';
-
-/** What is wrong with the syntax; each has its sentence in `messages/syntax.ts`. */
-export type SyntaxReason =
-  | 'unclosed-quote'
-  | 'unclosed-bracket'
-  | 'missing-colon'
-  | 'missing-space'
-  | 'missing-comma'
-  | 'missing-dash'
-  | 'nested-mapping'
-  | 'indentation'
-  | 'reserved-character'
-  | 'escape'
-  | 'block-in-flow'
-  | 'comment-space'
-  | 'property'
-  | 'long-key'
-  | 'directive'
-  | 'merge'
-  | 'key'
-  | 'fence'
-  | 'unexpected';
 
 export interface SyntaxFault {
   readonly reason: SyntaxReason | 'tab' | 'too-deep';

@@ -1,12 +1,15 @@
 /** The `apiVersion` by which Kubernetes finds a kind. */
+
 import type { Finding, Fix } from '../../../base/findings/finding';
+import { replacement } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
+import { lineBreakOf } from '../../../base/text/edit/edit';
 import type { MapNode } from '../../../base/text/tree/node';
 import { asScalar, find } from '../../../base/text/tree/walk';
 import { lineStart } from '../../../base/text/yaml/lexical';
 import { kindOf } from './kind';
 import * as messages from './messages';
-import { edit, lineBreak, problem } from './problem';
+import { problem } from './problem';
 
 /** `wanted` is the one version that TiDB Operator serves of the kind. */
 export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
@@ -22,7 +25,7 @@ export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
     return [problem(code, kind, messages.apiVersion, { ...args, found }, 'apiVersion', fix)];
   }
   const found = message(messages.apiVersionFound.other, { text: scalar.text });
-  const fix = edit(message(messages.fixes.replace, { text: wanted }), false, scalar, wanted);
+  const fix = replacement(message(messages.fixes.replace, { text: wanted }), false, scalar, wanted);
   return [problem(code, scalar, messages.apiVersion, { ...args, found }, 'apiVersion', [fix])];
 }
 
@@ -32,6 +35,6 @@ function addApiVersion(root: MapNode, wanted: string): Fix[] {
   if (root.flow || first === undefined || find(root, 'apiVersion') !== undefined) return [];
   const at = { block: first.block, from: first.from, to: first.from };
   const indent = ' '.repeat(first.from - lineStart(first.block.text, first.from));
-  const line = `apiVersion: ${wanted}${lineBreak(first.block)}${indent}`;
-  return [edit(message(messages.fixes.addApiVersion), true, at, line)];
+  const line = `apiVersion: ${wanted}${lineBreakOf(first.block.text)}${indent}`;
+  return [replacement(message(messages.fixes.addApiVersion), true, at, line)];
 }

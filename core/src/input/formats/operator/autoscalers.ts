@@ -7,7 +7,7 @@ import { asMap, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { groupsApi } from '../../schemas/operator/groups';
 import { components } from '../../schemas/operator/tidb-cluster';
 import { detectTidbClusters } from './detect';
-import { risk } from './risk';
+import { risk } from './problem';
 
 const messages = {
   statefulSet: tr(
@@ -55,11 +55,9 @@ function judge(target: MapNode, statefulSets: ReadonlySet<string>): Finding[] {
   const group = (textAt(target, 'apiVersion') ?? '').split('/')[0];
   const code = 'k8s/autoscaler';
   const args = { kind, name };
-  if (kind === 'StatefulSet' && statefulSets.has(name))
-    return [risk(code, { at, template: messages.statefulSet, args })];
+  if (kind === 'StatefulSet' && statefulSets.has(name)) return [risk(code, at, messages.statefulSet, args)];
   if (group !== groupsApi.split('/')[0]) return [];
-  if (kind === 'PDGroup' || kind === 'TiKVGroup')
-    return [risk(code, { at, template: messages.stores, args })];
+  if (kind === 'PDGroup' || kind === 'TiKVGroup') return [risk(code, at, messages.stores, args)];
   if (kind !== 'TiFlashGroup') return [];
-  return [risk(code, { at, template: messages.compute, args, severity: 'information' })];
+  return [risk(code, at, messages.compute, args, 'information')];
 }

@@ -1,6 +1,7 @@
 /** What kind an object of TiDB Operator is, also while its name is being typed. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { replacement } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
@@ -8,7 +9,7 @@ import { asMap, find, itemsAt, mapAt, scalarAt, textAt } from '../../../base/tex
 import { kindsByGroup } from '../../schemas/operator/kinds';
 import { components } from '../../schemas/operator/tidb-cluster';
 import * as messages from './messages';
-import { edit, problem } from './problem';
+import { problem } from './problem';
 
 /** The objects of a document: itself, or the items of a `List`. */
 export function objectsOf(root: YamlNode | undefined): MapNode[] {
@@ -80,7 +81,7 @@ function unknownKindOf(map: MapNode): UnknownKind | undefined {
   const fixes =
     near === undefined || scalar === undefined || kind === ''
       ? []
-      : [edit(message(messages.fixes.replace, { text: near }), false, scalar, near)];
+      : [replacement(message(messages.fixes.replace, { text: near }), false, scalar, near)];
   const template = near === undefined ? sentences.unknown : sentences.nearest;
   return { group, finding: problem('operator/unknown-kind', at ?? map, template, args, 'kind', fixes) };
 }

@@ -1,9 +1,11 @@
 /** Kinds, and fields of a group or instance, that older releases of TiDB Operator v2 do not have. */
 
+import { groupBy } from '../../../base/collections/maps';
 import type { Finding } from '../../../base/findings/finding';
+import { type Details, newFinding } from '../../../base/findings/finding';
 import { message, type Template, tr } from '../../../base/messages/message';
-import type { MapNode, Pair } from '../../../base/text/tree/node';
-import { asMap, entries, find, firstToken, mapAt } from '../../../base/text/tree/walk';
+import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
+import { asMap, entries, find, mapAt } from '../../../base/text/tree/walk';
 import { fieldSince } from '../../schemas/operator/field-releases';
 import { findPath } from '../keys';
 import { itemsOf } from './validate/component';
@@ -27,39 +29,22 @@ interface Young {
 export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
   const since = fieldSince(kind, '');
   const named = find(root, 'kind');
-  if (since !== undefined && named !== undefined) {
-    const args = { key: kind, since };
-    return [
-      {
-        code: 'operator/needs-release',
-        severity: 'information',
-        message: message(messages.kind, args),
-        at: named.value ?? named.key,
-        related: [],
-        fixes: [],
-      },
-    ];
-  }
-  const spec = mapAt(root, 'spec');
-  if (spec === undefined) return [];
-  const young = youngIn(kind, spec, '');
-  return [...new Set(young.map(({ since }) => since))].flatMap((since): Finding[] => {
-    const [first, ...others] = young.filter((field) => field.since === since);
-    if (first === undefined) return [];
-    return [
-      {
-        code: 'operator/needs-release',
-        severity: 'information',
-        message: message(messages.needs, { key: first.key, since }),
-        at: first.pair.key,
-        related: others.map(({ key, pair }) => ({
-          at: pair.key,
-          message: message(messages.more, { key, since }),
-        })),
-        fixes: [],
-      },
-    ];
-  });
+  if (since !== undefined && named !== undefined)
+    return [needsRelease(named.value ?? named.key, messages.kind, { args: { key: kind, since } })];
+  const young = youngIn(kind, mapAt(root, 'spec'), '');
+  return [...groupBy(young, ({ since }) => since)].map(([since, [first, ...others]]) =>
+    needsRelease(first.pair.key, messages.needs, {
+      args: { key: first.key, since },
+      related: others.map(({ key, pair }) => ({
+        at: pair.key,
+        message: message(messages.more, { key, since }),
+      })),
+    }),
+  );
+}
+
+function needsRelease(at: Place, template: Template, details?: Details): Finding {
+  return newFinding('operator/needs-release', 'information', at, template, details);
 }
 
 /** The CRDs of v2.0 require the `type` of a volume's mount; those of v2.2 do not. */
@@ -67,23 +52,15 @@ export function untypedMounts(root: MapNode): Finding[] {
   return itemsOf(asMap(findPath(root, 'spec.template.spec')?.value), 'volumes')
     .flatMap(({ map }) => itemsOf(map, 'mounts'))
     .filter(({ map }) => find(map, 'type') === undefined)
-    .map(({ map }) => ({
-      code: 'operator/needs-release',
-      severity: 'information',
-      message: message(messages.mount),
-      at: firstToken(map),
-      related: [],
-      fixes: [],
-    }));
+    .map(({ head }) => needsRelease(head, messages.mount));
 }
 
-function youngIn(kind: string, map: MapNode, above: string): Young[] {
+function youngIn(kind: string, map: MapNode | undefined, above: string): Young[] {
   return entries(map).flatMap((pair): Young[] => {
     const path = above + pair.key.text;
     const key = path.replace(/^template\.spec\./, '');
     const since = fieldSince(kind, key);
     if (since !== undefined) return [{ key, pair, since }];
-    const below = asMap(pair.value);
-    return below === undefined ? [] : youngIn(kind, below, `${path}.`);
+    return youngIn(kind, asMap(pair.value), `${path}.`);
   });
 }

@@ -1,34 +1,29 @@
-/** Short ways to say that a manifest is refused. */
-import type { Finding, Fix } from '../../../base/findings/finding';
-import { type Message, message, type Template } from '../../../base/messages/message';
-import type { Block, Place } from '../../../base/text/tree/node';
+/** The findings about a manifest. */
 
-/** An error at `at`; `upstreamPath` as the API server or TiDB Operator spells it. */
+import type { Finding, Fix } from '../../../base/findings/finding';
+import { newFinding, type Severity } from '../../../base/findings/finding';
+import type { Arguments, Template } from '../../../base/messages/message';
+import type { Place } from '../../../base/text/tree/node';
+
+/** Returns an error at `at`. `upstreamPath` is spelled as the API server or TiDB Operator spells it. */
 export function problem(
   code: string,
   at: Place,
   template: Template,
-  args: Message['args'],
+  args: Arguments,
   upstreamPath: string,
   fixes: readonly Fix[] = [],
 ): Finding {
-  const place = { block: at.block, from: at.from, to: at.to };
-  return {
-    code,
-    severity: 'error',
-    message: message(template, args),
-    at: place,
-    related: [],
-    fixes,
-    upstreamPath,
-  };
+  return newFinding(code, 'error', at, template, { args, upstreamPath, fixes });
 }
 
-export function edit(title: Message, safe: boolean, at: Place, newText: string): Fix {
-  return { title, safe, edits: [{ at: { block: at.block, from: at.from, to: at.to }, newText }] };
-}
-
-/** The line break that a text uses. */
-export function lineBreak(block: Block): string {
-  return block.text.includes('\r\n') ? '\r\n' : '\n';
+/** Returns a warning about what every layer accepts, and what a running cluster suffers from. */
+export function risk(
+  code: string,
+  at: Place,
+  template: Template,
+  args: Arguments = {},
+  severity: Severity = 'warning',
+): Finding {
+  return newFinding(code, severity, at, template, { args, topic: code });
 }

@@ -1,7 +1,9 @@
 /** A TidbCluster as the API server's schema sees it, with better words for the commonest faults. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
+import { replacement } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
+import { lineBreakOf } from '../../../base/text/edit/edit';
 import type { MapNode, Pair, Place } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, find } from '../../../base/text/tree/walk';
 import { behindLine, lineStart } from '../../../base/text/yaml/lexical';
@@ -14,7 +16,7 @@ import { checkDropped } from './config/dropped';
 import { checkConfig } from './config/shape';
 import { decodeReplicas, jsonType } from './decode';
 import * as messages from './messages';
-import { edit, lineBreak, problem } from './problem';
+import { problem } from './problem';
 import { checkSchema } from './schema/check';
 import { itemsOf } from './validate/component';
 
@@ -104,7 +106,7 @@ function checkReplicas(head: Place, map: MapNode, path: string): Finding[] {
   const quoted = scalar.style === 'double' || scalar.style === 'single';
   const fix =
     quoted && /^[0-9]+$/.test(scalar.text)
-      ? [edit(message(messages.fixes.unquote), true, scalar, scalar.text)]
+      ? [replacement(message(messages.fixes.unquote), true, scalar, scalar.text)]
       : [];
   return [problem(code, scalar, messages.replicas.wrong, { text: scalar.text }, where, fix)];
 }
@@ -128,7 +130,7 @@ function moveUnder(pair: Pair, spec: MapNode): Fix[] {
   const columns = first.key.from - lineStart(first.block.text, first.key.from) - (pair.key.from - from);
   const target = behindLine(spec.block.text, Math.max(spec.from, spec.to - 1));
   if (columns <= 0 || (spec.block === pair.block && target > from && target < to)) return [];
-  const eol = lineBreak(pair.block);
+  const eol = lineBreakOf(pair.block.text);
   const moved = text.slice(from, to).replace(/^(?=[^\r\n])/gm, ' '.repeat(columns));
   const lead = spec.block.text.slice(0, target).endsWith('\n') ? '' : eol;
   const newText = `${lead}${moved.endsWith('\n') ? moved : `${moved}${eol}`}`;

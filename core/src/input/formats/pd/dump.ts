@@ -1,6 +1,7 @@
 /** One file of a folder of dumps: what it holds, and what is wrong with it. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { newFinding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
 import { isBinary } from '../../../base/text/binary';
 import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
@@ -13,7 +14,7 @@ import { asMap, asScalar, asSequence, find, mapAt, scalarAt, textAt } from '../.
 import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
 import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
-import { dumpCode, dumpFinding, messages } from './messages';
+import { dumpCode, messages } from './messages';
 import { readRegions } from './regions';
 import { readStores } from './stores';
 
@@ -61,14 +62,13 @@ export function readDump(path: string, text: string, whole = wholeText(text)): D
   // An empty `regions/check/miss-peer` is good news, and `regions/count` never has a list.
   if (content === 'regions' && contents === undefined && wanted === undefined) return tells();
   if (contents === undefined && findings.length === 0 && wanted !== undefined)
-    return tells(dumpFinding([dumpCode.empty, 'warning'], place, messages.emptyList));
+    return tells(newFinding(dumpCode.empty, 'warning', place, messages.emptyList));
   const surprise =
     wanted === undefined || wanted === content
       ? []
       : [
-          dumpFinding([dumpCode.wrongFile, 'warning'], place, messages.otherDump, {
-            wanted: dumpCommands[wanted],
-            command: dumpCommands[content],
+          newFinding(dumpCode.wrongFile, 'warning', place, messages.otherDump, {
+            args: { wanted: dumpCommands[wanted], command: dumpCommands[content] },
           }),
         ];
   return {
@@ -103,31 +103,33 @@ function refusal(
   const { text } = block;
   const command = dumpCommands[wanted ?? 'stores'];
   const at = { block, from, to: Math.min(from + 1, text.length) };
-  if (content === 'one') return dumpFinding([dumpCode.wrongFile, 'error'], at, messages.oneOnly, { command });
+  if (content === 'one')
+    return newFinding(dumpCode.wrongFile, 'error', at, messages.oneOnly, { args: { command } });
   if (wanted === undefined) return undefined;
   const first = text.slice(from).trimStart();
   if (first === '') {
-    return dumpFinding([dumpCode.empty, 'error'], { block, from: 0, to: 0 }, messages.emptyFile, { command });
+    return newFinding(dumpCode.empty, 'error', { block, from: 0, to: 0 }, messages.emptyFile, {
+      args: { command },
+    });
   }
   if (isBinary(text))
-    return dumpFinding([dumpCode.broken, 'error'], { block, from: 0, to: 0 }, messages.binary, { command });
+    return newFinding(dumpCode.broken, 'error', { block, from: 0, to: 0 }, messages.binary, {
+      args: { command },
+    });
   // PD's errors begin like a list: `[500] "…"`, `[PD:apiutil:…]`.
   if (!/^[[{]/.test(first) || /^\[(?:\d{3}\] |PD:)/.test(first)) {
     const line = first.split('\n', 1)[0] ?? '';
     const args = { text: line.slice(0, 160).trim(), command };
-    return dumpFinding(
-      [dumpCode.broken, 'error'],
-      { block, from, to: from + line.length },
-      replyMessage(line),
+    return newFinding(dumpCode.broken, 'error', { block, from, to: from + line.length }, replyMessage(line), {
       args,
-    );
+    });
   }
   const fault = faultOf(text, from);
   if (fault !== undefined) return broken(block, fault, wanted);
   const isEmpty = /^(?:\[\s*\]|\{\s*\})\s*$/.test(first);
   return isEmpty
-    ? dumpFinding([dumpCode.empty, 'warning'], at, messages.emptyList)
-    : dumpFinding([dumpCode.wrongFile, 'error'], at, messages.noDump, { command });
+    ? newFinding(dumpCode.empty, 'warning', at, messages.emptyList)
+    : newFinding(dumpCode.wrongFile, 'error', at, messages.noDump, { args: { command } });
 }
 
 /** Taking the dump again does not help with these two: the cluster has to change first. */
@@ -148,7 +150,7 @@ function broken(block: Block, { kind, from, to }: JsonFault, content: DumpKind):
   const template = kind === 'cut' ? messages.cut : messages.stray;
   // At the end of the text its last character is shown.
   const at = { block, from: Math.max(0, Math.min(from, to - 1)), to };
-  return dumpFinding([dumpCode.broken, 'error'], at, template, { command: dumpCommands[content] });
+  return newFinding(dumpCode.broken, 'error', at, template, { args: { command: dumpCommands[content] } });
 }
 
 interface Contents {
@@ -216,9 +218,7 @@ function readMembers(root: YamlNode): ReadMembers {
     ];
   });
   const findings =
-    members.length > 0
-      ? []
-      : [dumpFinding([dumpCode.empty, 'warning'], pair?.key ?? root, messages.emptyList)];
+    members.length > 0 ? [] : [newFinding(dumpCode.empty, 'warning', pair?.key ?? root, messages.emptyList)];
   return { members, findings };
 }
 

@@ -1,7 +1,4 @@
-/** What is said about dumps, and how it is told. */
-import type { Finding, Severity } from '../../../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
-import type { Place } from '../../../base/text/tree/node';
+import { tr } from '../../../base/messages/message';
 
 export const messages = {
   cut: tr('This dump breaks off before its end, and nothing of it is used. Take it again with `{command}`.'),
@@ -65,12 +62,3 @@ export const dumpCode = {
   orphan: 'state/unknown-store',
   noCluster: 'state/other-cluster',
 } as const;
-
-export function dumpFinding(
-  [code, severity]: readonly [string, Severity],
-  at: Place,
-  template: Template,
-  args: Arguments = {},
-): Finding {
-  return { code, severity, message: message(template, args), at, related: [], fixes: [] };
-}

@@ -1,6 +1,7 @@
 /** `pd-ctl region`: every Region with its peers. Read in one pass, into columns. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { newFinding } from '../../../base/findings/finding';
 import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
 import type { LongText } from '../../../base/text/tree/long-text';
 import type { Block, Place } from '../../../base/text/tree/node';
@@ -8,7 +9,7 @@ import { Column } from '../../cluster/column';
 import { type PeerRole, peerRoles, type RunningRegions } from '../../cluster/running';
 import { IdSet } from './id-set';
 import { dumpCommands } from './kind';
-import { dumpCode, dumpFinding, messages } from './messages';
+import { dumpCode, messages } from './messages';
 import { type DumpedPeer, numberAt, readPeer } from './peer';
 
 export interface ReadRegions {
@@ -40,14 +41,14 @@ export function readRegions(block: Block, from: number, text: LongText): ReadReg
   const command = dumpCommands.regions;
   const findings: Finding[] = [];
   const { listed, twice } = table;
-  if (listed === 0) findings.push(dumpFinding([dumpCode.empty, 'warning'], place, messages.emptyList));
+  if (listed === 0) findings.push(newFinding(dumpCode.empty, 'warning', place, messages.emptyList));
   else if (count !== undefined && count.value !== listed) {
     const args = { count: count.value, found: listed, command };
-    findings.push(dumpFinding([dumpCode.count, 'warning'], count.at, messages.count, args));
+    findings.push(newFinding(dumpCode.count, 'warning', count.at, messages.count, { args }));
   }
   if (twice !== undefined) {
     const args = { count: table.repeats, id: twice, command };
-    findings.push(dumpFinding([dumpCode.duplicate, 'warning'], place, messages.sameRegion, args));
+    findings.push(newFinding(dumpCode.duplicate, 'warning', place, messages.sameRegion, { args }));
   }
   return { regions: listed === 0 ? undefined : table.columns(place, text), fault: undefined, findings };
 }

@@ -1,11 +1,12 @@
 /** The dumps of one moment together: what they tell of the cluster. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { newFinding } from '../../../base/findings/finding';
 import type { RunningRegions, RunningState, RunningStore } from '../../cluster/running';
 import type { Dump, DumpContents } from './dump';
 import { dumpCommands, kindByName } from './kind';
 import { mergeContents } from './merge';
-import { dumpCode, dumpFinding, messages } from './messages';
+import { dumpCode, messages } from './messages';
 
 export interface ReadState {
   /** Absent where none of the files tells anything. */
@@ -32,7 +33,9 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     // All rule groups that are dumped one by one count.
     if (merged === undefined ? contents.kind === 'rules-off' || isOneGroup(dump) : !merged.differ) continue;
     const template = merged === undefined ? messages.twice : messages.differ;
-    findings.push(dumpFinding([dumpCode.wrongFile, 'warning'], dump.place, template, { other: before.path }));
+    findings.push(
+      newFinding(dumpCode.wrongFile, 'warning', dump.place, template, { args: { other: before.path } }),
+    );
   }
   const head = dumps.find(({ contents }) => contents !== undefined);
   if (head === undefined) return { state: undefined, findings };
@@ -83,7 +86,7 @@ export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
 /** Stores with peers that `pd-ctl store` does not list; it leaves out those that are Tombstone. */
 function regionFindings(regions: RunningRegions, stores: readonly RunningStore[] | undefined): Finding[] {
   if (stores === undefined) {
-    return [dumpFinding([dumpCode.orphan, 'warning'], regions.place, messages.needsStores)];
+    return [newFinding(dumpCode.orphan, 'warning', regions.place, messages.needsStores)];
   }
   const known = new Set(stores.map(({ id }) => id));
   const peers = new Map<number, number>();
@@ -92,10 +95,8 @@ function regionFindings(regions: RunningRegions, stores: readonly RunningStore[]
   }
   const command = dumpCommands.stores;
   return [...peers].map(([store, count]) =>
-    dumpFinding([dumpCode.orphan, 'warning'], regions.place, messages.unknownStore, {
-      store,
-      count,
-      command,
+    newFinding(dumpCode.orphan, 'warning', regions.place, messages.unknownStore, {
+      args: { store, count, command },
     }),
   );
 }

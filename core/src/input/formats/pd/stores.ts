@@ -1,6 +1,8 @@
 /** `pd-ctl store`: the stores as PD knows them. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { newFinding } from '../../../base/findings/finding';
+import { message } from '../../../base/messages/message';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import {
   asMap,
@@ -17,7 +19,7 @@ import type { Label } from '../../cluster/label';
 import type { RunningStore, RunningStoreState } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
 import { dumpCommands } from './kind';
-import { dumpCode, dumpFinding, messages } from './messages';
+import { dumpCode, messages } from './messages';
 import { readStatus } from './store-status';
 
 export interface ReadStores {
@@ -35,13 +37,13 @@ export function readStores(root: MapNode): ReadStores {
     if (store === undefined) continue;
     if (byId.has(store.id)) {
       findings.push(
-        dumpFinding([dumpCode.duplicate, 'warning'], store.at, messages.sameStore, { id: store.id }),
+        newFinding(dumpCode.duplicate, 'warning', store.at, messages.sameStore, { args: { id: store.id } }),
       );
     }
     byId.set(store.id, store);
   }
   const at = find(root, 'stores')?.key ?? root;
-  if (items.length === 0) findings.push(dumpFinding([dumpCode.empty, 'warning'], at, messages.emptyList));
+  if (items.length === 0) findings.push(newFinding(dumpCode.empty, 'warning', at, messages.emptyList));
   else findings.push(...countFindings(root, items.length));
   const stores = [...byId.values()];
   if (
@@ -49,7 +51,7 @@ export function readStores(root: MapNode): ReadStores {
     stores.every(hasNotReported)
   ) {
     const args = { command: dumpCommands.stores };
-    return { stores: [], findings: [dumpFinding([dumpCode.broken, 'error'], at, messages.noReports, args)] };
+    return { stores: [], findings: [newFinding(dumpCode.broken, 'error', at, messages.noReports, { args })] };
   }
   return { stores, findings: [...findings, ...sameAddresses(stores)] };
 }
@@ -64,7 +66,7 @@ function countFindings(root: MapNode, found: number): Finding[] {
   const count = scalarAt(root, 'count');
   if (count === undefined || Number(count.text) === found) return [];
   const args = { count: count.text, found, command: dumpCommands.stores };
-  return [dumpFinding([dumpCode.count, 'warning'], count, messages.count, args)];
+  return [newFinding(dumpCode.count, 'warning', count, messages.count, { args })];
 }
 
 function sameAddresses(stores: readonly RunningStore[]): Finding[] {
@@ -78,9 +80,8 @@ function sameAddresses(stores: readonly RunningStore[]): Finding[] {
       continue;
     }
     const args = { one: before.id, other: store.id, address: store.address };
-    const finding = dumpFinding([dumpCode.address, 'error'], store.at, messages.sameAddress, args);
-    const message = { template: messages.firstStore, args: { id: before.id } };
-    findings.push({ ...finding, related: [{ at: before.at, message }] });
+    const related = [{ at: before.at, message: message(messages.firstStore, { id: before.id }) }];
+    findings.push(newFinding(dumpCode.address, 'error', store.at, messages.sameAddress, { args, related }));
   }
   return findings;
 }
@@ -96,7 +97,9 @@ function readStore(
   const address = scalarAt(meta, 'address');
   if (!Number.isSafeInteger(id) || address === undefined || address.text === '') {
     const what = address === undefined || address.text === '' ? 'address' : 'id';
-    findings.push(dumpFinding([dumpCode.value, 'warning'], firstToken(whole), messages.noId, { what }));
+    findings.push(
+      newFinding(dumpCode.value, 'warning', firstToken(whole), messages.noId, { args: { what } }),
+    );
     return undefined;
   }
   const size = (key: string) => sizeOf(scalarAt(status, key), findings);
@@ -134,8 +137,8 @@ function sizeOf(scalar: ScalarNode | undefined, findings: Finding[]): Sourced<nu
   if (scalar === undefined || scalar.text === 'null') return undefined;
   const value = parseReadableSize(scalar.text);
   if (value !== undefined) return { value, origin: 'state', at: scalar };
-  const args = { text: scalar.text, what: { template: messages.size, args: {} } };
-  findings.push(dumpFinding([dumpCode.value, 'warning'], scalar, messages.badValue, args));
+  const args = { text: scalar.text, what: message(messages.size) };
+  findings.push(newFinding(dumpCode.value, 'warning', scalar, messages.badValue, { args }));
   return undefined;
 }
 
@@ -184,8 +187,8 @@ function stateOf(
     const text = scalar.text.toLowerCase();
     const state = key.startsWith('node') ? byNodeState[text] : (states[text] ?? byNumber[Number(text)]);
     if (state !== undefined) return { state, stateAt: scalar };
-    const args = { text: scalar.text, what: { template: messages.state, args: {} } };
-    findings.push(dumpFinding([dumpCode.value, 'warning'], scalar, messages.badValue, args));
+    const args = { text: scalar.text, what: message(messages.state) };
+    findings.push(newFinding(dumpCode.value, 'warning', scalar, messages.badValue, { args }));
   }
   return { state: 'Up', stateAt: address };
 }

@@ -1,6 +1,7 @@
 /** Formulas that a plan writes over ours. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { newFinding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
@@ -90,15 +91,11 @@ function profilesOf(name: string): readonly Profile[] {
   return profiles.filter((profile) => formulasOf[profile].some((formula) => formula.name === name));
 }
 
-function problemFinding(scalar: ScalarNode, { from, to, message }: FormulaProblem): Finding {
-  return {
-    code: 'plan/bad-formula',
-    severity: 'error',
-    message,
-    at: within(scalar, from, to),
-    related: [],
-    fixes: [],
-  };
+function problemFinding(
+  scalar: ScalarNode,
+  { from, to, message: { template, args } }: FormulaProblem,
+): Finding {
+  return newFinding('plan/bad-formula', 'error', within(scalar, from, to), template, { args });
 }
 
 /** The part of a scalar, whatever its quotes; the whole of it where that cannot be told. */

@@ -4,6 +4,7 @@
 
 import type { Place } from '../../../base/text/tree/node';
 import type { Sourced } from '../../cluster/source';
+import type { actions } from './keys';
 
 export interface Scenario {
   readonly path: string;
@@ -58,18 +59,7 @@ export type FailureMode =
 /** How many times slower a slow disk is where no factor is given: enough for every version of TiKV to notice. */
 export const usualSlowness = 1000;
 
-export type Action =
-  | 'set'
-  | 'scaleIn'
-  | 'scaleOut'
-  | 'evictLeader'
-  | 'restart'
-  | 'apply'
-  | 'recover'
-  | 'write'
-  | 'delete'
-  | 'drop'
-  | 'split';
+export type Action = (typeof actions)[number];
 
 /** `schedule.max-store-down-time: 2h`, the value as written. */
 export interface Setting {

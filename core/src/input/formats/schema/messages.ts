@@ -1,5 +1,7 @@
 /** What is said about our own files. */
+
 import type { Finding, Fix } from '../../../base/findings/finding';
+import { newFinding, replacement } from '../../../base/findings/finding';
 import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
@@ -27,8 +29,7 @@ export function codesOf(file: 'plan' | 'scenario' | 'settings'): Codes {
 /** Our own files are errors or right: what we cannot read we would silently leave out. */
 export function schemaError(code: string, at: Place, template: Template, args: Arguments = {}): Finding {
   const shown = Object.entries(args).map(([name, value]) => [name, clipped(value)] as const);
-  const note = message(template, Object.fromEntries(shown));
-  return { code, severity: 'error', message: note, at, related: [], fixes: [] };
+  return newFinding(code, 'error', at, template, { args: Object.fromEntries(shown) });
 }
 
 /** Nobody reads more of a wrong value than this; lists of words are ours and stay whole. */
@@ -40,8 +41,8 @@ function clipped(value: Arguments[string]): Arguments[string] {
 
 const changeTo = tr('Change to “{text}”');
 
-export function fixTo(at: Place, text: string, safe = false): Fix {
-  return { title: message(changeTo, { text }), safe, edits: [{ at, newText: text }] };
+export function fixTo(at: Place, text: string): Fix {
+  return replacement(message(changeTo, { text }), false, at, text);
 }
 
 export const messages = {

@@ -2,7 +2,9 @@
  * Signs that a Chinese input method or a web page puts where SQL needs one of ASCII. To TiDB they are letters of a name,
  * so `FOLLOWERS＝2` is one word; here they are read as what was meant, each for one, so that all places stay.
  */
+
 import type { Finding } from '../../../base/findings/finding';
+import { replacement } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { Block, Place } from '../../../base/text/tree/node';
 import { visible } from '../../../base/text/tree/visible';
@@ -133,9 +135,7 @@ export function lookAlikeFindings(
     const wanted = read.text[from] ?? '';
     const at = { block: written, from, to: from + 1 };
     const args = { found: visible(found), wanted: visible(wanted) };
-    const fixes = [
-      { title: message(messages.writeSign, args), safe: true, edits: [{ at, newText: wanted }] },
-    ];
+    const fixes = [replacement(message(messages.writeSign, args), true, at, wanted)];
     return [policyFinding(['full-width', 'error'], at, messages.fullWidth, { args, fixes })];
   });
 }

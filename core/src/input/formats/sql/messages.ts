@@ -1,6 +1,8 @@
 /** What is said about placement policies. */
+
 import type { Finding, Fix, Severity } from '../../../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
+import { type Details, newFinding, replacement } from '../../../base/findings/finding';
+import { message, type Template, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
 export const messages = {
@@ -83,24 +85,18 @@ export const messages = {
   ),
   writeSign: tr('Replace it by “{wanted}”'),
   rename: tr('Write {near}'),
-  takeOut: tr('Take {text} out'),
 };
 
-export interface PolicyMessage {
-  readonly args?: Arguments;
-  readonly fixes?: readonly Fix[];
-  readonly related?: Finding['related'];
-}
-
+/** Returns a finding of the family `policies`. */
 export function policyFinding(
   [code, severity]: readonly [code: string, severity: Severity],
   at: Place,
   template: Template,
-  { args = {}, fixes = [], related = [] }: PolicyMessage = {},
+  details?: Details,
 ): Finding {
-  return { code: `policies/${code}`, severity, message: message(template, args), at, related, fixes };
+  return newFinding(`policies/${code}`, severity, at, template, details);
 }
 
 export function writeFix(at: Place, near: string, safe = false): Fix {
-  return { title: message(messages.rename, { near }), safe, edits: [{ at, newText: near }] };
+  return replacement(message(messages.rename, { near }), safe, at, near);
 }

@@ -1,8 +1,10 @@
 /** Dotted keys in the TOML of a TidbCluster, which TiDB Operator v1 cannot read. */
+
 import type { Finding } from '../../../../base/findings/finding';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { resolve } from '../../../../base/text/tree/walk';
+import { problem } from '../problem';
 import { tomlOf } from './config';
 
 const messages: Record<'dotted' | 'more', Template> = {
@@ -20,21 +22,9 @@ export function checkDotted(node: YamlNode | undefined, path: string): readonly 
   if (first === undefined) return [];
   const key = first.above + first.pair.key.text;
   const dot = key.lastIndexOf('.');
-  return [
-    {
-      code: 'operator/config-dotted',
-      severity: 'error',
-      message: message(messages.dotted, {
-        key: first.pair.key.text,
-        table: key.slice(0, dot),
-        name: key.slice(dot + 1),
-      }),
-      at: first.pair.key,
-      related: others.map(({ pair }) => ({ at: pair.key, message: message(messages.more) })),
-      fixes: [],
-      upstreamPath: path,
-    },
-  ];
+  const args = { key: first.pair.key.text, table: key.slice(0, dot), name: key.slice(dot + 1) };
+  const related = others.map(({ pair }) => ({ at: pair.key, message: message(messages.more) }));
+  return [{ ...problem('operator/config-dotted', first.pair.key, messages.dotted, args, path), related }];
 }
 
 interface Dotted {

@@ -2,12 +2,12 @@
 
 import { remembered } from '../../../../base/collections/remembered';
 import type { Finding } from '../../../../base/findings/finding';
+import { newFinding, replacement } from '../../../../base/findings/finding';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, entries, find, resolve } from '../../../../base/text/tree/walk';
 import type { ConfigComponent } from '../../../schemas/config/catalogue';
 import { type ConfigFields, configFieldsOf } from '../../../schemas/operator/config-fields';
-import { edit } from '../problem';
 import { configTree } from './config';
 
 interface Kept {
@@ -80,19 +80,14 @@ export function checkDropped(
   const [first, ...others] = keptIn(map, component).dropped;
   if (first === undefined) return [];
   const { key, field, pair } = first;
+  const args = field === undefined ? { key } : { key, field };
+  const template = field === undefined ? messages.dropped : messages.otherName;
   return [
-    {
-      code: 'operator/config-dropped',
-      severity: 'warning',
-      message:
-        field === undefined
-          ? message(messages.dropped, { key })
-          : message(messages.otherName, { key, field }),
-      at: pair.key,
+    newFinding('operator/config-dropped', 'warning', pair.key, template, {
+      args,
       related: others.map(({ key, pair }) => ({ at: pair.key, message: message(messages.more, { key }) })),
-      fixes:
-        field === undefined ? [] : [edit(message(messages.rename, { key, field }), false, pair.key, field)],
+      fixes: field === undefined ? [] : [replacement(message(messages.rename, args), false, pair.key, field)],
       upstreamPath: path,
-    },
+    }),
   ];
 }

@@ -1,10 +1,12 @@
 /** TOML in a manifest that cannot be read. */
+
 import type { Finding } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
 import { tomlFaults } from '../../../../base/messages/toml';
 import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, find, resolve } from '../../../../base/text/tree/walk';
 import { configSyntax } from '../messages';
+import { problem } from '../problem';
 import { tomlOf } from './config';
 
 /** The faulty lines of a component's configuration; TiFlash has two texts. */
@@ -22,13 +24,7 @@ function faults(node: YamlNode | undefined, where: string): Finding[] {
   if (scalar?.kind !== 'scalar' || scalar.text.trim() === '') return [];
   // With a template inside it is no TOML yet.
   if (scalar.template || /\{\{|\{%|\$\{/.test(scalar.text)) return [];
-  return tomlOf(scalar).problems.map(({ at, fault }) => ({
-    code: 'operator/config-syntax',
-    severity: 'error',
-    message: message(configSyntax, { detail: message(tomlFaults[fault]), where }),
-    at,
-    related: [],
-    fixes: [],
-    upstreamPath: where,
-  }));
+  return tomlOf(scalar).problems.map(({ at, fault }) =>
+    problem('operator/config-syntax', at, configSyntax, { detail: message(tomlFaults[fault]), where }, where),
+  );
 }

@@ -1,6 +1,7 @@
 /** A manifest against the schema of its kind, as the API server validates it. */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { nearest, surely } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
 import { asObject, type Json, sameJson } from '../../../../base/text/json/value';
@@ -19,7 +20,7 @@ import { findPath } from '../../keys';
 import { jsonType } from '../decode';
 import { effectiveJson, fieldSchema } from '../json';
 import * as messages from '../messages';
-import { edit, problem } from '../problem';
+import { problem } from '../problem';
 import { celHolds, isTransition } from './cel';
 import { type At, checkValue } from './value';
 
@@ -64,10 +65,10 @@ function wrongType(at: At, node: Exclude<YamlNode, { kind: 'alias' }>): Finding 
 /** Quotes are all that stands between the value and its type. */
 function requoted(node: ScalarNode, wanted: NonNullable<Schema['type']>): Fix[] {
   if (wanted === 'string')
-    return [edit(message(messages.fixes.quote), true, node, JSON.stringify(node.text))];
+    return [replacement(message(messages.fixes.quote), true, node, JSON.stringify(node.text))];
   const plain: ScalarNode = { ...node, style: 'plain' };
   if (node.style === 'plain' || jsonType(plain) !== wanted) return [];
-  return [edit(message(messages.fixes.unquote), true, node, node.text)];
+  return [replacement(message(messages.fixes.unquote), true, node, node.text)];
 }
 
 function checkFields(at: At, map: MapNode): Finding[] {
@@ -133,7 +134,7 @@ function unknownField(
     return problem('operator/unknown-field', pair.key, messages.unknown.unknown, { key, where }, upstream);
   }
   const title = message(messages.fixes.rename, { name: near });
-  const fix = find(map, near) === undefined ? [edit(title, surely(key, near), pair.key, near)] : [];
+  const fix = find(map, near) === undefined ? [replacement(title, surely(key, near), pair.key, near)] : [];
   const args = { key, where, nearest: near };
   return problem('operator/unknown-field', pair.key, messages.unknown.nearest, args, upstream, fix);
 }

@@ -1,6 +1,7 @@
 /** A scalar against its schema: enum, bounds, length, pattern. */
 
 import type { Finding } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
 import { sameJson } from '../../../../base/text/json/value';
@@ -8,7 +9,7 @@ import type { Place, ScalarNode, YamlNode } from '../../../../base/text/tree/nod
 import { resolveScalar } from '../../../../base/text/tree/scalar';
 import type { Schema } from '../../../schemas/operator/schema';
 import * as messages from '../messages';
-import { edit, problem } from '../problem';
+import { problem } from '../problem';
 
 /** One value on the way down: where it stands and what stood there before the update. */
 export interface At {
@@ -34,7 +35,9 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
     const words = schema.enum.map(String).filter((word) => word !== '');
     const near = nearest(text, words);
     const fixes =
-      near === undefined ? [] : [edit(message(messages.fixes.replace, { text: near }), false, scalar, near)];
+      near === undefined
+        ? []
+        : [replacement(message(messages.fixes.replace, { text: near }), false, scalar, near)];
     const args = { key, text, wanted: words.map((word) => `“${word}”`).join(', ') };
     return [problem('operator/unsupported-value', scalar, messages.unsupported, args, path, fixes)];
   }
@@ -66,7 +69,7 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
     if (schema.pattern !== undefined && !patternOf(schema.pattern).test(value)) {
       const args = { key, text, pattern: schema.pattern };
       const fixes = (schema.pattern.startsWith(quantity) ? quantitySpellings(text) : []).map((spelling) =>
-        edit(message(messages.fixes.replace, { text: spelling }), false, scalar, spelling),
+        replacement(message(messages.fixes.replace, { text: spelling }), false, scalar, spelling),
       );
       return [problem('operator/pattern', scalar, patternMessage(schema.pattern), args, path, fixes)];
     }

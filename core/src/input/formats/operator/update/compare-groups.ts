@@ -7,8 +7,8 @@ import type { MapNode } from '../../../../base/text/tree/node';
 import { find, mapAt, textAt } from '../../../../base/text/tree/walk';
 import { podSpec } from '../group';
 import { effectiveJson } from '../json';
+import { risk } from '../problem';
 import { dataVolume } from '../resources';
-import { risk } from '../risk';
 import { itemsOf, textOf } from '../validate/component';
 
 const messages = {
@@ -35,7 +35,7 @@ function removedVolumes(now: MapNode, was: MapNode): Finding[] {
   return itemsOf(was, 'volumes').flatMap(({ map }) => {
     const name = textOf(map, 'name');
     if (name === undefined || names.includes(name)) return [];
-    return [risk('k8s/storage-claims-removed', { at, template: messages.removed, args: { name } })];
+    return [risk('k8s/storage-claims-removed', at, messages.removed, { name })];
   });
 }
 
@@ -52,7 +52,7 @@ function movedData(root: MapNode, now: MapNode, was: MapNode): Finding[] {
   const at = find(volume, 'mounts')?.key ?? volume;
   const kind = textOf(root, 'kind') ?? '';
   const name = textOf(mapAt(root, 'metadata'), 'name') ?? '';
-  return [risk('k8s/data-subdir-changed', { at, template: messages.moved, args: { kind, name } })];
+  return [risk('k8s/data-subdir-changed', at, messages.moved, { kind, name })];
 }
 
 function changedPolicy(root: MapNode, old: MapNode): Finding[] {
@@ -62,7 +62,5 @@ function changedPolicy(root: MapNode, old: MapNode): Finding[] {
   if (pair === undefined || count === '0') return [];
   const [now, was] = [pair, policies(old)].map((each) => effectiveJson(each?.value, undefined) ?? null);
   if (sameJson(now, was)) return [];
-  return [
-    risk('k8s/policy-moves-nothing', { at: pair.key, template: messages.policy, severity: 'information' }),
-  ];
+  return [risk('k8s/policy-moves-nothing', pair.key, messages.policy, {}, 'information')];
 }

@@ -12,8 +12,8 @@ import { asMap, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { configValues } from '../config/config';
+import { risk } from '../problem';
 import { claimsRequestedStorage } from '../resources';
-import { risk } from '../risk';
 import { type Component, componentOf, textOf, valuePlace } from '../validate/component';
 import { replicasOf } from './compare';
 
@@ -60,7 +60,7 @@ function fixedAtStart(spec: MapNode, before: MapNode): Finding[] {
     const off = (text: string | undefined) =>
       text === undefined || booleanOf(text, 'kubernetes') === false ? '' : text;
     if (pair === undefined || off(textOf(spec, key)) === off(textOf(before, key))) return [];
-    return [risk('k8s/fixed-at-start', { at: valuePlace(pair), template: messages.atStart, args: { key } })];
+    return [risk('k8s/fixed-at-start', valuePlace(pair), messages.atStart, { key })];
   });
 }
 
@@ -84,7 +84,7 @@ function notLoaded(spec: MapNode, now: Component, was: Component): Finding[] {
   };
   if (sameJson(values(now), values(was))) return [];
   const args = { name: now.name, strategy };
-  return [risk('k8s/config-not-loaded', { at: pair.key, template: messages.notLoaded, args })];
+  return [risk('k8s/config-not-loaded', pair.key, messages.notLoaded, args)];
 }
 
 function together(now: Component, was: Component): Finding[] {
@@ -96,23 +96,14 @@ function together(now: Component, was: Component): Finding[] {
   if (size.scalar === undefined || size.value === undefined || sizeBefore.value === undefined) return [];
   const count = replicasOf(now.map);
   if (size.value <= sizeBefore.value || count === undefined || count === replicasOf(was.map)) return [];
-  return [
-    risk('k8s/resize-and-scale', { at: size.scalar, template: messages.together, args: { name: now.name } }),
-  ];
+  return [risk('k8s/resize-and-scale', size.scalar, messages.together, { name: now.name })];
 }
 
 function fewerTiFlash(now: Component, was: Component): Finding[] {
   const at = scalarAt(now.map, 'replicas');
   const [count, before] = [replicasOf(now.map), replicasOf(was.map)];
   if (at === undefined || count === undefined || before === undefined || count >= before) return [];
-  return [
-    risk('k8s/tiflash-scale-in', {
-      at,
-      template: messages.tiflash,
-      args: { count },
-      severity: 'information',
-    }),
-  ];
+  return [risk('k8s/tiflash-scale-in', at, messages.tiflash, { count }, 'information')];
 }
 
 function storageClass(spec: MapNode, before: MapNode, now: Component, was: Component): Finding[] {
@@ -122,5 +113,5 @@ function storageClass(spec: MapNode, before: MapNode, now: Component, was: Compo
   const old = textOf(was.map, key) ?? textOf(before, key);
   if (pair === undefined || text === undefined || old === undefined || text === old) return [];
   const args = { text, before: old };
-  return [risk('k8s/storage-class-changed', { at: valuePlace(pair), template: messages.storageClass, args })];
+  return [risk('k8s/storage-class-changed', valuePlace(pair), messages.storageClass, args)];
 }

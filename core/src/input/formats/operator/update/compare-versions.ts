@@ -11,8 +11,8 @@ import { components } from '../../../schemas/operator/tidb-cluster';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { podSpec } from '../group';
+import { risk } from '../problem';
 import { componentContainer, dataVolume, groupContainer, quantityOf } from '../resources';
-import { risk } from '../risk';
 import { componentOf, textOf } from '../validate/component';
 
 const messages = {
@@ -108,9 +108,8 @@ function downgrade({ component, version: now }: Part, { version: was }: Part): F
   if (atLeast(now.text, was.text)) return [];
   const isPatch = to.major === from.major && to.minor === from.minor;
   const args = { text: now.text, before: was.text };
-  if (isPatch || !stores.includes(component))
-    return [risk('k8s/downgrade', { at: now, template: messages.unsupported, args })];
-  return [risk('k8s/downgrade', { at: now, template: messages.downgrade, args, severity: 'error' })];
+  if (isPatch || !stores.includes(component)) return [risk('k8s/downgrade', now, messages.unsupported, args)];
+  return [risk('k8s/downgrade', now, messages.downgrade, args, 'error')];
 }
 
 /** A template or a name like `latest` is no version to compare. */
@@ -125,9 +124,7 @@ function regionSize({ component, version: now, pods }: Part, { version: was }: P
   const config = configTree(find(pods, 'config')?.value);
   if (findPath(config, 'coprocessor.region-split-size') !== undefined) return [];
   const args = { text: now.text, before: was.text };
-  return [
-    risk('k8s/region-size-grows', { at: now, template: messages.regionSize, args, severity: 'information' }),
-  ];
+  return [risk('k8s/region-size-grows', now, messages.regionSize, args, 'information')];
 }
 
 function moreOnLocal(now: Part, was: Part): Finding[] {
@@ -143,7 +140,7 @@ function moreOnLocal(now: Part, was: Part): Finding[] {
     if (wanted.value <= before.value) continue;
     const text = (place: typeof at) => place.block.text.slice(place.from, place.to);
     const args = { name, what, class: storageClass, text: text(at), before: text(old) };
-    return [risk('k8s/local-asks-more', { at, template: messages.local, args, severity: 'information' })];
+    return [risk('k8s/local-asks-more', at, messages.local, args, 'information')];
   }
   return [];
 }

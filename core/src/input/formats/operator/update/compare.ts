@@ -20,8 +20,8 @@ import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { decodeReplicas } from '../decode';
 import { effectiveJson } from '../json';
+import { risk } from '../problem';
 import { claimsRequestedStorage } from '../resources';
-import { risk } from '../risk';
 import { componentOf, itemsOf, textOf } from '../validate/component';
 
 /** What is said of an update of a TidbCluster that breaks something. */
@@ -73,11 +73,8 @@ function removedComponents(spec: MapNode, before: MapNode): Finding[] {
   return components.flatMap(({ key }) => {
     const was = componentOf(before, key);
     if (was === undefined || find(spec, key) !== undefined || replicasOf(was.map) === 0) return [];
-    if (key === 'tiflash')
-      return [risk('k8s/tiflash-removed-early', { at: was.head, template: messages.tiflash })];
-    return [
-      risk('k8s/component-removed', { at: was.head, template: messages.component, args: { name: key } }),
-    ];
+    if (key === 'tiflash') return [risk('k8s/tiflash-removed-early', was.head, messages.tiflash)];
+    return [risk('k8s/component-removed', was.head, messages.component, { name: key })];
   });
 }
 
@@ -85,7 +82,7 @@ function subDirectory(name: string, now: MapNode, was: MapNode, head: Place): Fi
   if (name !== 'tikv' && name !== 'pd') return [];
   if ((textOf(now, 'dataSubDir') ?? '') === (textOf(was, 'dataSubDir') ?? '')) return [];
   const at = scalarAt(now, 'dataSubDir') ?? scalarAt(now, 'replicas') ?? head;
-  return [risk('k8s/data-subdir-changed', { at: at, template: messages.subDirectory, args: { name } })];
+  return [risk('k8s/data-subdir-changed', at, messages.subDirectory, { name })];
 }
 
 function shrunkRequest(now: MapNode, was: MapNode): Finding[] {
@@ -99,7 +96,7 @@ function shrunk(now: YamlNode | undefined, was: YamlNode | undefined): Finding[]
   const [bytes, bytesBefore] = [scalar, before].map(({ text }) => parseKubernetesQuantity(text));
   if (bytes === undefined || bytesBefore === undefined || bytes >= bytesBefore) return [];
   const args = { text: scalar.text, before: before.text };
-  return [risk('k8s/storage-shrunk', { at: scalar, template: messages.shrunk, args })];
+  return [risk('k8s/storage-shrunk', scalar, messages.shrunk, args)];
 }
 
 function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
@@ -112,15 +109,11 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
   const count = Math.abs(items.length - before.length);
   if (items.length > before.length) {
     const first = tokens[before.length] ?? pair?.key ?? now;
-    return [
-      risk('k8s/storage-claims-appended', { at: first, template: messages.appended, args: { where, count } }),
-    ];
+    return [risk('k8s/storage-claims-appended', first, messages.appended, { where, count })];
   }
   if (items.length < before.length) {
     const place = tokens[0] ?? scalarAt(now, 'replicas') ?? now;
-    return [
-      risk('k8s/storage-claims-removed', { at: place, template: messages.removed, args: { where, count } }),
-    ];
+    return [risk('k8s/storage-claims-removed', place, messages.removed, { where, count })];
   }
   const values = (nodes: readonly YamlNode[]) => nodes.map((node) => effectiveJson(node, undefined) ?? null);
   const [list1, list2] = [values(items), values(before)];
@@ -128,9 +121,7 @@ function volumeLists(name: string, now: MapNode, was: MapNode): Finding[] {
   const permuted = moved >= 0 && list1.map(canonical).sort().join() === list2.map(canonical).sort().join();
   if (permuted && name === 'tiflash') {
     const place = tokens[moved] ?? now;
-    return [
-      risk('k8s/storage-claims-reordered', { at: place, template: messages.reordered, args: { where } }),
-    ];
+    return [risk('k8s/storage-claims-reordered', place, messages.reordered, { where })];
   }
   return permuted ? [] : shrunkItems(name, now, was, list);
 }

@@ -1,6 +1,7 @@
 /** Addresses, times and numbers that TiDB Operator checks one by one. */
 
 import type { Finding } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
@@ -8,7 +9,7 @@ import { readInteger } from '../../../../base/text/tree/scalar';
 import { asScalar, itemsAt, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../../base/units/duration';
 import { fixes as fixTitles } from '../messages';
-import { edit, problem } from '../problem';
+import { problem } from '../problem';
 import type { Component } from './component';
 
 const stops = tr('so TiDB Operator stops working on the cluster');
@@ -71,7 +72,9 @@ export function checkClusterSettings(spec: MapNode): Finding[] {
       { text, known: flags.join(', ') },
       `spec.startScriptV2FeatureFlags[${index}]`,
     );
-    findings.push(near === undefined ? found : { ...found, fixes: [edit(title, false, scalar, near)] });
+    findings.push(
+      near === undefined ? found : { ...found, fixes: [replacement(title, false, scalar, near)] },
+    );
   }
   return findings;
 }

@@ -4,12 +4,13 @@
  */
 
 import type { Finding } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { message, tr } from '../../../../base/messages/message';
 import { parseJsonValue } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { asScalar, entries, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
-import { edit, problem } from '../problem';
+import { problem } from '../problem';
 import { type Component, componentOf, componentsOf, valuePlace } from './component';
 import { checkContainers } from './containers';
 import { checkClusterSettings, checkComponentSettings } from './settings';
@@ -87,8 +88,18 @@ function checkRequests(component: Component): Finding[] {
     if (wanted === undefined || most === undefined || wanted <= most) return [];
     const args = { path: `${component.path}.requests.${resource}`, request: request.text, limit: limit.text };
     const fixes = [
-      edit(message(messages.raise, args), false, limit, request.block.text.slice(request.from, request.to)),
-      edit(message(messages.lower, args), false, request, limit.block.text.slice(limit.from, limit.to)),
+      replacement(
+        message(messages.raise, args),
+        false,
+        limit,
+        request.block.text.slice(request.from, request.to),
+      ),
+      replacement(
+        message(messages.lower, args),
+        false,
+        request,
+        limit.block.text.slice(limit.from, limit.to),
+      ),
     ];
     return [problem('operator/requests-above-limits', request, messages.above, args, args.path, fixes)];
   });

@@ -1,5 +1,7 @@
 /** What PD refuses in one rule: all of it, where PD itself stops at the first. */
+
 import type { Finding, Fix } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/tree/node';
@@ -119,7 +121,7 @@ function errorMessageOf({ code, figures }: RuleError, raw: RawRule, at: Place): 
     case 'count':
       return { template: raw.count === undefined ? messages.noCount : messages.count };
     case 'many-leaders': {
-      const one = { title: message(messages.writeCount), safe: false, edits: [{ at, newText: '1' }] };
+      const one = replacement(message(messages.writeCount), false, at, '1');
       return { template: messages.manyLeaders, args: { others: Number(figures.count) - 1 }, fixes: [one] };
     }
     case 'operator':

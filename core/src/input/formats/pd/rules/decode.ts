@@ -1,5 +1,7 @@
 /** Objects of PD's JSON against their fields: keys that nobody reads, values that Go's decoder refuses. */
+
 import type { Finding } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
@@ -104,10 +106,7 @@ function wrongType({ key }: Pair, value: YamlNode, type: FieldType): Finding {
   const text = asScalar(value);
   const isQuoted = text?.style === 'double' && (type === 'integer' || type === 'boolean');
   const bare = isQuoted && /^(?:-?\d+|true|false)$/.test(text.text) ? text.text : undefined;
-  const fixes =
-    bare === undefined
-      ? []
-      : [{ title: message(messages.unquote), safe: true, edits: [{ at: value, newText: bare }] }];
+  const fixes = bare === undefined ? [] : [replacement(message(messages.unquote), true, value, bare)];
   return ruleFinding(['wrong-type', 'error'], headOf(value), messages.wrongType, { args, fixes });
 }
 

@@ -1,6 +1,8 @@
 /** What is said about rules that PD refuses, or takes otherwise than they are meant. */
+
 import type { Finding, Fix, Severity } from '../../../../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../../../../base/messages/message';
+import { type Details, newFinding, replacement } from '../../../../base/findings/finding';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/tree/node';
 
 export const messages = {
@@ -76,22 +78,17 @@ export const messages = {
   writeCount: tr('Set count to 1'),
 };
 
-export interface RuleMessage {
-  readonly args?: Arguments;
-  readonly fixes?: readonly Fix[];
-  readonly related?: Finding['related'];
-}
-
+/** Returns a finding of the family `placement-rules`. */
 export function ruleFinding(
   [code, severity]: readonly [code: string, severity: Severity],
   at: Place,
   template: Template,
-  { args = {}, fixes = [], related = [] }: RuleMessage = {},
+  details?: Details,
 ): Finding {
-  return { code: `placement-rules/${code}`, severity, message: message(template, args), at, related, fixes };
+  return newFinding(`placement-rules/${code}`, severity, at, template, details);
 }
 
 /** Writes a word in the place of another, in double quotes. */
-export function writeWord(at: Place, near: string, safe = false): Fix {
-  return { title: message(messages.rename, { near }), safe, edits: [{ at, newText: JSON.stringify(near) }] };
+export function writeWord(at: Place, near: string): Fix {
+  return replacement(message(messages.rename, { near }), false, at, JSON.stringify(near));
 }

@@ -1,6 +1,8 @@
 /** The keys of a typed map: all known, all of their type. */
 
+import { remembered } from '../../../../base/collections/remembered';
 import type { Finding, Fix } from '../../../../base/findings/finding';
+import { newFinding, replacement } from '../../../../base/findings/finding';
 import { nearest, surely } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
 import { removeBranch } from '../../../../base/text/edit/remove-branch';
@@ -13,15 +15,7 @@ import { handWrittenKeysMax } from '../items';
 import { fixes, unknownField, wrongType } from './messages';
 import { checkValue, problem, wrong } from './value';
 
-const indexes = new WeakMap<readonly Field[], ReadonlyMap<string, Field>>();
-
-function indexOf(fields: readonly Field[]): ReadonlyMap<string, Field> {
-  const known = indexes.get(fields);
-  if (known !== undefined) return known;
-  const made = new Map(fields.map((field) => [field.name, field]));
-  indexes.set(fields, made);
-  return made;
-}
+const indexOf = remembered((fields: readonly Field[]) => new Map(fields.map((field) => [field.name, field])));
 
 /** `where` is how messages call the map: `tikv_servers`, `global`. */
 export function checkFields(map: MapNode, fields: readonly Field[], where: string): Finding[] {
@@ -70,7 +64,7 @@ function unknown(pair: Pair, map: MapNode, index: ReadonlyMap<string, Field>, wh
   const newer = newerFields.find((entry) => entry.section === where && entry.field === key);
   if (newer !== undefined) {
     const args = { key, version: newer.since };
-    return { ...problem('tiup/newer-field', pair.key, unknownField.newer, args), severity: 'warning' };
+    return newFinding('tiup/newer-field', 'warning', pair.key, unknownField.newer, { args });
   }
   if (index.has('config') && (key.includes('.') || key === 'labels')) {
     return problem('tiup/unknown-field', pair.key, unknownField.underConfig, { key, where });
@@ -91,11 +85,9 @@ function meant(key: string, index: ReadonlyMap<string, Field>): string | undefin
 /** Renames a key to the one that was meant; not where that one is there already. */
 export function rename(pair: Pair, map: MapNode, name: string): Fix[] {
   if (find(map, name) !== undefined) return [];
-  const { block, from, to } = pair.key;
+
   const safe = surely(pair.key.text, name) || synonyms.get(pair.key.text) === name;
-  return [
-    { title: message(fixes.rename, { name }), safe, edits: [{ at: { block, from, to }, newText: name }] },
-  ];
+  return [replacement(message(fixes.rename, { name }), safe, pair.key, name)];
 }
 
 /** Takes a pair out, where that can be done without touching anything else. */

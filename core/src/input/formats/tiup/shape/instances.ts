@@ -2,6 +2,7 @@
 
 import { concat } from '../../../../base/collections/concat';
 import type { Finding, Fix } from '../../../../base/findings/finding';
+import { replacement } from '../../../../base/findings/finding';
 import { message } from '../../../../base/messages/message';
 import type { MapNode, Pair, ScalarNode } from '../../../../base/text/tree/node';
 import { asScalar, find, firstToken, resolve } from '../../../../base/text/tree/walk';
@@ -63,5 +64,5 @@ function checkItem(item: MapNode, section: ServerSection, strict: boolean): read
 function asHost(node: ScalarNode): Fix[] {
   if (!/^[A-Za-z0-9][A-Za-z0-9.:_-]*$/.test(node.text)) return [];
   const at = { block: node.block, from: node.from, to: node.from };
-  return [{ title: message(fixes.asHost), safe: true, edits: [{ at, newText: 'host: ' }] }];
+  return [replacement(message(fixes.asHost), true, at, 'host: ')];
 }

@@ -1,8 +1,9 @@
 /** A topology as TiUP's strict decoder sees it: every typed level, and what it drops in silence. */
 
 import type { Finding } from '../../../../base/findings/finding';
+import { newFinding } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
-import { message, type Template } from '../../../../base/messages/message';
+import type { Template } from '../../../../base/messages/message';
 import type { MapNode, Pair, ParsedFile, YamlDocument } from '../../../../base/text/tree/node';
 import { asMap, entries, resolve } from '../../../../base/text/tree/walk';
 import { global, serverConfigs } from '../../../schemas/tiup/map-sections';
@@ -19,7 +20,7 @@ import {
   versionsInScaleOut,
   wrongType,
 } from './messages';
-import { describe, problem } from './value';
+import { problem, wrong } from './value';
 
 const maps = new Map(mapSections.map((section) => [section.name, section]));
 const sectionNames = [...maps.keys(), ...serverSections.map((section) => section.name)];
@@ -51,10 +52,7 @@ function checkMap(pair: Pair, strict: boolean): Finding[] {
   const name = pair.key.text;
   const value = resolve(pair.value);
   if (value === undefined || (value.kind === 'scalar' && isNull(value))) return [];
-  if (value.kind !== 'map') {
-    const at = value.kind === 'scalar' ? value : pair.key;
-    return [problem('tiup/wrong-type', at, wrongType.map, { key: name, found: describe(value) })];
-  }
+  if (value.kind !== 'map') return [wrong(pair, value, wrongType.map)];
   const found = checkFields(value, maps.get(name)?.fields ?? [], name);
   return strict ? found : found.filter(({ code }) => code !== 'tiup/unknown-field');
 }
@@ -72,23 +70,21 @@ function unknown(pair: Pair, topology: MapNode): Finding {
 }
 
 function dropped(pair: Pair, topology: MapNode): Finding {
-  const key = pair.key.text;
-  const fix = removal(pair, topology, false);
-  const found = problem('tiup/ignored-in-scale-out', pair.key, ignoredInScaleOut, { key }, fix);
-  return { ...found, severity: 'information' };
+  const details = { args: { key: pair.key.text }, fixes: removal(pair, topology, false) };
+  return newFinding('tiup/ignored-in-scale-out', 'information', pair.key, ignoredInScaleOut, details);
 }
 
 /** TiProxy and TiCDC are versioned apart; what is released as one is meant by accident. */
 const releasedAsOne = new Set(['pd', 'tikv', 'tidb', 'tiflash']);
 
 function versions(pair: Pair): Finding[] {
-  const map = asMap(pair.value);
-  return entries(map)
+  return entries(asMap(pair.value))
     .filter(({ key }) => releasedAsOne.has(key.text))
-    .map(({ key }) => ({
-      ...problem('tiup/versions-in-scale-out', key, versionsInScaleOut, { component: key.text }),
-      severity: 'warning',
-    }));
+    .map(({ key }) =>
+      newFinding('tiup/versions-in-scale-out', 'warning', key, versionsInScaleOut, {
+        args: { component: key.text },
+      }),
+    );
 }
 
 /** Documents below the one that TiUP reads; an empty one at the end hides nothing. */
@@ -101,14 +97,5 @@ function furtherDocuments(parsed: ParsedFile, first: YamlDocument): Finding[] {
   const { block, from } = next.root;
   const line = block.text.indexOf('\n', from);
   const at = { block, from, to: line < 0 ? next.root.to : Math.min(line, next.root.to) };
-  return [
-    {
-      code: 'tiup/several-documents',
-      severity: 'warning',
-      message: message(severalDocuments),
-      at,
-      related: [],
-      fixes: [],
-    },
-  ];
+  return [newFinding('tiup/several-documents', 'warning', at, severalDocuments)];
 }

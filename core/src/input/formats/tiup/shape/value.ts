@@ -1,9 +1,10 @@
 /** Whether the value of a field is of the type that TiUP decodes it into. */
 
-import type { Edit, Finding, Fix } from '../../../../base/findings/finding';
-import { type Message, message, type Template } from '../../../../base/messages/message';
+import type { Finding, Fix } from '../../../../base/findings/finding';
+import { newFinding, replacement } from '../../../../base/findings/finding';
+import { type Arguments, type Message, message, type Template } from '../../../../base/messages/message';
 import { replaceScalar } from '../../../../base/text/edit/edit';
-import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
+import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { entries, resolve } from '../../../../base/text/tree/walk';
 import type { FieldType } from '../../../schemas/tiup/field';
 import { decodeBool, decodeInt, isNull } from '../decode';
@@ -11,22 +12,15 @@ import { fixes, found as foundWords, portRange, truncated, wrongType } from './m
 
 export type Resolved = Exclude<YamlNode, { kind: 'alias' }>;
 
+/** Returns an error: TiUP refuses the file. */
 export function problem(
   code: string,
-  at: YamlNode | Pair,
+  at: Place,
   template: Template,
-  args: Message['args'] = {},
-  fixList: readonly Fix[] = [],
+  args: Arguments = {},
+  fixes: readonly Fix[] = [],
 ): Finding {
-  const place = { block: at.block, from: at.from, to: at.to };
-  return {
-    code,
-    severity: 'error',
-    message: message(template, args),
-    at: place,
-    related: [],
-    fixes: fixList,
-  };
+  return newFinding(code, 'error', at, template, { args, fixes });
 }
 
 /** What a value is, to be said in place of what was expected. */
@@ -86,15 +80,8 @@ function checkNumber(pair: Pair, value: Resolved, type: PlainType): Finding[] {
   const findings: Finding[] = [];
   if (value.text.includes('.') && /^[-+]?[0-9_]*\.[0-9]*[1-9]/.test(value.text)) {
     const args = { text: value.text, value: number };
-    const fix: Fix = {
-      title: message(fixes.asRead, args),
-      safe: true,
-      edits: replaceScalar(value, number),
-    };
-    findings.push({
-      ...problem('tiup/truncated-number', value, truncated, args, [fix]),
-      severity: 'warning',
-    });
+    const fix = { title: message(fixes.asRead, args), safe: true, edits: replaceScalar(value, number) };
+    findings.push(newFinding('tiup/truncated-number', 'warning', value, truncated, { args, fixes: [fix] }));
   }
   if (type !== 'int' && !isPort(number, type === 'ng-port')) {
     findings.push(problem('tiup/port-range', value, portRange, { key: pair.key.text, value: number }));
@@ -118,8 +105,7 @@ function unquoted(value: ScalarNode, decode: (node: ScalarNode) => unknown): Fix
   const quoted = value.style === 'single' || value.style === 'double';
   const text = value.text.trim();
   if (!quoted || decode({ ...value, text, style: 'plain' }) === undefined) return [];
-  const edit: Edit = { at: { block: value.block, from: value.from, to: value.to }, newText: text };
-  return [{ title: message(fixes.unquote), safe: true, edits: [edit] }];
+  return [replacement(message(fixes.unquote), true, value, text)];
 }
 
 function checkScalars(map: MapNode): Finding[] {
