@@ -1,5 +1,5 @@
 import type { ParsedFile, Place, YamlNode } from '../text/tree/node';
-import { absolute } from '../text/tree/place';
+import { absolute, sourceOf } from '../text/tree/place';
 import { asMap, mapAt, textAt } from '../text/tree/walk';
 import { fnv1a } from './fingerprint';
 
@@ -18,7 +18,7 @@ export function anchorOf(place: Place, file: ParsedFile, isSql: boolean): string
   }
   const roots = file.documents.flatMap(({ root }) => root ?? []);
   const root = lastStartingBy(roots, from);
-  const [token = ''] = place.block.text.slice(place.from, place.to).split(/\r?\n/, 1);
+  const [token = ''] = sourceOf(place).split(/\r?\n/, 1);
   // The value may be a secret. One byte of its hash shows an edit, and is too little to recover it from.
   return fnv1a(JSON.stringify([nameOf(root), ...pathTo(root, from), fnv1a(token).slice(-2)]));
 }

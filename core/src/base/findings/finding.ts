@@ -1,5 +1,5 @@
 import type { Message } from '../messages/message';
-import { type Arguments, message, type Template } from '../messages/message';
+import { type Arguments, message, type Template, tr } from '../messages/message';
 import type { Edit, Place } from '../text/tree/node';
 
 /** What each severity means is fixed: see `rules/rule.ts`. */
@@ -61,4 +61,9 @@ export function newFinding(
 /** Returns a fix that replaces the text at one place. */
 export function replacement(title: Message, safe: boolean, { block, from, to }: Place, newText: string): Fix {
   return { title, safe, edits: [{ at: { block, from, to }, newText }] };
+}
+
+/** Returns a fix that writes the text that was likely meant. */
+export function fixTo(at: Place, text: string): Fix {
+  return replacement(message(tr('Change to “{text}”'), { text }), false, at, text);
 }

@@ -2,12 +2,12 @@
 
 import type { Message } from '../messages/message';
 import { secretsOf } from '../secrets/in-file';
-import { type Secret, sourceOf } from '../secrets/in-tree';
+import type { Secret } from '../secrets/in-tree';
 import { secretsInText } from '../secrets/patterns/in-text';
 import { isSecretName } from '../secrets/patterns/names';
 import { cover } from '../secrets/patterns/span';
 import type { ParsedFile, Place } from '../text/tree/node';
-import { absolute } from '../text/tree/place';
+import { absolute, sourceOf } from '../text/tree/place';
 import type { Edit, Finding, Fix } from './finding';
 
 /**

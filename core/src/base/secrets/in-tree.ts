@@ -3,8 +3,8 @@
 import { once, remembered, rememberedEach } from '../collections/remembered';
 import { parseFile } from '../text/parse';
 import { parseTomlText } from '../text/toml/toml';
-import type { MapNode, Pair, Place, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
-import { absolute } from '../text/tree/place';
+import type { MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../text/tree/node';
+import { absolute, sourceOf } from '../text/tree/place';
 import { scalarOffsets } from '../text/tree/scalar-offsets';
 import { asMap, asScalar, isMerge, resolve, textAt } from '../text/tree/walk';
 import { secretsInComments, secretsInText } from './patterns/in-text';
@@ -182,9 +182,4 @@ export function spansAsWritten({ scalar, spans, path }: Secret, isToml = false):
       isEscaped,
     };
   });
-}
-
-/** Returns the text of a place as it is written. */
-export function sourceOf({ block, from, to }: Place): string {
-  return block.text.slice(from, to);
 }

@@ -1,5 +1,7 @@
+import { groupBy } from '../../base/collections/maps';
 import { present } from '../../base/collections/present';
 import type { Cluster, Instance, Label, Resources } from './cluster';
+import { isStore } from './cluster';
 import { dataDirOf } from './data-dir';
 import type { Sourced } from './source';
 import type { SurviveObjective } from './survive-objective';
@@ -42,11 +44,10 @@ export interface PlannedDisk extends DiskSpeed {
  * stores alone, so that a plan gives them none. A disk that several stores of a machine share is divided among them.
  */
 export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
-  const stores = new Map<string, Instance[]>();
-  for (const instance of cluster.instances) {
-    if (!isStore(instance) || instance.host === undefined) continue;
-    stores.set(instance.host.value, [...(stores.get(instance.host.value) ?? []), instance]);
-  }
+  const stores = groupBy(
+    cluster.instances.filter((one) => isStore(one) && one.host),
+    ({ host }) => host?.value,
+  );
   const instances = cluster.instances.map((instance) => {
     const host = hardwareFor(instance, plan);
     if (host === undefined) return instance;
@@ -73,16 +74,14 @@ function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | u
   const own = plan.hosts.get(instance.host?.value ?? instance.id);
   const all = [own, plan.byRole?.get(instance.role), plan.otherHosts].filter((host) => host !== undefined);
   if (all.length === 0) return undefined;
-  const cpuCores = all.find((host) => host.cpuCores !== undefined)?.cpuCores;
-  const memoryBytes = all.find((host) => host.memoryBytes !== undefined)?.memoryBytes;
-  const numaNodes = all.find((host) => host.numaNodes !== undefined)?.numaNodes;
-  return {
+  const first = (key: 'cpuCores' | 'memoryBytes' | 'numaNodes') => all.find((host) => host[key])?.[key];
+  return present<PlannedHost>({
     labels: own?.labels ?? [],
-    ...(cpuCores === undefined ? {} : { cpuCores }),
-    ...(memoryBytes === undefined ? {} : { memoryBytes }),
-    ...(numaNodes === undefined ? {} : { numaNodes }),
+    cpuCores: first('cpuCores'),
+    memoryBytes: first('memoryBytes'),
+    numaNodes: first('numaNodes'),
     ...disksOf(all),
-  };
+  });
 }
 
 /** The disks of the first entry that has some. Each speed comes from the first entry that states it. */
@@ -96,10 +95,6 @@ function disksOf(all: readonly PlannedHost[]): Pick<PlannedHost, 'disks' | 'disk
     return present<DiskSpeed>({ iops: first('iops'), bytesPerSecond: first('bytesPerSecond') });
   };
   return { disks: disks.map((disk) => ({ ...disk, ...speedOf(disk) })), diskSpeed: speedOf() };
-}
-
-function isStore({ role }: Instance): boolean {
-  return role === 'tikv' || role === 'tiflash';
 }
 
 function missing(instance: Instance, host: PlannedHost): readonly Label[] {

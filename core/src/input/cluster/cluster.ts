@@ -148,7 +148,6 @@ export interface MonitorPods {
 export interface ClusterPart {
   readonly root: YamlNode | undefined;
   readonly path: string;
-  readonly name: string;
 }
 
 /** A cluster as the files tell it. `missing` says what a fragment, or a cluster of stores alone, leaves out. */
@@ -206,4 +205,9 @@ export interface Running {
 /** Stores hold Regions: TiKV and coupled or write TiFlash. Voters live on TiKV alone. */
 export function isTiKV(instance: Instance): boolean {
   return instance.role === 'tikv';
+}
+
+/** Says whether an instance is a TiKV or a TiFlash. */
+export function isStore({ role }: Instance): boolean {
+  return role === 'tikv' || role === 'tiflash';
 }

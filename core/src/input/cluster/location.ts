@@ -2,6 +2,7 @@ import { append } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { Cluster, Instance } from './cluster';
+import { isStore } from './cluster';
 
 /**
  * The value of a label on an instance: the key is looked up without case and the first match wins, as PD does;
@@ -57,10 +58,6 @@ export const standings = remembered(
     return new Map(instances.map((instance) => [instance, standingOf(instance, levels, byHost)]));
   },
 );
-
-function isStore({ role }: Instance): boolean {
-  return role === 'tikv' || role === 'tiflash';
-}
 
 /** The whole path of a domain, coarse to fine: `zone=z1/host=h2`. Levels without a value are left out. */
 export function domainPath(

@@ -62,8 +62,6 @@ export interface Spread extends TopologyKey {
 }
 
 export interface Zones {
-  /** The Node label: `topology.kubernetes.io/zone`. */
-  readonly key: string;
   readonly at: Place;
   readonly values: readonly Zone[];
   /** The Pods are spread over them evenly, or by the weights, and not as the scheduler likes. */

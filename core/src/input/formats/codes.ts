@@ -1,7 +1,6 @@
 /** Everything that the readers report, described: rules describe themselves. */
 import type { Described } from '../../base/findings/described';
 import { manifestCodes } from './operator/codes';
-import { refusalCodes } from './operator/refusal-codes';
 import { ruleDescribed } from './pd/rules/codes';
 import { planDescribed } from './plan/codes';
 import { scenarioDescribed } from './scenario/codes';
@@ -12,7 +11,6 @@ import { topologyCodes } from './tiup/shape/codes';
 export const readerCodes: readonly Described[] = [
   ...topologyCodes,
   ...manifestCodes,
-  ...refusalCodes,
   ...planDescribed,
   ...scenarioDescribed,
   ...settingsDescribed,

@@ -1,12 +1,23 @@
 /** The version of a cluster, in the order of precedence that the whole tool keeps. */
 
 import { newestLts } from '../../base/facts/versions';
-import type { ParsedFile } from '../../base/text/tree/node';
+import type { MapNode, ParsedFile } from '../../base/text/tree/node';
+import { scalarAt } from '../../base/text/tree/walk';
 import type { Sourced } from '../cluster/source';
+import { fromFile } from '../cluster/source';
 
 /** `# regionwise: version=v8.5.0`, else what the file's own format says, else the newest LTS we know. */
 export function versionOf(parsed: ParsedFile, stated: Sourced<string> | undefined): Sourced<string> {
   const directive = parsed.directives.find(({ name }) => name === 'version');
   if (directive !== undefined) return { value: directive.value, origin: 'directive', at: directive };
   return stated ?? { value: newestLts, origin: 'default' };
+}
+
+/** Returns the version under `key` in the first of these maps that has one. */
+export function versionIn(
+  maps: readonly (MapNode | undefined)[],
+  key = 'version',
+): Sourced<string> | undefined {
+  const scalar = maps.map((map) => scalarAt(map, key)).find((one) => one?.text);
+  return scalar && fromFile(scalar.text, scalar);
 }

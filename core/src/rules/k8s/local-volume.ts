@@ -2,8 +2,8 @@ import { tr } from '../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../base/text/tree/node';
 import { scalarAt } from '../../base/text/tree/walk';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { isLocalClass } from '../../input/formats/operator/resources';
 import { itemsOf } from '../../input/formats/operator/validate/component';
-import { isLocalClass } from '../../input/schemas/operator/local-class';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 

@@ -9,3 +9,8 @@ export function absolute(place: Place): { readonly from: number; readonly to: nu
 export function firstDocumentPlace({ documents, path, text }: ParsedFile): Place {
   return documents[0]?.place ?? { block: { path, text, start: 0 }, from: 0, to: 0 };
 }
+
+/** Returns the text of a place as it is written. */
+export function sourceOf({ block, from, to }: Place): string {
+  return block.text.slice(from, to);
+}

@@ -1,4 +1,5 @@
 import type { ScalarNode } from './node';
+import { sourceOf } from './place';
 
 /** For each offset of the decoded text, and its end, the offset in the block where it stands. */
 export type ScalarOffsets = readonly number[];
@@ -8,7 +9,7 @@ export type ScalarOffsets = readonly number[];
  * inside a scalar (TOML in a manifest) can then be underlined. Nothing when the two texts do not match.
  */
 export function scalarOffsets(scalar: ScalarNode): ScalarOffsets | undefined {
-  const source = scalar.block.text.slice(scalar.from, scalar.to);
+  const source = sourceOf(scalar);
   const offsets = align(scalar.text, source, scalar.style);
   return offsets?.map((offset) => scalar.from + offset);
 }

@@ -1,7 +1,7 @@
 /** The `apiVersion` by which Kubernetes finds a kind. */
 
 import type { Finding, Fix } from '../../../base/findings/finding';
-import { replacement } from '../../../base/findings/finding';
+import { fixTo, replacement } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import { lineBreakOf } from '../../../base/text/edit/edit';
 import type { MapNode } from '../../../base/text/tree/node';
@@ -25,7 +25,7 @@ export function checkApiVersion(root: MapNode, wanted: string): Finding[] {
     return [problem(code, kind, messages.apiVersion, { ...args, found }, 'apiVersion', fix)];
   }
   const found = message(messages.apiVersionFound.other, { text: scalar.text });
-  const fix = replacement(message(messages.fixes.replace, { text: wanted }), false, scalar, wanted);
+  const fix = fixTo(scalar, wanted);
   return [problem(code, scalar, messages.apiVersion, { ...args, found }, 'apiVersion', [fix])];
 }
 

@@ -1,4 +1,4 @@
-/** The codes that the reader of TidbCluster manifests reports. */
+/** The codes that the reader of manifests reports. */
 
 import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
@@ -27,4 +27,53 @@ export const manifestCodes: readonly Described[] = [
     severity: 'information',
     title: tr('A field or a kind of a younger TiDB Operator'),
   },
+  // These are for a manifest whose fields are all known.
+  { code: 'operator/required', severity: 'error', title: tr('A field that must be there') },
+  {
+    code: 'operator/unsupported-value',
+    severity: 'error',
+    title: tr('A value that is not one of those allowed'),
+  },
+  {
+    code: 'operator/out-of-range',
+    severity: 'error',
+    title: tr('Too small, too large, too short, too long'),
+  },
+  { code: 'operator/pattern', severity: 'error', title: tr('Text of the wrong form') },
+  { code: 'operator/duplicate-item', severity: 'error', title: tr('The same item twice') },
+  {
+    code: 'operator/annotation',
+    severity: 'error',
+    title: tr('An annotation that TiDB Operator cannot read'),
+  },
+  {
+    code: 'operator/environment',
+    severity: 'error',
+    title: tr('An environment variable that TiDB Operator does not take'),
+  },
+  { code: 'operator/container', severity: 'error', title: tr('A container without an image') },
+  {
+    code: 'operator/setting',
+    severity: 'error',
+    title: tr('An address, time or number that TiDB Operator does not take'),
+  },
+  { code: 'operator/storage-request', severity: 'error', title: tr('No storage is requested') },
+  { code: 'operator/storage-claims', severity: 'error', title: tr('TiFlash without a volume') },
+  { code: 'operator/storage-volume', severity: 'error', title: tr('A volume without a name or size') },
+  { code: 'operator/volume-name', severity: 'error', title: tr('A volume that is named and not there') },
+  {
+    code: 'operator/tiflash-config',
+    severity: 'error',
+    title: tr('A setting of TiFlash that TiDB Operator reads itself'),
+  },
+  { code: 'operator/schema-rule', severity: 'error', title: tr('A rule of the kind that is broken') },
+  { code: 'operator/volume-size', severity: 'error', title: tr('A volume without room') },
+  {
+    code: 'operator/managed-key',
+    severity: 'error',
+    title: tr('A configuration key that is TiDB Operator’s'),
+  },
+  { code: 'k8s/autoscaler', severity: 'warning', title: tr('An autoscaler on PD, TiKV or TiFlash') },
+  { code: 'operator/requests-above-limits', severity: 'error', title: tr('A request is above its limit') },
+  { code: 'operator/webhook', severity: 'warning', title: tr('What TiDB Operator’s webhook refuses') },
 ];

@@ -1,14 +1,15 @@
 /** Scalars as Kubernetes reads them: YAML 1.1 turned into JSON. */
-import type { YamlNode } from '../../../base/text/tree/node';
+
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { readInteger, resolveScalar } from '../../../base/text/tree/scalar';
-import { resolve } from '../../../base/text/tree/walk';
+import { asScalar, find, resolve } from '../../../base/text/tree/walk';
 
 export type JsonType = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'object' | 'array';
 
-/** The JSON type that the API server sees. Nothing where nothing stands, or an alias that leads nowhere. */
-export function jsonType(node: YamlNode | undefined): JsonType | undefined {
+/** Returns the JSON type that the API server sees. A missing value is null, and so is an alias without its anchor. */
+export function jsonType(node: YamlNode | undefined): JsonType {
   const found = resolve(node);
-  if (found === undefined) return undefined;
+  if (found === undefined) return 'null';
   if (found.kind === 'map') return 'object';
   if (found.kind === 'sequence') return 'array';
   const { type } = resolveScalar(found, 'kubernetes');
@@ -16,10 +17,20 @@ export function jsonType(node: YamlNode | undefined): JsonType | undefined {
   return type === 'timestamp' ? 'string' : type;
 }
 
-/** Replicas as the API server takes them: an unquoted whole number from 0. */
+/** Returns a whole number as the API server takes it, which is without quotes. */
+function integerOf(node: YamlNode | undefined): number | undefined {
+  const scalar = asScalar(node);
+  const read = scalar && readInteger(scalar, 'kubernetes');
+  return read?.ok ? read.value : undefined;
+}
+
+/** Does the same for the value of a key. */
+export function integerAt(map: MapNode | undefined, key: string): number | undefined {
+  return integerOf(find(map, key)?.value);
+}
+
+/** Returns a number of replicas, which must not be negative. */
 export function decodeReplicas(node: YamlNode | undefined): number | undefined {
-  const found = resolve(node);
-  if (found?.kind !== 'scalar') return undefined;
-  const read = readInteger(found, 'kubernetes');
-  return read.ok && read.value >= 0 ? read.value : undefined;
+  const count = integerOf(node);
+  return count !== undefined && count >= 0 ? count : undefined;
 }

@@ -28,7 +28,7 @@ export function withSites(cluster: Cluster, sites: readonly Site[]): Cluster {
   const podSets = kubernetes.podSets.map((set) => {
     const spread = unnamedZoneSpread(set);
     if (spread === undefined || values.length === 0) return set;
-    const zones = { key: spread.topologyKey, at: spread.at, values, even: true };
+    const zones = { at: spread.at, values, even: true };
     return { ...set, scheduling: { ...set.scheduling, zones } };
   });
   const regions = new Map(

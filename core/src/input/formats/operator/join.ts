@@ -31,7 +31,7 @@ export function joinParts(base: Cluster, parts: readonly Cluster[]): Cluster {
     ...(base.kubernetes === undefined ? {} : { kubernetes: { ...base.kubernetes, podSets } }),
     instances,
     sections: [...base.sections, ...parts.flatMap((part) => part.sections)],
-    parts: parts.map(({ root, path, name }) => ({ root, path, name })),
+    parts: parts.map(({ root, path }) => ({ root, path })),
     fragment: base.fragment && !(hasStores && instances.some(({ role }) => role === 'pd')),
     missing: hasStores ? [] : base.missing,
   };

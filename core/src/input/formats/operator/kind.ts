@@ -1,9 +1,8 @@
 /** What kind an object of TiDB Operator is, also while its name is being typed. */
 
 import type { Finding } from '../../../base/findings/finding';
-import { replacement } from '../../../base/findings/finding';
+import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
-import { message } from '../../../base/messages/message';
 import type { MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
 import { asMap, find, itemsAt, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
 import { kindsByGroup } from '../../schemas/operator/kinds';
@@ -78,10 +77,7 @@ function unknownKindOf(map: MapNode): UnknownKind | undefined {
   const args = { kind, group, near: near ?? '', known: known.join(', ') };
   const sentences = kind === '' ? messages.noKind : messages.unknownKind;
   const at = kind === '' ? (find(map, 'kind') ?? find(map, 'apiVersion'))?.key : scalar;
-  const fixes =
-    near === undefined || scalar === undefined || kind === ''
-      ? []
-      : [replacement(message(messages.fixes.replace, { text: near }), false, scalar, near)];
+  const fixes = near === undefined || scalar === undefined || kind === '' ? [] : [fixTo(scalar, near)];
   const template = near === undefined ? sentences.unknown : sentences.nearest;
   return { group, finding: problem('operator/unknown-kind', at ?? map, template, args, 'kind', fixes) };
 }

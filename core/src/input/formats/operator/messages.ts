@@ -122,7 +122,7 @@ export const fixes = {
   rename: tr('Change to “{name}”'),
   unquote: tr('Remove the quotes'),
   quote: tr('Put it in quotes'),
-  replace: tr('Change to “{text}”'),
+
   addApiVersion: tr('Add “apiVersion”'),
   moveUnderSpec: tr('Move “{key}” under “spec”'),
 } as const satisfies Sentences;

@@ -4,11 +4,10 @@ import { remembered } from '../../../base/collections/remembered';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
-import type { Cluster, Instance, MonitorPods } from '../../cluster/cluster';
-import { byDefault } from '../../cluster/source';
+import type { Cluster, MonitorPods } from '../../cluster/cluster';
 import { kindOf, objectsOf } from './kind';
 import { podNames } from './pod-names';
-import { podCount } from './pods';
+import { podCount, podsOf } from './pods';
 import { componentContainer, podResources, quantityAt } from './resources';
 import { itemsOf } from './validate/component';
 
@@ -72,13 +71,16 @@ function prometheusOf(root: MapNode): MonitorPods[] {
   const isPersistent = booleanOf(textAt(spec, 'persistent'), 'kubernetes') === true;
   const diskBytes = isPersistent ? quantityAt(spec, 'storage') : undefined;
   const section = { role: 'monitoring', name: `TidbMonitor ${name}`, key: pair.key, place: pair } as const;
-  const instances = podNames(name, 'monitor', replicas === undefined ? 1 : podCount(replicas), undefined).map(
-    (id): Instance => ({
-      ...{ role: 'monitoring', section: section.name, id, host: undefined, port: byDefault(9090) },
-      ...{ labels: [], misplacedLabels: [], place: pair, head: pair.key, node, config: undefined },
-      resources: podResources(componentContainer(node, 'prometheus'), diskBytes),
-    }),
-  );
+  const instances = podsOf(podNames(name, 'monitor', replicas === undefined ? 1 : podCount(replicas)), {
+    role: 'monitoring',
+    section: section.name,
+    port: 9090,
+    labels: [],
+    resources: podResources(componentContainer(node, 'prometheus'), diskBytes),
+    place: pair,
+    head: pair.key,
+    node,
+  });
   return [{ section, instances }];
 }
 

@@ -1,18 +1,49 @@
 /** The Pods of a component as instances of the model. */
 
 import { limits } from '../../../base/text/tree/limits';
-import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, find, scalarAt } from '../../../base/text/tree/walk';
-import type { Instance, Role, TiFlashMode } from '../../cluster/cluster';
+import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import { asMap, find, scalarAt } from '../../../base/text/tree/walk';
+import type { Instance, Role } from '../../cluster/cluster';
+import type { Label } from '../../cluster/label';
+import type { PodSet } from '../../cluster/pod-set';
 import { byDefault } from '../../cluster/source';
+import { tiflashModeIn } from '../../config/storage-engine';
 import { configComponents } from '../../schemas/config/catalogue';
-import { findPath } from '../keys';
 import { readLabels } from '../tiup/labels';
 import { configTree } from './config/config';
 import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
 import { podNames } from './pod-names';
 import { componentContainer, componentDisk, podResources } from './resources';
+
+/** What all Pods of a component, a group or a TidbMonitor have in common. */
+export type PodTemplate = Pick<Instance, 'role' | 'resources' | 'place' | 'head' | 'node'> &
+  Partial<Configs> & {
+    readonly section: string;
+    readonly port: number;
+    readonly labels: readonly Label[];
+  };
+
+/** TiFlash has two configurations: its own, and that of its learner. */
+export type Configs = Pick<PodSet, 'config' | 'learnerConfig'>;
+
+/** Returns an instance for each name. It has no host, because Kubernetes chooses the Node later. */
+export function podsOf(
+  ids: readonly string[],
+  { port, config, learnerConfig, ...template }: PodTemplate,
+): Instance[] {
+  return ids.map((id) => ({
+    ...template,
+    id,
+    host: undefined,
+    port: byDefault(port),
+    misplacedLabels: [],
+    config,
+    ...(learnerConfig && { learnerConfig }),
+    ...(template.role === 'pd' && { name: { value: id, origin: 'derived' } as const }),
+    ...(template.role === 'tiflash' && { tiflashMode: tiflashModeIn(config) ?? 'coupled' }),
+  }));
+}
 
 export interface PodSource {
   readonly cluster: string;
@@ -28,39 +59,27 @@ export interface PodSource {
   readonly mounted?: YamlNode | undefined;
 }
 
-/** One instance a replica, without a host: Kubernetes decides on the node later. */
+/** Returns the Pods of a component of a TidbCluster. */
 export function readPods(source: PodSource): Instance[] {
-  const { component, role } = source;
+  const { component, role, suffix, pair } = source;
   const replicas = scalarAt(component, 'replicas');
-  const { config, learnerConfig } = configsOf(component, role, source.mounted);
-  const labels =
-    role === 'tiflash'
-      ? readLabels(learnerConfig, 'server.labels', 'learner-config')
-      : readLabels(config, role === 'tikv' ? 'server.labels' : 'labels', 'config');
-  const head: Place = replicas ?? source.pair.key;
-  const resources = podResources(
-    componentContainer(component, source.suffix),
-    componentDisk(component, role, source.spec),
-  );
-  const mode = role === 'tiflash' ? modeOf(config) : undefined;
-  return podNames(source.cluster, source.suffix, podCount(replicas), source.annotations).map((id) => {
-    return {
-      role,
-      section: `spec.${source.pair.key.text}`,
-      id,
-      host: undefined,
-      port: byDefault(source.port),
-      ...(role === 'pd' ? { name: { value: id, origin: 'derived' } as const } : {}),
-      labels,
-      misplacedLabels: [],
-      ...(mode === undefined ? {} : { tiflashMode: mode }),
-      resources,
-      place: source.pair,
-      head,
-      node: component,
-      config,
-      ...(learnerConfig === undefined ? {} : { learnerConfig }),
-    };
+  const configs = configsOf(component, role, source.mounted);
+  return podsOf(podNames(source.cluster, suffix, podCount(replicas), source.annotations), {
+    ...configs,
+    role,
+    section: `spec.${pair.key.text}`,
+    port: source.port,
+    labels:
+      role === 'tiflash'
+        ? readLabels(configs.learnerConfig, 'server.labels', 'learner-config')
+        : readLabels(configs.config, role === 'tikv' ? 'server.labels' : 'labels', 'config'),
+    resources: podResources(
+      componentContainer(component, suffix),
+      componentDisk(component, role, source.spec),
+    ),
+    place: pair,
+    head: replicas ?? pair.key,
+    node: component,
   });
 }
 
@@ -88,10 +107,4 @@ export function configsOf(component: MapNode | undefined, role: Role, mounted?: 
     config: keptConfig(find(both, 'config')?.value, 'tiflash'),
     learnerConfig: keptConfig(find(both, 'proxy')?.value, 'tiflash-learner'),
   };
-}
-
-export function modeOf(config: MapNode | undefined): TiFlashMode {
-  const mode = asScalar(findPath(config, 'flash.disaggregated_mode')?.value)?.text;
-  if (mode === 'tiflash_write') return 'write';
-  return mode === 'tiflash_compute' ? 'compute' : 'coupled';
 }

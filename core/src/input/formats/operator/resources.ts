@@ -9,7 +9,6 @@ import { isUnder } from '../../cluster/apply-plan';
 import type { Resources } from '../../cluster/cluster';
 import type { Container } from '../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../cluster/source';
-import { isLocalClass } from '../../schemas/operator/local-class';
 import { findPath } from '../keys';
 import { configTree } from './config/config';
 import { itemsOf, textOf } from './validate/component';
@@ -150,4 +149,9 @@ export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | un
 
 function namedIn(map: MapNode | undefined, list: string, name: string): MapNode | undefined {
   return itemsOf(map, list).find((item) => textOf(item.map, 'name') === name)?.map;
+}
+
+/** Whether a storage class stands for disks of the Nodes, as far as its name tells: nothing in it says so for certain. */
+export function isLocalClass(name: string): boolean {
+  return /(?:^|-)(?:local|hostpath|instance-?store|ephemeral)(?:-|$)/i.test(name);
 }

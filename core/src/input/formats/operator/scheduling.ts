@@ -1,7 +1,6 @@
 /** Where a manifest lets its Pods run: spread constraints, affinity, selectors. */
 
-import type { MapNode, Pair } from '../../../base/text/tree/node';
-import { readInteger } from '../../../base/text/tree/scalar';
+import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
 import {
   asMap,
   asScalar,
@@ -13,6 +12,7 @@ import {
   textAt,
 } from '../../../base/text/tree/walk';
 import type { Scheduling, Spread, TopologyKey, Zone, Zones } from '../../cluster/pod-set';
+import { integerAt } from './decode';
 import { type PodLabels, selects } from './pod-labels';
 import { itemsOf } from './validate/component';
 
@@ -51,10 +51,7 @@ export function readScheduling(component: MapNode, spec: MapNode, labels: PodLab
 export function spreadOf(map: MapNode | undefined): Spread[] {
   return itemsOf(map, 'topologySpreadConstraints').flatMap((item): Spread[] => {
     const key = topologyKeyOf(item.map);
-    const skew = scalarAt(item.map, 'maxSkew');
-    const read = skew === undefined ? undefined : readInteger(skew, 'kubernetes');
-    if (key === undefined) return [];
-    return [{ ...key, maxSkew: read?.ok ? read.value : 1 }];
+    return key === undefined ? [] : [{ ...key, maxSkew: integerAt(item.map, 'maxSkew') ?? 1 }];
   });
 }
 
@@ -89,19 +86,17 @@ export function isZoneSpread({ topologyKey }: Spread): boolean {
   return isZoneKey(topologyKey);
 }
 
-/** `nodeSelector` with a zone: that one. */
+/** Returns the one zone that a `nodeSelector` names. */
 export function selectedZone(map: MapNode | undefined): Zones | undefined {
-  const selector = mapAt(map, 'nodeSelector');
-  const pair = entries(selector).find(({ key }) => isZoneKey(key.text));
-  return pair === undefined ? undefined : oneZone(pair);
+  const at = zoneIn(mapAt(map, 'nodeSelector'));
+  return at === undefined || at.template
+    ? undefined
+    : { at, values: [{ name: at.text, at, weight: 1 }], even: true };
 }
 
-/** A single zone under its Node label. */
-function oneZone({ key, value }: Pair): Zones | undefined {
-  const scalar = asScalar(value);
-  if (scalar === undefined || scalar.template) return undefined;
-  const values = [{ name: scalar.text, at: scalar, weight: 1 }];
-  return { key: key.text, at: scalar, values, even: true };
+/** Returns the value of the zone's label among the labels of a Node. */
+export function zoneIn(labels: MapNode | undefined): ScalarNode | undefined {
+  return asScalar(entries(labels).find(({ key }) => isZoneKey(key.text))?.value);
 }
 
 /** Required node affinity: the terms are alternatives, so that only a single term narrows the zones for certain. */
@@ -120,7 +115,7 @@ export function requiredZones(affinity: MapNode | undefined, isSpread: boolean):
     const distinct = values.filter(
       (zone, index) => values.findIndex(({ name }) => name === zone.name) === index,
     );
-    return { key, at: list, values: distinct, even: isSpread || distinct.length === 1 };
+    return { at: list, values: distinct, even: isSpread || distinct.length === 1 };
   }
   return undefined;
 }

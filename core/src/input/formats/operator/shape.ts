@@ -22,8 +22,8 @@ import { itemsOf } from './validate/component';
 
 const componentsByKey = new Map(components.map((component) => [component.key, component]));
 
-/** All that the API server refuses in a detected TidbCluster; `old` is what is updated. */
-export function checkTidbCluster(root: MapNode, old?: MapNode): Finding[] {
+/** All that the API server refuses in a detected TidbCluster. */
+export function checkTidbCluster(root: MapNode): Finding[] {
   const findings = [...checkApiVersion(root, 'pingcap.com/v1alpha1')];
   const specPair = find(root, 'spec');
   const spec = asMap(specPair?.value);
@@ -38,7 +38,7 @@ export function checkTidbCluster(root: MapNode, old?: MapNode): Finding[] {
   const schema = schemaOf('pingcap.com/v1alpha1', 'TidbCluster');
   if (schema !== undefined) {
     const head = find(root, 'kind')?.key ?? root;
-    const refused = checkSchema({ kind: 'TidbCluster', path: '', schema, head, node: root, old });
+    const refused = checkSchema({ kind: 'TidbCluster', path: '', schema, head, node: root, old: undefined });
     findings.push(...refused.filter((finding) => !isReportedElsewhere(finding)));
   }
   if (spec !== undefined) findings.push(...checkComponents(spec));
@@ -93,7 +93,7 @@ function checkReplicas(head: Place, map: MapNode, path: string): Finding[] {
   const where = `${path}.replicas`;
   const type = jsonType(pair?.value);
   const code = 'operator/replicas';
-  if (pair === undefined || type === undefined || type === 'null') {
+  if (pair === undefined || type === 'null') {
     return [problem(code, pair?.key ?? head, messages.replicas.missing, { where: path }, where)];
   }
   const scalar = asScalar(pair.value);

@@ -8,7 +8,7 @@ import type { Shown } from '../../cluster/shown';
 import { fromFile, type Sourced } from '../../cluster/source';
 import { components, pdServiceRoles } from '../../schemas/operator/tidb-cluster';
 import { readReplication } from '../replication';
-import { versionOf } from '../version';
+import { versionIn, versionOf } from '../version';
 import { digestOf, mountedConfig } from './config/mounted';
 import { jsonType } from './decode';
 import { podLabels } from './pod-labels';
@@ -37,7 +37,7 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     if (pair === undefined || spec === undefined) continue;
     sections.push({ role, name: `spec.${key}`, key: pair.key, place: pair });
     const component = asMap(pair.value);
-    const hasConfig = (jsonType(find(component, 'config')?.value) ?? 'null') !== 'null';
+    const hasConfig = jsonType(find(component, 'config')?.value) !== 'null';
     const mounted = hasConfig ? undefined : mountedConfig(parsed, metadata, key);
     if (role === 'pd') lacksPdConfigMap = !hasConfig && !mounted && digestOf(metadata, key) !== undefined;
     const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair, annotations, mounted });
@@ -106,10 +106,8 @@ function identityOf(
 function statedVersion(spec: MapNode | undefined): Sourced<string> | undefined {
   const tikv = mapAt(spec, 'tikv');
   const pd = mapAt(spec, 'pd');
-  for (const map of [spec, tikv, pd]) {
-    const scalar = scalarAt(map, 'version');
-    if (scalar !== undefined && scalar.text !== '') return fromFile(scalar.text, scalar);
-  }
+  const stated = versionIn([spec, tikv, pd]);
+  if (stated !== undefined) return stated;
   for (const map of [tikv, pd]) {
     const scalar = scalarAt(map, 'image');
     const tag = /:([^:/]+)$/.exec(scalar?.text ?? '')?.[1];

@@ -1,7 +1,7 @@
 /** Formulas that a plan writes over ours. */
 
 import type { Finding } from '../../../base/findings/finding';
-import { newFinding } from '../../../base/findings/finding';
+import { fixTo, newFinding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { type Template, tr } from '../../../base/messages/message';
 import type { MapNode, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
@@ -16,7 +16,7 @@ import {
 } from '../../../engines/formula/catalogue';
 import { checkExpression, findCycle, scopeOf } from '../../../engines/formula/check';
 import { type FormulaProblem, messages as formulaMessages } from '../../../engines/formula/problem';
-import { fixTo, schemaError } from '../schema/messages';
+import { schemaError } from '../schema/messages';
 import type { PlannedFormula } from './plan';
 
 const messages = {

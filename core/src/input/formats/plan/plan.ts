@@ -5,6 +5,7 @@ import type { MapNode, Place } from '../../../base/text/tree/node';
 import type { DimensionName } from '../../../base/units/dimension';
 import type { Quantity } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
+import type { WrittenLabel } from '../../cluster/label';
 import type { Sourced } from '../../cluster/source';
 import type { SurviveObjective } from '../../cluster/survive-objective';
 
@@ -164,14 +165,7 @@ export interface Disk {
 export interface HostPlan extends Hardware {
   /** The address as a key of `hosts`. */
   readonly key: Place;
-  readonly labels: readonly HostLabel[];
-}
-
-export interface HostLabel {
-  readonly key: string;
-  readonly value: string;
-  readonly keyAt: Place;
-  readonly valueAt: Place;
+  readonly labels: readonly WrittenLabel[];
 }
 
 /** A zone in which machines may be. */

@@ -1,6 +1,7 @@
 /** One quantity of a file: a scalar, or a map of low, mid and high. */
 
 import type { Finding } from '../../../base/findings/finding';
+import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { entries, find, resolve, scalarAt } from '../../../base/text/tree/walk';
@@ -9,7 +10,7 @@ import { parseQuantity, type QuantityProblem } from '../../../base/units/parse-q
 import { printValue } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
 import type { QuantityType } from './key-spec';
-import { type Codes, fixTo, messages, schemaError } from './messages';
+import { type Codes, messages, schemaError } from './messages';
 
 export type Amount =
   | { readonly ok: true; readonly value: Quantity }

@@ -1,8 +1,8 @@
 /** What is said about our own files. */
 
-import type { Finding, Fix } from '../../../base/findings/finding';
-import { newFinding, replacement } from '../../../base/findings/finding';
-import { type Arguments, message, type Template, tr } from '../../../base/messages/message';
+import type { Finding } from '../../../base/findings/finding';
+import { newFinding } from '../../../base/findings/finding';
+import { type Arguments, type Template, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 
 /** The codes of one kind of file: `plan/…`, `scenario/…`. */
@@ -37,12 +37,6 @@ const shownMax = 300;
 
 function clipped(value: Arguments[string]): Arguments[string] {
   return typeof value === 'string' && value.length > shownMax ? `${value.slice(0, shownMax)}…` : value;
-}
-
-const changeTo = tr('Change to “{text}”');
-
-export function fixTo(at: Place, text: string): Fix {
-  return replacement(message(changeTo, { text }), false, at, text);
 }
 
 export const messages = {

@@ -1,5 +1,6 @@
 /** A file against its rows: keys that nobody reads, values that cannot be meant. */
 import type { Finding } from '../../../base/findings/finding';
+import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, entries, resolve } from '../../../base/text/tree/walk';
@@ -7,7 +8,7 @@ import { dimensions } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import { readAmount } from './amount';
 import { childOf, type KeyNode, type ValueType } from './key-spec';
-import { type Codes, fixTo, messages, schemaError } from './messages';
+import { type Codes, messages, schemaError } from './messages';
 
 /** Everything that the rows find wrong below `root`, in the order of the file. */
 export function validate(root: YamlNode | undefined, tree: KeyNode, codes: Codes, name: string): Finding[] {

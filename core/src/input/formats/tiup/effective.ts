@@ -52,23 +52,19 @@ export interface Item {
   readonly node: MapNode;
 }
 
-/**
- * `root` gives what instances inherit; `items` are the instances, of one file or of several. `own` is the map whose
- * versions and sources of components count: a fragment's are its own.
- */
+/** Returns the values in force. `root` gives what instances inherit, and `items` are the instances of one file or of several. */
 export function effectiveTopology(
   root: MapNode | undefined,
   items: readonly Item[],
   place: Place,
-  own: MapNode | undefined = root,
 ): EffectiveTopology {
   const global = valuesOf(mapAt(root, 'global'), globalSection.fields);
   const inherited = JSON.stringify(global);
   return {
     global,
     monitored: monitoredValues(valuesOf(mapAt(root, 'monitored'), monitoredSection.fields), global),
-    componentVersions: valuesOf(mapAt(own, 'component_versions'), componentVersions.fields),
-    componentSources: valuesOf(mapAt(own, 'component_sources'), componentSources.fields),
+    componentVersions: valuesOf(mapAt(root, 'component_versions'), componentVersions.fields),
+    componentSources: valuesOf(mapAt(root, 'component_sources'), componentSources.fields),
     instances: eachInstance(items, inherited, (item) => effectiveInstance(item, global, inherited)),
     root,
     place,

@@ -1,11 +1,13 @@
 /** One item of a server section as an instance of the model. */
 
-import { remembered } from '../../../base/collections/remembered';
+import { present } from '../../../base/collections/present';
+import { remembered, rememberedPair } from '../../../base/collections/remembered';
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, find, firstToken, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
-import type { Instance, Label, Resources, TiFlashMode } from '../../cluster/cluster';
+import type { Instance, Resources } from '../../cluster/cluster';
 import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/source';
+import { tiflashModeIn } from '../../config/storage-engine';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
 import { isNull, meantInt } from './decode';
@@ -13,66 +15,41 @@ import { mergeLabels, readLabels } from './labels';
 import { labelPath, type Shared } from './shared';
 import { tiflashDataDir } from './tiflash-dirs';
 
-/** What an item says by itself; kept as long as its node lives, since a keystroke changes one item. */
-interface Own {
-  readonly section: ServerSection;
-  readonly host: Sourced<string> | undefined;
-  readonly port: Sourced<number>;
-  readonly name: Sourced<string> | undefined;
-  readonly labels: readonly Label[];
-  readonly misplacedLabels: readonly Label[];
-  readonly mode: TiFlashMode | undefined;
-  readonly config: MapNode | undefined;
-  readonly learnerConfig: MapNode | undefined;
-  readonly resourceControl: MapNode | undefined;
-}
-
-const known = new WeakMap<MapNode, Own>();
-
-function readOwn(item: MapNode, section: ServerSection): Own {
-  const cached = known.get(item);
-  if (cached !== undefined && cached.section === section) return cached;
+/** Returns what an item says by itself. It is kept as long as its node lives, since a keystroke changes one item. */
+const readOwn = rememberedPair((section: ServerSection, item: MapNode) => {
   const config = mapAt(item, 'config');
   const learnerConfig = mapAt(item, 'learner_config');
   const path = labelPath[section.role];
   const underConfig = path === undefined ? [] : readLabels(config, path, 'config');
   const isTiFlash = section.role === 'tiflash';
-  const own: Own = {
+  return {
+    item,
     section,
     host: textOf(find(item, 'host')?.value),
     port: portOf(item, section),
     name: textOf(find(item, 'name')?.value),
     labels: isTiFlash ? readLabels(learnerConfig, 'server.labels', 'learner-config') : underConfig,
     misplacedLabels: isTiFlash ? underConfig : [],
-    mode: isTiFlash ? modeOf(config) : undefined,
     config,
     learnerConfig,
-    resourceControl: mapAt(item, 'resource_control'),
   };
-  known.set(item, own);
-  return own;
-}
+});
 
-/** The same instance for the same item: what rules and engines make of it can be kept along with it. */
-const instances = new WeakMap<
-  MapNode,
-  { readonly shared: Shared; readonly own: Own; readonly instance: Instance }
->();
+type Own = ReturnType<typeof readOwn>;
 
 /** Reads an item, with what `shared` adds to it. An item without a host still is an instance. */
 export function readInstance(item: MapNode, section: ServerSection, shared: Shared): Instance {
-  const own = readOwn(item, section);
-  const before = instances.get(item);
-  if (before?.own === own && before.shared === shared) return before.instance;
-  const instance = makeInstance(item, section, shared, own);
-  instances.set(item, { shared, own, instance });
-  return instance;
+  return instanceOf(shared, readOwn(section, item));
 }
 
-function makeInstance(item: MapNode, section: ServerSection, shared: Shared, own: Own): Instance {
+/** The same item gives the same instance, so what rules and engines make of it can be kept too. */
+const instanceOf = rememberedPair(makeInstance);
+
+function makeInstance(shared: Shared, own: Own): Instance {
+  const { item, section } = own;
   const host = own.host?.value ?? '';
   const name = memberName(own, section, host);
-  const mode = own.mode ?? (section.role === 'tiflash' ? sharedMode(shared) : undefined);
+
   return {
     role: section.role,
     section: section.name,
@@ -82,9 +59,13 @@ function makeInstance(item: MapNode, section: ServerSection, shared: Shared, own
     ...(name === undefined ? {} : { name }),
     labels: mergeLabels(own.labels, shared.labels.get(section.role) ?? []),
     misplacedLabels: mergeLabels(own.misplacedLabels, shared.misplacedLabels.get(section.role) ?? []),
-    ...(mode === undefined ? {} : { tiflashMode: mode, storageDirs: tiflashDataDir(item).dirs }),
+    ...(section.role === 'tiflash' && {
+      tiflashMode:
+        tiflashModeIn(own.config) ?? tiflashModeIn(mapAt(shared.serverConfigs, 'tiflash')) ?? 'coupled',
+      storageDirs: tiflashDataDir(item).dirs,
+    }),
     resources: readResources(
-      own.resourceControl,
+      mapAt(item, 'resource_control'),
       shared.globalResources,
       own.config,
       section.role === 'tikv' ? mapAt(shared.serverConfigs, 'tikv') : undefined,
@@ -120,21 +101,6 @@ function portOf(item: MapNode, section: ServerSection): Sourced<number> {
   return byDefault(typeof fallback === 'number' ? fallback : 0);
 }
 
-function modeOf(config: MapNode | undefined): TiFlashMode | undefined {
-  switch (asScalar(findPath(config, 'flash.disaggregated_mode')?.value)?.text) {
-    case 'tiflash_write':
-      return 'write';
-    case 'tiflash_compute':
-      return 'compute';
-    default:
-      return undefined;
-  }
-}
-
-function sharedMode(shared: Shared): TiFlashMode {
-  return modeOf(mapAt(shared.serverConfigs, 'tiflash')) ?? 'coupled';
-}
-
 /** `own` is merged over `global` key by key, as TiUP does; so is `config` over what all instances share. */
 function readResources(
   own: MapNode | undefined,
@@ -144,14 +110,11 @@ function readResources(
 ): Resources {
   const limit = (key: string, parse: (text: string) => number | undefined) =>
     limitOf(own, key, parse, 'file') ?? limitOf(global, key, parse, 'global');
-  const cpuCores = limit('cpu_quota', parseCpuQuota);
-  const memoryBytes = limit('memory_limit', parseSystemdSize);
-  const diskBytes = capacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig));
-  return {
-    ...(cpuCores === undefined ? {} : { cpuCores }),
-    ...(memoryBytes === undefined ? {} : { memoryBytes }),
-    ...(diskBytes === undefined ? {} : { diskBytes }),
-  };
+  return present<Resources>({
+    cpuCores: limit('cpu_quota', parseCpuQuota),
+    memoryBytes: limit('memory_limit', parseSystemdSize),
+    diskBytes: capacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig)),
+  });
 }
 
 /** All stores ask for it. */

@@ -1,16 +1,11 @@
 /** Labels as old inventories and flags have them: `zone=z1,host=h1`, also as a list. No server takes them, yet what is meant is plain. */
+
 import type { Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, resolve } from '../../../base/text/tree/walk';
-
-export interface TextLabel {
-  readonly key: string;
-  readonly value: string;
-  readonly keyAt: Place;
-  readonly valueAt: Place;
-}
+import type { WrittenLabel } from '../../cluster/label';
 
 /** Nothing where this is no such text, or has anything else in it. */
-export function textLabels(node: YamlNode | undefined): readonly TextLabel[] | undefined {
+export function textLabels(node: YamlNode | undefined): readonly WrittenLabel[] | undefined {
   const found = resolve(node);
   const items = found?.kind === 'sequence' ? found.items : [found];
   const labels = items.flatMap((item) => {
@@ -21,7 +16,7 @@ export function textLabels(node: YamlNode | undefined): readonly TextLabel[] | u
   return known.length === 0 || known.length < labels.length ? undefined : known;
 }
 
-function pairsOf(scalar: ScalarNode): readonly (TextLabel | undefined)[] {
+function pairsOf(scalar: ScalarNode): readonly (WrittenLabel | undefined)[] {
   const { block, from, to, text } = scalar;
   // Quotes shift the text; escapes hide it, and then the whole scalar is the place.
   const start = block.text.slice(from, to).indexOf(text);

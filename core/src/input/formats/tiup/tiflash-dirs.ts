@@ -1,5 +1,6 @@
 /** TiFlash's `storage` lists, which take the place of `data_dir`. Only the dotted spelling is seen by TiUP. */
 
+import { remembered } from '../../../base/collections/remembered';
 import { stringList } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asSequence, find, mapAt } from '../../../base/text/tree/walk';
@@ -27,25 +28,17 @@ interface StorageDir {
   readonly at: Place;
 }
 
-const known = new WeakMap<MapNode, TiFlashDirs>();
-
 /** Reads the lists of one instance: the first of `latest`, else of `main`, leads, the others follow sorted. */
-export function tiflashDataDir(instance: MapNode): TiFlashDirs {
-  const before = known.get(instance);
-  if (before !== undefined) return before;
+export const tiflashDataDir = remembered((instance: MapNode): TiFlashDirs => {
   const config = mapAt(instance, 'config');
   const lists = storageLists.map((list) => ({ list, dirs: listOf(config, list) }));
   const faults = lists.flatMap(({ list, dirs }) => faultsOf(list, dirs));
   const [main = [], latest = []] = lists.map(({ dirs }) => dirs.map(({ dir }) => dir));
   const [first] = [...latest, ...main];
   const rest = new Set([...latest, ...main].filter((dir) => dir !== first));
-  const found: TiFlashDirs =
-    first === undefined || main.length === 0
-      ? { faults }
-      : { dirs: [first, ...[...rest].sort()].join(','), faults };
-  known.set(instance, found);
-  return found;
-}
+  if (first === undefined || main.length === 0) return { faults };
+  return { dirs: [first, ...[...rest].sort()].join(','), faults };
+});
 
 function listOf(config: MapNode | undefined, list: string): StorageDir[] {
   const node = find(config, list)?.value;

@@ -3,12 +3,11 @@
 import { concat } from '../../../base/collections/concat';
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
 import type { MapNode, ParsedFile, Place } from '../../../base/text/tree/node';
-import { asMap, mapAt, scalarAt } from '../../../base/text/tree/walk';
+import { asMap, mapAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Section } from '../../cluster/cluster';
-import { fromFile, type Sourced } from '../../cluster/source';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { readReplication } from '../replication';
-import { versionOf } from '../version';
+import { versionIn, versionOf } from '../version';
 import type { Detected } from './detect';
 import { readInstance } from './instance';
 import { type SectionItems, serverItems } from './items';
@@ -30,7 +29,7 @@ export function readTopology(parsed: ParsedFile, detected: Detected, place: Plac
     path: parsed.path,
     name: nameOf(parsed.path, kind),
     tiupName: parsed.directives.find(({ name }) => name === 'name')?.value,
-    version: versionOf(parsed, metaVersion(meta)),
+    version: versionOf(parsed, versionIn([meta], 'tidb_version')),
     instances,
     replication: readReplication(pdConfigs(shared, instances)),
     sections,
@@ -53,11 +52,6 @@ function pdConfigs(shared: Shared, instances: readonly Instance[]): (MapNode | u
     .filter((instance) => instance.role === 'pd')
     .map((instance) => asMap(instance.config));
   return [...own, mapAt(shared.serverConfigs, 'pd')];
-}
-
-function metaVersion(meta: MapNode | undefined): Sourced<string> | undefined {
-  const scalar = scalarAt(meta, 'tidb_version');
-  return scalar === undefined || scalar.text === '' ? undefined : fromFile(scalar.text, scalar);
 }
 
 /**

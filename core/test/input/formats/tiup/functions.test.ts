@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { absDir, cleanDir, withParents } from '#core/input/formats/tiup/dirs';
 import { retentionSize, retentionTime } from '#core/input/formats/tiup/retention';
-import { compareVersions } from '#core/input/formats/tiup/version-gates';
+import { supportsTiKVCdc } from '#core/input/formats/tiup/version-gates';
 
 describe('directories', () => {
   for (const [dir, clean] of [
@@ -27,13 +27,10 @@ describe('directories', () => {
 });
 
 describe('versions and retention', () => {
-  it('come one after the other', () => {
-    const sorted = ['latest', 'v5.0.0-alpha', 'v5.0.0-rc', 'v5.0.0-rc.1', 'v5.0.0-rc.2', 'v5.0.0', 'v5.0.10'];
-    for (const [at, version] of sorted.entries()) {
-      for (const [other, against] of sorted.entries()) {
-        assert.equal(compareVersions(version, against), Math.sign(at - other), `${version} ${against}`);
-      }
-    }
+  it('have a feature from its release on', () => {
+    const before = ['latest', 'v6.1.7', 'v6.2.0-alpha', 'v6.2.0-rc.1'];
+    const since = ['v6.2.0', 'v6.2.1-rc', 'v6.10.0', 'nightly', 'v6.2.0-alpha-nightly-20220801'];
+    assert.deepEqual([...before, ...since].filter(supportsTiKVCdc), since);
   });
 
   it('keep metrics for whole days and up to whole sizes', () => {

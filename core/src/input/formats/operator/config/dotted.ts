@@ -3,6 +3,7 @@
 import type { Finding } from '../../../../base/findings/finding';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../../../base/text/tree/node';
+import { sourceOf } from '../../../../base/text/tree/place';
 import { resolve } from '../../../../base/text/tree/walk';
 import { problem } from '../problem';
 import { tomlOf } from './config';
@@ -38,7 +39,7 @@ function dottedIn(map: MapNode, above: string): Dotted[] {
     // A table's own name may have dots: `[raftstore.x]`.
     if (value?.kind === 'map' && !value.flow) return dottedIn(value, `${above}${key.text}.`);
     if (value?.kind === 'sequence' && !value.flow) return [];
-    const written = key.block.text.slice(key.from, key.to);
+    const written = sourceOf(key);
     return written.replace(/"[^"]*"|'[^']*'/g, '').includes('.') ? [{ above, pair }] : [];
   });
 }

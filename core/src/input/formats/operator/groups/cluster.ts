@@ -1,13 +1,14 @@
 /** Objects of TiDB Operator v2 as clusters of the model: those of one file first, then of several. */
 
-import type { MapNode, ParsedFile } from '../../../../base/text/tree/node';
+import { groupBy } from '../../../../base/collections/maps';
+import type { ParsedFile } from '../../../../base/text/tree/node';
 import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Cluster, Instance, Section } from '../../../cluster/cluster';
 import type { PodSet } from '../../../cluster/pod-set';
-import { fromFile, type Sourced } from '../../../cluster/source';
+import type { Sourced } from '../../../cluster/source';
 import { groupKinds } from '../../../schemas/operator/groups';
 import { readReplication } from '../../replication';
-import { versionOf } from '../../version';
+import { versionIn, versionOf } from '../../version';
 import { configTree } from '../config/config';
 import { groupContainer } from '../resources';
 import type { GroupObject } from './objects';
@@ -18,16 +19,11 @@ const kinds = new Map(groupKinds.map((kind) => [kind.kind, kind]));
 
 /** A cluster for each that the objects of a file belong to, complete or not. */
 export function readGroups(parsed: ParsedFile, objects: readonly GroupObject[]): Cluster[] {
-  const byCluster = new Map<string, GroupObject[]>();
-  for (const object of objects) {
-    if (object.cluster === '' || (object.kind !== 'Cluster' && !kinds.has(object.kind))) continue;
-    const key = `${object.namespace}/${object.cluster}`;
-    byCluster.set(key, [...(byCluster.get(key) ?? []), object]);
-  }
-  return [...byCluster.values()].flatMap((own) => {
-    const [first] = own;
-    return first === undefined ? [] : [readCluster(parsed, own, first)];
-  });
+  const parts = objects.filter(
+    ({ cluster, kind }) => cluster !== '' && (kind === 'Cluster' || kinds.has(kind)),
+  );
+  const byCluster = groupBy(parts, ({ namespace, cluster }) => `${namespace}/${cluster}`);
+  return [...byCluster.values()].map((own) => readCluster(parsed, own, own[0]));
 }
 
 function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first: GroupObject): Cluster {
@@ -37,7 +33,7 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
   for (const object of objects) {
     const kind = kinds.get(object.kind);
     const spec = mapAt(object.root, 'spec');
-    const pods = templateOf(spec);
+    const pods = mapAt(spec, 'template', 'spec');
     if (kind === undefined || spec === undefined || pods === undefined) continue;
     const found = readGroupPods(object, kind, pods);
     const head = scalarAt(mapAt(object.root, 'metadata'), 'name') ?? object.root;
@@ -66,25 +62,14 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
     missing: [],
     place: (own ?? first).place,
     kubernetes: { namespace: first.namespace, podSets },
-    parts: objects
-      .filter((object) => object !== own)
-      .map(({ root, name }) => ({ root, name, path: parsed.path })),
+    parts: objects.filter((object) => object !== own).map(({ root }) => ({ root, path: parsed.path })),
   });
-}
-
-/** What describes the Pods of a group. */
-function templateOf(spec: MapNode | undefined): MapNode | undefined {
-  return mapAt(spec, 'template', 'spec');
 }
 
 /** TiKV's version is the cluster's, for the rules; else that of the first group that has one. */
 function statedVersion(podSets: readonly PodSet[]): Sourced<string> | undefined {
   const tikv = podSets.filter(({ role }) => role === 'tikv');
-  for (const { pods } of [...tikv, ...podSets]) {
-    const scalar = scalarAt(pods, 'version');
-    if (scalar !== undefined && scalar.text !== '') return fromFile(scalar.text, scalar);
-  }
-  return undefined;
+  return versionIn([...tikv, ...podSets].map(({ pods }) => pods));
 }
 
 /** Without a PD or without stores it is a part: which one is missing. */

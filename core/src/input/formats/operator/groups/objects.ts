@@ -1,7 +1,7 @@
 /** Which documents of a file are objects of TiDB Operator v2. */
 
-import type { MapNode, ParsedFile, Place, ScalarNode } from '../../../../base/text/tree/node';
-import { mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
+import type { MapNode, ParsedFile, Place } from '../../../../base/text/tree/node';
+import { mapAt, textAt } from '../../../../base/text/tree/walk';
 import { groupsApi } from '../../../schemas/operator/groups';
 import { isKindOf } from '../../../schemas/operator/schema';
 import { kindOf, objectsOf } from '../kind';
@@ -14,7 +14,7 @@ export interface GroupObject {
   readonly namespace: string;
   /** The cluster that it belongs to: its own name for a `Cluster`. */
   readonly cluster: string;
-  readonly clusterAt: ScalarNode | undefined;
+
   readonly root: MapNode;
   /** Its document's. */
   readonly place: Place;
@@ -40,10 +40,6 @@ function read(root: MapNode, place: Place): GroupObject {
   const metadata = mapAt(root, 'metadata');
   const kind = kindOf(root);
   const name = textAt(metadata, 'name') ?? '';
-  const clusterAt =
-    kind === 'Cluster' ? scalarAt(metadata, 'name') : scalarAt(mapAt(root, 'spec', 'cluster'), 'name');
-  return {
-    ...{ kind, name, namespace: textAt(metadata, 'namespace') ?? '' },
-    ...{ cluster: clusterAt?.text ?? '', clusterAt, root, place },
-  };
+  const cluster = kind === 'Cluster' ? name : (textAt(mapAt(root, 'spec', 'cluster'), 'name') ?? '');
+  return { kind, name, namespace: textAt(metadata, 'namespace') ?? '', cluster, root, place };
 }

@@ -1,45 +1,34 @@
 /** The Pods of a group as instances of the model. */
 
 import type { MapNode } from '../../../../base/text/tree/node';
-import { asScalar, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
+import { find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Instance, Label } from '../../../cluster/cluster';
-import { byDefault } from '../../../cluster/source';
 import type { GroupKind } from '../../../schemas/operator/groups';
 import { readLabels } from '../../tiup/labels';
 import { configTree } from '../config/config';
-import { modeOf, podCount } from '../pods';
+import { podNames } from '../pod-names';
+import { podCount, podsOf } from '../pods';
 import { groupContainer, groupDisk, podResources } from '../resources';
 import type { GroupObject } from './objects';
 
-/** One instance a replica; `pods` is the group's `spec.template.spec`. */
-export function readGroupPods(group: GroupObject, kind: GroupKind, pods: MapNode): Instance[] {
-  const { role, suffix, port } = kind;
-  const spec = mapAt(group.root, 'spec');
-  const replicas = scalarAt(spec, 'replicas');
-  const { config, learnerConfig } = groupConfigs(pods, role);
-  const mode = role === 'tiflash' ? modeOf(config) : undefined;
-  const labels = labelsOf(pods, role === 'tikv' ? config : learnerConfig, role);
-  const resources = podResources(groupContainer(pods, suffix), groupDisk(pods, role));
-  const name = find(mapAt(group.root, 'metadata'), 'name');
-  return Array.from({ length: podCount(replicas) }, (_, ordinal) => {
-    const id = `${group.name}-${suffix}-${ordinal}`;
-    return {
-      role,
-      section: sectionOf(group),
-      id,
-      host: undefined,
-      port: byDefault(port),
-      ...(role === 'pd' ? { name: { value: id, origin: 'derived' } as const } : {}),
-      labels,
-      misplacedLabels: [],
-      ...(mode === undefined ? {} : { tiflashMode: mode }),
-      resources,
-      place: group.root,
-      head: replicas ?? asScalar(name?.value) ?? group.root,
-      node: pods,
-      config,
-      ...(learnerConfig === undefined ? {} : { learnerConfig }),
-    };
+/** Returns the Pods of a group. `pods` is its `spec.template.spec`. */
+export function readGroupPods(
+  group: GroupObject,
+  { role, suffix, port }: GroupKind,
+  pods: MapNode,
+): Instance[] {
+  const replicas = scalarAt(mapAt(group.root, 'spec'), 'replicas');
+  const configs = groupConfigs(pods, role);
+  return podsOf(podNames(group.name, suffix, podCount(replicas)), {
+    ...configs,
+    role,
+    section: sectionOf(group),
+    port,
+    labels: labelsOf(pods, role === 'tikv' ? configs.config : configs.learnerConfig, role),
+    resources: podResources(groupContainer(pods, suffix), groupDisk(pods, role)),
+    place: group.root,
+    head: replicas ?? scalarAt(mapAt(group.root, 'metadata'), 'name') ?? group.root,
+    node: pods,
   });
 }
 

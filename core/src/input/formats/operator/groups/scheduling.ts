@@ -1,10 +1,12 @@
 /** Where a group of TiDB Operator v2 lets its Pods run: its policies, and what lies over the Pod. */
 
+import { groupBy } from '../../../../base/collections/maps';
+import { sum } from '../../../../base/collections/sum';
 import type { MapNode } from '../../../../base/text/tree/node';
-import { readInteger } from '../../../../base/text/tree/scalar';
-import { asScalar, entries, mapAt, scalarAt, textAt } from '../../../../base/text/tree/walk';
+import { entries, mapAt, textAt } from '../../../../base/text/tree/walk';
 import type { Scheduling, Spread, Zone, Zones } from '../../../cluster/pod-set';
-import { antiAffinityOf, isZoneKey, requiredZones, selectedZone, spreadOf } from '../scheduling';
+import { integerAt } from '../decode';
+import { antiAffinityOf, requiredZones, selectedZone, spreadOf, zoneIn } from '../scheduling';
 import { itemsOf } from '../validate/component';
 
 /** `spec` is the group's, `pods` its template's. */
@@ -37,26 +39,16 @@ function topologySpread(topologies: readonly MapNode[]): Spread[] {
 }
 
 function evenZones(topologies: readonly MapNode[]): Zones | undefined {
-  const found = topologies.map((item) => {
-    const topology = mapAt(item, 'topology');
-    const pair = entries(topology).find(({ key }) => isZoneKey(key.text));
-    const at = asScalar(pair?.value);
-    return pair === undefined || at === undefined ? undefined : { pair, at, weight: weightOf(item) };
+  const found = topologies.flatMap((item): Zone[] => {
+    const at = zoneIn(mapAt(item, 'topology'));
+    const weight = integerAt(item, 'weight') ?? 0;
+    return at === undefined ? [] : [{ name: at.text, at, weight: weight > 0 ? weight : 1 }];
   });
   const [first] = found;
-  if (first === undefined || found.includes(undefined)) return undefined;
-  const values: Zone[] = [];
-  for (const zone of found.filter((each) => each !== undefined)) {
-    const index = values.findIndex(({ name }) => name === zone.at.text);
-    const known = values[index];
-    if (known === undefined) values.push({ name: zone.at.text, at: zone.at, weight: zone.weight });
-    else values[index] = { ...known, weight: known.weight + zone.weight };
-  }
-  return { key: first.pair.key.text, at: first.at, values, even: true };
-}
-
-function weightOf(item: MapNode): number {
-  const scalar = scalarAt(item, 'weight');
-  const read = scalar === undefined ? undefined : readInteger(scalar, 'kubernetes');
-  return read?.ok && read.value > 0 ? read.value : 1;
+  if (first === undefined || found.length < topologies.length) return undefined;
+  const values = [...groupBy(found, ({ name }) => name).values()].map((same) => ({
+    ...same[0],
+    weight: sum(same.map(({ weight }) => weight)),
+  }));
+  return { at: first.at, values, even: true };
 }

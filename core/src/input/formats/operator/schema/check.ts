@@ -27,8 +27,7 @@ import { type At, checkValue } from './value';
 /** All that the schema refuses at and below a value. A null is no value, as the API server drops it. */
 export function checkSchema(at: At): Finding[] {
   const found = resolve(at.node);
-  const type = jsonType(at.node);
-  if (found === undefined || type === undefined || type === 'null') return [];
+  if (found === undefined || jsonType(found) === 'null') return [];
   if (found.kind === 'scalar' && found.template) return [];
   const wrong = wrongType(at, found);
   if (wrong !== undefined) return [wrong];
@@ -45,7 +44,7 @@ export function checkSchema(at: At): Finding[] {
 function wrongType(at: At, node: Exclude<YamlNode, { kind: 'alias' }>): Finding | undefined {
   const type = jsonType(node);
   const { type: wanted } = at.schema;
-  if (type === undefined || type === 'null' || wanted === undefined || type === wanted) return undefined;
+  if (wanted === undefined || type === wanted) return undefined;
   if (wanted === 'int-or-string' && (type === 'integer' || type === 'string')) return undefined;
   if (wanted === 'number' && type === 'integer') return undefined;
   // 1e3 is a whole number once it is JSON.
@@ -97,26 +96,19 @@ function checkFields(at: At, map: MapNode): Finding[] {
   for (const name of schema.required ?? []) {
     if (meant.has(name)) continue;
     const pair = find(map, name);
-    const type = jsonType(pair?.value);
-    const missing = pair === undefined || type === undefined || type === 'null';
-    if (!missing || fieldSchema(schema, name)?.default !== undefined) continue;
+    if (jsonType(pair?.value) !== 'null' || fieldSchema(schema, name)?.default !== undefined) continue;
     const where = path === '' ? name : `${path}.${name}`;
     const args = { where: path === '' ? at.kind : path, name };
     findings.push(problem('operator/required', pair?.key ?? at.head, messages.required, args, where));
   }
-  const count = entries(map).length;
-  const { minProperties, maxProperties } = schema;
-  if (minProperties !== undefined && count < minProperties) {
-    findings.push(
-      problem('operator/out-of-range', at.head, messages.tooFew, { key: path, count: minProperties }, path),
-    );
-  }
-  if (maxProperties !== undefined && count > maxProperties) {
-    findings.push(
-      problem('operator/out-of-range', at.head, messages.tooMany, { key: path, count: maxProperties }, path),
-    );
-  }
-  return findings;
+  return [...findings, ...checkCount(at, entries(map).length, schema.minProperties, schema.maxProperties)];
+}
+
+/** Checks the number of the entries of a map or a list. */
+function checkCount({ head, path }: At, count: number, min = 0, max = Infinity): Finding[] {
+  if (count >= min && count <= max) return [];
+  const [template, limit] = count < min ? [messages.tooFew, min] : [messages.tooMany, max];
+  return [problem('operator/out-of-range', head, template, { key: path, count: limit }, path)];
 }
 
 /** A key that the schema does not have, with the name that was likely meant. */
@@ -140,17 +132,8 @@ function unknownField(
 }
 
 function checkItems(at: At, list: SequenceNode): Finding[] {
-  const { schema, path, head } = at;
-  const findings: Finding[] = [];
-  const count = list.items.length;
-  if (schema.minItems !== undefined && count < schema.minItems) {
-    const args = { key: path, count: schema.minItems };
-    findings.push(problem('operator/out-of-range', head, messages.tooFew, args, path));
-  }
-  if (schema.maxItems !== undefined && count > schema.maxItems) {
-    const args = { key: path, count: schema.maxItems };
-    findings.push(problem('operator/out-of-range', head, messages.tooMany, args, path));
-  }
+  const { schema, path } = at;
+  const findings = checkCount(at, list.items.length, schema.minItems, schema.maxItems);
   if (schema.items === undefined) return findings;
   const items = schemaRow(schema.items);
   const before = asSequence(at.old)?.items ?? [];

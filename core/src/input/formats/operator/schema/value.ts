@@ -1,9 +1,10 @@
 /** A scalar against its schema: enum, bounds, length, pattern. */
 
+import { cached } from '../../../../base/collections/maps';
 import type { Finding } from '../../../../base/findings/finding';
-import { replacement } from '../../../../base/findings/finding';
+import { fixTo } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
-import { message, type Template } from '../../../../base/messages/message';
+import type { Arguments, Template } from '../../../../base/messages/message';
 import { sameJson } from '../../../../base/text/json/value';
 import type { Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { resolveScalar } from '../../../../base/text/tree/scalar';
@@ -34,47 +35,29 @@ export function checkValue({ schema, path }: At, scalar: ScalarNode): Finding[] 
   if (schema.enum !== undefined && !schema.enum.some((allowed) => sameJson(allowed, value))) {
     const words = schema.enum.map(String).filter((word) => word !== '');
     const near = nearest(text, words);
-    const fixes =
-      near === undefined
-        ? []
-        : [replacement(message(messages.fixes.replace, { text: near }), false, scalar, near)];
+    const fixes = near === undefined ? [] : [fixTo(scalar, near)];
     const args = { key, text, wanted: words.map((word) => `“${word}”`).join(', ') };
     return [problem('operator/unsupported-value', scalar, messages.unsupported, args, path, fixes)];
   }
+  const outOfRange = (template: Template, args: Arguments) => [
+    problem('operator/out-of-range', scalar, template, { key, ...args }, path),
+  ];
   if (typeof value === 'number') {
-    const limits = boundsOf(schema.format, schema.minimum, schema.maximum);
-    if (limits.min !== undefined && value < limits.min) {
-      return [
-        problem('operator/out-of-range', scalar, messages.tooSmall, { key, text, limit: limits.min }, path),
-      ];
-    }
-    if (limits.max !== undefined && value > limits.max) {
-      return [
-        problem('operator/out-of-range', scalar, messages.tooLarge, { key, text, limit: limits.max }, path),
-      ];
-    }
+    const width = schema.format === 'int32' ? 2 ** 31 : Infinity;
+    const { minimum = -width, maximum = width - 1 } = schema;
+    if (value < minimum) return outOfRange(messages.tooSmall, { text, limit: minimum });
+    if (value > maximum) return outOfRange(messages.tooLarge, { text, limit: maximum });
   }
-  const length = [...text].length;
-  if (typeof value === 'string') {
-    if (schema.minLength !== undefined && length < schema.minLength) {
-      return [
-        problem('operator/out-of-range', scalar, messages.tooShort, { key, limit: schema.minLength }, path),
-      ];
-    }
-    if (schema.maxLength !== undefined && length > schema.maxLength) {
-      return [
-        problem('operator/out-of-range', scalar, messages.tooLong, { key, limit: schema.maxLength }, path),
-      ];
-    }
-    if (schema.pattern !== undefined && !patternOf(schema.pattern).test(value)) {
-      const args = { key, text, pattern: schema.pattern };
-      const fixes = (schema.pattern.startsWith(quantity) ? quantitySpellings(text) : []).map((spelling) =>
-        replacement(message(messages.fixes.replace, { text: spelling }), false, scalar, spelling),
-      );
-      return [problem('operator/pattern', scalar, patternMessage(schema.pattern), args, path, fixes)];
-    }
-  }
-  return [];
+  if (typeof value !== 'string') return [];
+  const { minLength = 0, maxLength = Infinity, pattern } = schema;
+  const { length } = [...text];
+  if (length < minLength) return outOfRange(messages.tooShort, { limit: minLength });
+  if (length > maxLength) return outOfRange(messages.tooLong, { limit: maxLength });
+  if (pattern === undefined || cached(patterns, pattern, RegExp).test(value)) return [];
+  const fixes = (pattern.startsWith(quantity) ? quantitySpellings(text) : []).map((spelling) =>
+    fixTo(scalar, spelling),
+  );
+  return [problem('operator/pattern', scalar, patternMessage(pattern), { key, text, pattern }, path, fixes)];
 }
 
 /** What `1000GB` may mean in Kubernetes: `1000Gi` or `1000G`. */
@@ -90,21 +73,4 @@ function patternMessage(pattern: string): Template {
   if (pattern.startsWith(quantity)) return messages.noQuantity;
   if (pattern.startsWith('^(v)?(0|[1-9]')) return messages.noVersion;
   return pattern.startsWith('^[a-z0-9]([-a-z0-9]*[a-z0-9])?(') ? messages.noName : messages.pattern;
-}
-
-function patternOf(source: string): RegExp {
-  const known = patterns.get(source);
-  if (known !== undefined) return known;
-  const made = new RegExp(source);
-  patterns.set(source, made);
-  return made;
-}
-
-/** The bounds of the number, of its own and of its width. */
-function boundsOf(format: string | undefined, minimum: number | undefined, maximum: number | undefined) {
-  const width = format === 'int32' ? 2 ** 31 : undefined;
-  return {
-    min: minimum ?? (width === undefined ? undefined : -width),
-    max: maximum ?? (width === undefined ? undefined : width - 1),
-  };
 }

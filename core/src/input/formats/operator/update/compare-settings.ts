@@ -9,11 +9,10 @@ import { sameJson } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
 import { booleanOf } from '../../../../base/text/tree/scalar';
 import { asMap, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
-import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { configValues } from '../config/config';
 import { risk } from '../problem';
-import { claimsRequestedStorage } from '../resources';
+import { claimsRequestedStorage, quantityAt } from '../resources';
 import { type Component, componentOf, textOf, valuePlace } from '../validate/component';
 import { replicasOf } from './compare';
 
@@ -88,15 +87,11 @@ function notLoaded(spec: MapNode, now: Component, was: Component): Finding[] {
 }
 
 function together(now: Component, was: Component): Finding[] {
-  const bytes = ({ map }: Component) => {
-    const scalar = scalarAt(mapAt(map, 'requests'), 'storage');
-    return { scalar, value: scalar === undefined ? undefined : parseKubernetesQuantity(scalar.text) };
-  };
-  const [size, sizeBefore] = [bytes(now), bytes(was)];
-  if (size.scalar === undefined || size.value === undefined || sizeBefore.value === undefined) return [];
+  const [size, sizeBefore] = [now, was].map(({ map }) => quantityAt(mapAt(map, 'requests'), 'storage'));
+  if (size?.at === undefined || sizeBefore === undefined) return [];
   const count = replicasOf(now.map);
   if (size.value <= sizeBefore.value || count === undefined || count === replicasOf(was.map)) return [];
-  return [risk('k8s/resize-and-scale', size.scalar, messages.together, { name: now.name })];
+  return [risk('k8s/resize-and-scale', size.at, messages.together, { name: now.name })];
 }
 
 function fewerTiFlash(now: Component, was: Component): Finding[] {

@@ -4,15 +4,15 @@ import { atLeast, parseVersion, type Version } from '../../../../base/facts/vers
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
+import { sourceOf } from '../../../../base/text/tree/place';
 import { asScalar, find, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import type { Container } from '../../../cluster/pod-set';
-import { isLocalClass } from '../../../schemas/operator/local-class';
 import { components } from '../../../schemas/operator/tidb-cluster';
 import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { podSpec } from '../group';
 import { risk } from '../problem';
-import { componentContainer, dataVolume, groupContainer, quantityOf } from '../resources';
+import { componentContainer, dataVolume, groupContainer, isLocalClass, quantityOf } from '../resources';
 import { componentOf, textOf } from '../validate/component';
 
 const messages = {
@@ -138,8 +138,8 @@ function moreOnLocal(now: Part, was: Part): Finding[] {
     const [at, old] = [wanted?.at, before?.at];
     if (wanted === undefined || at === undefined || before === undefined || old === undefined) continue;
     if (wanted.value <= before.value) continue;
-    const text = (place: typeof at) => place.block.text.slice(place.from, place.to);
-    const args = { name, what, class: storageClass, text: text(at), before: text(old) };
+
+    const args = { name, what, class: storageClass, text: sourceOf(at), before: sourceOf(old) };
     return [risk('k8s/local-asks-more', at, messages.local, args, 'information')];
   }
   return [];

@@ -1,14 +1,13 @@
 /** Addresses, times and numbers that TiDB Operator checks one by one. */
 
 import type { Finding } from '../../../../base/findings/finding';
-import { replacement } from '../../../../base/findings/finding';
+import { fixTo } from '../../../../base/findings/finding';
 import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode } from '../../../../base/text/tree/node';
-import { readInteger } from '../../../../base/text/tree/scalar';
 import { asScalar, itemsAt, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../../base/units/duration';
-import { fixes as fixTitles } from '../messages';
+import { integerAt } from '../decode';
 import { problem } from '../problem';
 import type { Component } from './component';
 
@@ -37,8 +36,7 @@ export function checkComponentSettings(component: Component): Finding[] {
     const policy = mapAt(map, 'scalePolicy');
     for (const key of ['scaleInParallelism', 'scaleOutParallelism']) {
       const scalar = given(policy, key);
-      const read = scalar === undefined ? undefined : readInteger(scalar, 'kubernetes');
-      if (scalar === undefined || read === undefined || !read.ok || read.value > 0) continue;
+      if (scalar === undefined || (integerAt(policy, key) ?? 1) > 0) continue;
       const where = `${path}.scalePolicy.${key.charAt(0).toUpperCase()}${key.slice(1)}`;
       findings.push(refuse(scalar, positive, { key, text: scalar.text }, where));
     }
@@ -65,16 +63,9 @@ export function checkClusterSettings(spec: MapNode): Finding[] {
     const { text } = scalar;
     if (flags.includes(text)) continue;
     const near = nearest(text, flags);
-    const title = message(fixTitles.replace, { text: near ?? '' });
-    const found = refuse(
-      scalar,
-      flag,
-      { text, known: flags.join(', ') },
-      `spec.startScriptV2FeatureFlags[${index}]`,
-    );
-    findings.push(
-      near === undefined ? found : { ...found, fixes: [replacement(title, false, scalar, near)] },
-    );
+    const args = { text, known: flags.join(', ') };
+    const found = refuse(scalar, flag, args, `spec.startScriptV2FeatureFlags[${index}]`);
+    findings.push(near === undefined ? found : { ...found, fixes: [fixTo(scalar, near)] });
   }
   return findings;
 }

@@ -2,7 +2,9 @@
 
 import type { Finding } from '../../../../base/findings/finding';
 import { tr } from '../../../../base/messages/message';
+import { toJson } from '../../../../base/text/json/value';
 import type { YamlNode } from '../../../../base/text/tree/node';
+import { sourceOf } from '../../../../base/text/tree/place';
 import { resolveScalar } from '../../../../base/text/tree/scalar';
 import { find, mapAt, resolve } from '../../../../base/text/tree/walk';
 import { findPath } from '../../keys';
@@ -39,18 +41,12 @@ export function checkTiFlashConfig({ map }: Component): Finding[] {
 }
 
 // Where the type is wrong TiDB Operator leaves out the dot before the key; for this key it does not.
-function checkThreshold(scalar: Found, key: string): Finding[] {
-  const text = textOf(scalar);
-  if (scalar.kind !== 'scalar') {
-    return [problem('operator/tiflash-config', scalar, noFloat, { key, text }, `${base}.${key}`)];
-  }
-  if (scalar.template) return [];
-  const read = resolveScalar(scalar, 'yaml12');
-  if (read.type !== 'integer' && read.type !== 'float') {
-    return [problem('operator/tiflash-config', scalar, noFloat, { key, text }, `${base}.${key}`)];
-  }
-  if (read.value >= 0 && read.value <= 1) return [];
-  return [problem('operator/tiflash-config', scalar, range, { key, text }, `${base}.${key}`)];
+function checkThreshold(node: Found, key: string): Finding[] {
+  if (node.kind === 'scalar' && node.template) return [];
+  const value = toJson(node, 'yaml12');
+  if (typeof value === 'number' && value >= 0 && value <= 1) return [];
+  const template = typeof value === 'number' ? range : noFloat;
+  return [problem('operator/tiflash-config', node, template, { key, text: textOf(node) }, `${base}.${key}`)];
 }
 
 function checkLog(scalar: Found, key: string): Finding[] {
@@ -67,5 +63,5 @@ type Found = Exclude<YamlNode, { kind: 'alias' }>;
 
 /** The value as it is written. */
 function textOf(node: Found): string {
-  return node.kind === 'scalar' ? node.text : node.block.text.slice(node.from, node.to);
+  return node.kind === 'scalar' ? node.text : sourceOf(node);
 }

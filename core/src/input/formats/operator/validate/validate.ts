@@ -8,6 +8,7 @@ import { replacement } from '../../../../base/findings/finding';
 import { message, tr } from '../../../../base/messages/message';
 import { parseJsonValue } from '../../../../base/text/json/value';
 import type { MapNode } from '../../../../base/text/tree/node';
+import { sourceOf } from '../../../../base/text/tree/place';
 import { asScalar, entries, mapAt, scalarAt } from '../../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../../base/units/bytes';
 import { problem } from '../problem';
@@ -88,18 +89,8 @@ function checkRequests(component: Component): Finding[] {
     if (wanted === undefined || most === undefined || wanted <= most) return [];
     const args = { path: `${component.path}.requests.${resource}`, request: request.text, limit: limit.text };
     const fixes = [
-      replacement(
-        message(messages.raise, args),
-        false,
-        limit,
-        request.block.text.slice(request.from, request.to),
-      ),
-      replacement(
-        message(messages.lower, args),
-        false,
-        request,
-        limit.block.text.slice(limit.from, limit.to),
-      ),
+      replacement(message(messages.raise, args), false, limit, sourceOf(request)),
+      replacement(message(messages.lower, args), false, request, sourceOf(limit)),
     ];
     return [problem('operator/requests-above-limits', request, messages.above, args, args.path, fixes)];
   });
