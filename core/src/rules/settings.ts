@@ -7,9 +7,8 @@ import { booleanOf } from '../base/text/tree/scalar';
 import { asMap, asScalar, mapAt, textAt } from '../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../input/cluster/cluster';
 import { componentMaps, sharedConfig } from '../input/config/component-maps';
-import { type ConfigEntry, configEntries } from '../input/config/walk';
 import type { Found } from '../input/formats/keys';
-import { findPath } from '../input/formats/keys';
+import { type ConfigEntry, configEntries, findPath } from '../input/formats/keys';
 import type { RuleContext } from './context';
 
 /** The maps that configure a component, those of single instances first, each once. */

@@ -6,7 +6,7 @@ import { stringText } from '../../base/text/edit/render';
 import type { Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { configEntries } from '../../input/config/walk';
+import { configEntries } from '../../input/formats/keys';
 import { plain } from '../../input/formats/tiup/decode';
 export type Values = ReadonlyMap<string, string>;
 

@@ -1,7 +1,7 @@
 /** Whether a cluster meets the objectives of its plan. Every command, lens and finding asks here. */
 
 import { message, tr } from '../../base/messages/message';
-import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/judged-objectives';
+import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';

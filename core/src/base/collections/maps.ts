@@ -23,3 +23,18 @@ export function groupBy<Item, Key>(
   for (const item of items) append(groups, keyOf(item), item);
   return groups;
 }
+
+/** Returns each item whose key an earlier item has, together with the first item of that key. */
+export function repeats<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string,
+): { first: Item; again: Item }[] {
+  const seen = new Map<string, Item>();
+  const found = [];
+  for (const again of items) {
+    const first = seen.get(keyOf(again));
+    if (first === undefined) seen.set(keyOf(again), again);
+    else found.push({ first, again });
+  }
+  return found;
+}

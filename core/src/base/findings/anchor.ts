@@ -1,3 +1,4 @@
+import { countBefore } from '../collections/sorted';
 import type { ParsedFile, Place, YamlNode } from '../text/tree/node';
 import { absolute, sourceOf } from '../text/tree/place';
 import { asMap, mapAt, textAt } from '../text/tree/walk';
@@ -38,12 +39,5 @@ function nameOf(node: YamlNode | undefined): string {
 }
 
 function lastStartingBy<T extends Place>(places: readonly T[], offset: number): T | undefined {
-  let [low, high] = [0, places.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const place = places[middle];
-    if (place !== undefined && absolute(place).from <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return places[low - 1];
+  return places[countBefore(places, (place) => absolute(place).from <= offset) - 1];
 }

@@ -1,8 +1,6 @@
 /** Names that a slip of the hand turns into one another. */
 import { editDistance, nearestWords } from '../collections/nearest-words';
 
-export { editDistance };
-
 /** Nobody misspells a name of hundreds of letters, and the distance takes the square of its length. */
 const lengthMax = 64;
 

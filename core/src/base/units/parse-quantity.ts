@@ -63,7 +63,7 @@ function read<D extends DimensionName>(text: string, dimension: D): Quantity<D> 
   if (unitText === '' && !dimensions[dimension].plain && Number(number.replaceAll('_', '')) !== 0) {
     return { kind: 'no-unit', unit: '' };
   }
-  const parsed = unitText === '' ? plainUnit(dimension) : parseUnit(unitText);
+  const parsed = parseUnit(unitText || dimensions[dimension].canonical);
   if ('unknown' in parsed) return { kind: 'unknown-unit', unit: parsed.unknown };
   if (!measures(parsed.unit, dimension)) return { kind: 'wrong-dimension', unit: unitText };
   return {
@@ -77,10 +77,6 @@ function read<D extends DimensionName>(text: string, dimension: D): Quantity<D> 
 function multiplierOf(text: string, { isCounted }: Dimension): { times: bigint; unitText: string } {
   const times = isCounted && /^.\s*(?:\/|$)/.test(text) ? multipliers[text.charAt(0)] : undefined;
   return times === undefined ? { times: 1n, unitText: text } : { times, unitText: text.slice(1).trim() };
-}
-
-function plainUnit(dimension: DimensionName): { unit: Unit } | { unknown: string } {
-  return parseUnit(dimensions[dimension].canonical);
 }
 
 function measures(unit: Unit, dimension: DimensionName): boolean {

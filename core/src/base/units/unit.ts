@@ -17,25 +17,15 @@ export interface Unit {
 const bytes: Exponents = { ...dimensionless, bytes: 1 };
 const seconds: Exponents = { ...dimensionless, seconds: 1 };
 
-const decimal = (power: number): Unit => ({
+const size = (base: bigint, power: number, family: ByteFamily): Unit => ({
   exponents: bytes,
-  numerator: 1000n ** BigInt(power),
+  numerator: base ** BigInt(power),
   denominator: 1n,
-  family: 'decimal',
+  family,
 });
-const binary = (power: number): Unit => ({
-  exponents: bytes,
-  numerator: 1024n ** BigInt(power),
-  denominator: 1n,
-  family: 'binary',
-});
-const bits = (power: number): Unit => ({
-  exponents: bytes,
-  numerator: 1000n ** BigInt(power),
-  denominator: 8n,
-  family: 'decimal',
-  bits: true,
-});
+const decimal = (power: number) => size(1000n, power, 'decimal');
+const binary = (power: number) => size(1024n, power, 'binary');
+const bits = (power: number): Unit => ({ ...decimal(power), denominator: 8n, bits: true });
 const time = (numerator: bigint, denominator = 1n): Unit => ({ exponents: seconds, numerator, denominator });
 
 /** A year of 365 days; a month is a twelfth of it, the 730 hours that clouds bill. */

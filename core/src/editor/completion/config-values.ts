@@ -4,7 +4,7 @@ import { holdsSecret } from '../../base/secrets/in-tree';
 import { flowText } from '../../base/text/edit/render';
 import { type ConfigHelp, configHelp } from '../../input/config/help';
 import { configMapsOf } from '../../input/config/maps';
-import { configEntries } from '../../input/config/walk';
+import { configEntries } from '../../input/formats/keys';
 import type { ConfigComponent, ConfigType } from '../../input/schemas/config/catalogue';
 import type { CursorContext } from '../context/context';
 import { formatMessage } from '../context/messages';

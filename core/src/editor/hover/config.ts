@@ -7,7 +7,7 @@ import type { MapNode, Pair } from '../../base/text/tree/node';
 import { find } from '../../base/text/tree/walk';
 import { configHelp } from '../../input/config/help';
 import { configMapsOf } from '../../input/config/maps';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { type ConfigComponent, configKeys } from '../../input/schemas/config/catalogue';
 import { versionFor } from '../completion/config-keys';
 import { configParagraphs } from '../context/config-text';

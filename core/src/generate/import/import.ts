@@ -1,16 +1,8 @@
 /** `import`: from pasted output, a schema or a running cluster to a topology, its plan and its state. */
 
 import { roleName } from '../../base/facts/roles';
-import {
-  type Language,
-  localized,
-  type Message,
-  message,
-  render,
-  tr,
-  translate,
-} from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { holdsClusters } from '../../input/cluster/described-in';
@@ -184,12 +176,7 @@ function resultOf(
       ? []
       : [message(tables.length === 1 ? messages.table : messages.tables, { count: tables.length })]),
   ];
-  const what = localized((own) =>
-    joinList(
-      counts.map((one) => render(one, own)),
-      own,
-    ),
-  );
+  const what = listOf(counts);
   const headline =
     counts.length > 0
       ? message(messages.found, { what })

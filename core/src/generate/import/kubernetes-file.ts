@@ -2,14 +2,12 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Language, tr, translate } from '../../base/messages/message';
-import { flowText, stringText } from '../../base/text/edit/render';
+import { commentLine, flowText, stringText } from '../../base/text/edit/render';
 import { podNames, podsAnnotation } from '../../input/formats/operator/pod-names';
 import type { ImportedNode, PodOwner } from '../../input/import/inventory';
 import { componentHead, objectHead } from '../new/sections';
-import { commentLine } from './comment';
-import { type Found, isGone } from './merge';
+import { type Found, isGone, replicationOf } from './merge';
 import { ownerName } from './pods';
-import { replicationOf } from './replication';
 import { shownLines, stateComments } from './shown-comments';
 
 const about = tr(

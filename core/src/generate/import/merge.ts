@@ -1,9 +1,12 @@
 /** One cluster from all that the sources say of it. */
 
 import { groupBy } from '../../base/collections/maps';
+import { present } from '../../base/collections/present';
+import type { EditValue } from '../../base/text/edit/render';
 import type { MapNode } from '../../base/text/tree/node';
 import { isUnder } from '../../input/cluster/apply-plan';
 import { isWorse, stateOfWord } from '../../input/cluster/shown';
+import { findPath } from '../../input/formats/keys';
 import { mergeConfigs } from '../../input/formats/pd/config';
 import { readReplication } from '../../input/formats/replication';
 import type {
@@ -28,7 +31,7 @@ export interface Found
   readonly dumps: readonly ImportedDump[];
   readonly measured: readonly Measurement[];
   /** PD's settings. */
-  readonly config: MapNode | undefined;
+  readonly config?: MapNode;
   readonly hasTiflashRules: boolean;
 }
 
@@ -39,8 +42,7 @@ export const tiflashPorts = { tcp: 9000, service: 3930 };
 export function merge(parts: readonly Dumped[], schema: Schema): Found {
   const first = <Key extends keyof Dumped>(key: Key) => parts.find((part) => part[key] !== undefined)?.[key];
   const { nodes } = namePods(parts);
-  const [name, version, hasTls] = [first('name'), first('version'), first('hasTls')];
-  const exporterPorts = first('exporterPorts');
+
   const configs = parts.flatMap((part) => part.config ?? []);
   const config = configs.length === 0 ? undefined : configs.reduce(mergeConfigs);
   const namespace = nodes.find(({ owner }) => owner)?.owner?.namespace ?? first('namespace');
@@ -49,12 +51,12 @@ export function merge(parts: readonly Dumped[], schema: Schema): Found {
   const dumps = mergedDumps(parts.flatMap((part) => part.dumps ?? []));
   const unique = <T>(items: readonly T[], keyOf: (item: T) => string) =>
     [...groupBy(items, keyOf).values()].map(([one]) => one);
-  return {
-    ...(name !== undefined && { name }),
-    ...(namespace !== undefined && { namespace }),
-    ...(version !== undefined && { version }),
-    ...(hasTls !== undefined && { hasTls }),
-    ...(exporterPorts !== undefined && { exporterPorts }),
+  return present<Found>({
+    name: first('name'),
+    namespace,
+    version: first('version'),
+    hasTls: first('hasTls'),
+    exporterPorts: first('exporterPorts'),
     nodes: withPlaces(mergeNodes(withPortsInOrder(nodes)), machines, levels).map(withDataDisk),
     tables: schema.tables,
     schema,
@@ -65,7 +67,7 @@ export function merge(parts: readonly Dumped[], schema: Schema): Found {
       ({ key }) => key,
     ),
     config,
-  };
+  });
 }
 
 /** The host and port of an address, without the brackets of IPv6. A Pod's name has no port. */
@@ -145,4 +147,24 @@ function withDataDisk(node: ImportedNode): ImportedNode {
     .sort((a, b) => b.path.length - a.path.length);
   const bytes = diskBytes ?? (under[0] ?? (disks.length === 1 ? disks[0] : undefined))?.bytes;
   return bytes === undefined ? node : { ...node, diskBytes: bytes };
+}
+
+/** Returns the machine of a node, or the name of a Pod. */
+export function hostOf({ address }: ImportedNode): string {
+  return hostAndPort(address).host;
+}
+
+/** Whether a dump has this key of the section `replication`. */
+export function hasSetting({ config }: Found, key: string): boolean {
+  return findPath(config, `replication.${key}`) !== undefined;
+}
+
+/** By their keys in the section `replication`. A setting that no dump has is left out. */
+export function replicationOf(found: Found): Record<string, EditValue> {
+  const { maxReplicas, locationLabels, isolationLevel } = readReplication([found.config]);
+  return {
+    ...(hasSetting(found, 'max-replicas') && { 'max-replicas': maxReplicas.value }),
+    ...(locationLabels.value.length > 0 && { 'location-labels': locationLabels.value }),
+    ...(isolationLevel.value !== '' && { 'isolation-level': isolationLevel.value }),
+  };
 }

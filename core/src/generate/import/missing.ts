@@ -3,9 +3,8 @@
 import type { Role } from '../../base/facts/roles';
 import { type Template, tr } from '../../base/messages/message';
 import { factSources } from '../../model/description/facts';
-import { type Found, isGone } from './merge';
+import { type Found, hasSetting, isGone } from './merge';
 import { missingPolicies } from './policies-file';
-import { hasSetting } from './replication';
 
 export interface Missing {
   readonly what: Template;

@@ -2,9 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Language, render, tr, translate } from '../../base/messages/message';
-import { type EditValue, flowText, stringText } from '../../base/text/edit/render';
+import { commentLine, type EditValue, flowText, stringText } from '../../base/text/edit/render';
 import type { ImportedNode, Measurement } from '../../input/import/inventory';
-import { commentLine } from './comment';
 import { type Found, hostAndPort, isGone } from './merge';
 import { machineOf } from './shares';
 import { workloadLines } from './workload';

@@ -1,5 +1,6 @@
 /** Brings the comments of an imported file up to date. The user's own comments stay. */
 
+import { lineBreakOf } from '../../base/text/edit/edit';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster } from '../../input/cluster/cluster';
 import { clusterOf } from './earlier';
@@ -30,10 +31,6 @@ export function withShownOf(after: string, text: string): string {
   const { seenRoles = [], pdLeader } = wanted.shown ?? {};
   const seen = withList(withList(stated, 'unknown', unknown), 'seen-states', [...seenRoles]);
   return withList(seen, 'pd-leader', pdLeader === undefined ? [] : [pdLeader]);
-}
-
-function lineBreakOf(text: string): string {
-  return text.includes('\r\n') ? '\r\n' : '\n';
 }
 
 /** A new comment goes below those that open the file. */

@@ -2,11 +2,10 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Language, tr, translate } from '../../base/messages/message';
+import { commentLine } from '../../base/text/edit/render';
 import { isWorse, stateOfWord, type Unseen, unseenWords } from '../../input/cluster/shown';
 import type { ImportedNode } from '../../input/import/inventory';
-import { commentLine } from './comment';
-import { type Found, isGone } from './merge';
-import { hasSetting } from './replication';
+import { type Found, hasSetting, isGone } from './merge';
 
 const about = tr(
   'The import could not see these. Each is unknown until this file or a dump in the folder state gives it.',

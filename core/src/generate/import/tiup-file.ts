@@ -3,14 +3,12 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import { type Language, tr, translate } from '../../base/messages/message';
-import { type EditValue, flowText, pairLines } from '../../base/text/edit/render';
+import { commentLine, type EditValue, flowText, pairLines } from '../../base/text/edit/render';
 import { isUnder } from '../../input/cluster/apply-plan';
 import type { ImportedNode, Ports } from '../../input/import/inventory';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostLine, serverSection } from '../new/sections';
-import { commentLine } from './comment';
-import { type Found, hostAndPort, isGone } from './merge';
-import { replicationOf } from './replication';
+import { type Found, hostOf, isGone, replicationOf } from './merge';
 import { type Amounts, machineOf, shareOf } from './shares';
 import { shownLines, stateComments } from './shown-comments';
 import { writtenPorts } from './tiup-ports';
@@ -31,7 +29,7 @@ export function tiupFile(found: Found, language: Language): string {
   );
   const byRole = groupBy(listed, ({ component }) => component);
   const { exporters, ofNode } = writtenPorts(listed, found.exporterPorts);
-  const hostOf = ({ address }: ImportedNode) => hostAndPort(address).host;
+
   const neighbours = groupBy(listed, hostOf);
   const shareOn = (node: ImportedNode) => shareOf(node, machineOf(neighbours.get(hostOf(node)) ?? []));
   const settings = Object.entries(replicationOf(found)).map(
@@ -79,7 +77,7 @@ function nodeLines(node: ImportedNode, ports: Ports, share: Amounts): string[] {
     ...(component === 'tiflash' && hasLabels && { learner_config: { 'server.labels': labels } }),
   };
   return [
-    [hostLine(hostAndPort(node.address).host), ...stateComments(node)].join(' '),
+    [hostLine(hostOf(node)), ...stateComments(node)].join(' '),
     ...Object.entries(fields).map(([key, value]) =>
       typeof value === 'object' ? `    ${key}: ${flowText(value)}` : `    ${pairLines(key, value, 4, '\n')}`,
     ),
@@ -94,7 +92,6 @@ const defaultRoot = '/home/tidb/deploy';
  * TiDB Ansible has a single directory for all processes of a machine, and `display` may print relative ones.
  */
 function withValidDirectories(nodes: readonly ImportedNode[]): ImportedNode[] {
-  const hostOf = ({ address }: ImportedNode) => hostAndPort(address).host;
   const machines = groupBy(nodes, hostOf);
   return nodes.map((node) => {
     const { dataDir, deployDir, ...rest } = node;

@@ -5,7 +5,7 @@ import type { ImportedNode, Ports } from '../../input/import/inventory';
 import type { Field } from '../../input/schemas/tiup/field';
 import { monitored } from '../../input/schemas/tiup/map-sections';
 import { sectionOfRole } from '../../input/schemas/tiup/topology';
-import { hostAndPort, tiflashPorts } from './merge';
+import { hostAndPort, hostOf, tiflashPorts } from './merge';
 
 /** By TiUP's keys, and without those that are its defaults. */
 export interface WrittenPorts {
@@ -23,7 +23,7 @@ export function writtenPorts(nodes: readonly ImportedNode[], exporterPorts: Port
       .filter(({ type }) => type === 'port')
       .map(({ name, fallback }) => [name, takeFree(exporterPorts[name] ?? Number(fallback), anywhere)]),
   );
-  const machines = [...groupBy(nodes, ({ address }) => hostAndPort(address).host).values()];
+  const machines = [...groupBy(nodes, hostOf).values()];
   const ofNode = machines.flatMap((neighbours) => {
     const taken = new Set([...neighbours.flatMap(portsInUse), ...Object.values(exporters)]);
     return neighbours.map((node) => [node, portsOf(node, taken)] as const);

@@ -4,7 +4,7 @@ import { type Language, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
-import { firstPlanError } from '../../input/formats/plan/first-error';
+import { firstPlanError } from '../../input/formats/plan/read';
 import { describeCluster } from '../../model/description/describe';
 import { type Question, toQuestion } from '../new/question';
 import { diskSpeedQuestions } from './disk-speed';

@@ -72,8 +72,7 @@ export interface PlacementPolicy {
   readonly tables: readonly string[];
   /** `SURVIVAL_PREFERENCES`, coarse to fine: the location labels of all its rules. */
   readonly survivalPreferences: readonly PlacedWord[];
-  readonly primaryRegion?: PlacedWord;
-  readonly schedule?: PlacedWord;
+
   /** The empty place behind its last option. */
   readonly end: Place;
 }

@@ -1,5 +1,6 @@
 /** What hovers and completion tell of a configuration key: plain data, to be put in words by the door. */
 
+import { present } from '../../base/collections/present';
 import { parseVersion } from '../../base/facts/versions';
 import type { Template } from '../../base/messages/message';
 import type { SettingClass } from '../schemas/changes/change-class';
@@ -74,26 +75,25 @@ export function configCandidates(
 }
 
 function helpOf(key: ConfigKey, version: string): ConfigHelp {
-  const allowed = allowedWords(key, version);
-  // Also of a later release: who plans an upgrade wants to know.
-  const deprecated = key.deprecated(version) ?? key.deprecated('');
+  const text = (english: string | undefined) => (english === undefined ? undefined : catalogueText(english));
   const isBounded = key.min !== undefined || key.max !== undefined;
-  return {
+  return present<ConfigHelp>({
     component: key.component,
     key: key.key,
     type: key.type,
-    ...(key.meaning === undefined ? {} : { meaning: catalogueText(key.meaning) }),
+    meaning: text(key.meaning),
     fallback: key.fallback(version),
-    ...(key.derived === undefined ? {} : { derived: catalogueText(key.derived) }),
-    ...(key.unit === undefined ? {} : { unit: catalogueText(key.unit) }),
-    ...(isBounded ? { bounds: boundsText(key) } : {}),
-    ...(allowed === undefined ? {} : { allowed }),
-    ...(key.since === undefined ? {} : { since: key.since }),
-    ...(deprecated === undefined ? {} : { deprecated }),
-    ...(key.removed === undefined ? {} : { removed: key.removed }),
-    ...(key.replacedBy === undefined ? {} : { replacedBy: catalogueText(key.replacedBy) }),
-    ...(parseVersion(version) === undefined ? {} : { presence: key.presence(version) }),
+    derived: text(key.derived),
+    unit: text(key.unit),
+    bounds: isBounded ? boundsText(key) : undefined,
+    allowed: allowedWords(key, version),
+    since: key.since,
+    // A deprecation in a later release counts too, because it matters for an upgrade.
+    deprecated: key.deprecated(version) ?? key.deprecated(''),
+    removed: key.removed,
+    replacedBy: text(key.replacedBy),
+    presence: parseVersion(version) && key.presence(version),
     persisted: key.persisted,
     hidden: key.hidden,
-  };
+  });
 }

@@ -4,11 +4,11 @@
  */
 import { atLeast } from '../../base/facts/versions';
 import type { Resolved } from '../../base/text/tree/scalar';
+import type { ConfigEntry } from '../formats/keys';
 import { tomlHostOf } from '../formats/operator/config/config';
 import { type ConfigKey, configKey, configKeys } from '../schemas/config/catalogue';
 import { refusesRange } from '../schemas/config/reactions';
 import type { ConfigMap } from './maps';
-import type { ConfigEntry } from './walk';
 
 /** PD gets the values with the types that they are written in. TiDB Operator first reads a map of YAML into a struct of its own. */
 export function reachesPdAsWritten({ component, deployer, map }: ConfigMap): boolean {

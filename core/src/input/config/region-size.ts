@@ -3,8 +3,8 @@ import type { MapNode } from '../../base/text/tree/node';
 import { asMap, asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import type { Cluster } from '../cluster/cluster';
+import { configEntries } from '../formats/keys';
 import { sharedConfig } from './component-maps';
-import { configEntries } from './walk';
 
 /** The size at which TiKV splits a Region: `coprocessor.region-split-size`, else the version's default. Bytes. */
 export function regionSplitBytes(cluster: Cluster): number {

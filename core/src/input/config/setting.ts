@@ -2,9 +2,9 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { atLeast, oldestKnown, parseVersion } from '../../base/facts/versions';
+import { type ConfigEntry, configEntries } from '../formats/keys';
 import { type ConfigKey, configKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
-import { type ConfigEntry, configEntries } from './walk';
 
 export interface Setting {
   readonly entry: ConfigEntry;

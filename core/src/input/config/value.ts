@@ -5,10 +5,10 @@ import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
+import type { ConfigEntry } from '../formats/keys';
 import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import { faultInPd, isDecodedByPd, isPdSize } from './pd-decoding';
-import type { ConfigEntry } from './walk';
 
 export type ValueFault = 'type' | 'unit';
 

@@ -1,5 +1,5 @@
 import { tr } from '../../base/messages/message';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 import { eachMap } from './judge';

@@ -21,8 +21,7 @@ import {
   validationOf,
 } from '../../input/config/validation/validate';
 import { resolved } from '../../input/config/value';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
-import { findPath } from '../../input/formats/keys';
+import { type ConfigEntry, configEntries, findPath } from '../../input/formats/keys';
 import { configKey } from '../../input/schemas/config/catalogue';
 import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';

@@ -9,7 +9,7 @@ import { asScalar } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
 import { sizeBytes } from '../../input/config/value';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { tomlHostOf } from '../../input/formats/operator/config/config';
 import { type ConfigKey, configKey } from '../../input/schemas/config/catalogue';
 import { isKeptInMap } from '../../input/schemas/operator/config-fields';

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
-import { configEntries } from '../../input/config/walk';
+import { configEntries } from '../../input/formats/keys';
 import { fieldBehindFlag } from '../../input/schemas/config/reactions';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';

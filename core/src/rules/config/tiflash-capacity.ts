@@ -9,7 +9,7 @@ import { setTomlValue } from '../../base/text/edit/toml-edit';
 import { asScalar } from '../../base/text/tree/walk';
 import type { ConfigMap } from '../../input/config/maps';
 import { sizeBytes } from '../../input/config/value';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { tomlHostOf } from '../../input/formats/operator/config/config';
 import { choiceFix } from '../messages';
 import type { Fix } from '../rule';

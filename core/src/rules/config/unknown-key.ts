@@ -5,7 +5,7 @@ import { tr } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue } from '../../input/config/pd-decoding';
 import { isBeforeCatalogue, isFree } from '../../input/config/setting';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import {
   type ConfigComponent,
   configComponents,

@@ -11,7 +11,7 @@ import { needsDecimalPoint } from '../../input/config/pd-decoding';
 import type { Setting } from '../../input/config/setting';
 import type { Change } from '../../input/config/validation/check';
 import { durationMs, isRust, sizeBytes } from '../../input/config/value';
-import type { ConfigEntry } from '../../input/config/walk';
+import type { ConfigEntry } from '../../input/formats/keys';
 import { tomlHostOf } from '../../input/formats/operator/config/config';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
 import { choiceFix, safeFix } from '../messages';

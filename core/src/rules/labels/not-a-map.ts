@@ -5,7 +5,7 @@ import { flowText } from '../../base/text/edit/render';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
 import type { Role } from '../../input/cluster/cluster';
-import { configEntries } from '../../input/config/walk';
+import { configEntries } from '../../input/formats/keys';
 import { textLabels } from '../../input/formats/tiup/text-labels';
 import { related, relatedAll, safeFix } from '../messages';
 import type { Rule } from '../rule';

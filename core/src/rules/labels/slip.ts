@@ -2,7 +2,7 @@
  * Whether one label value is a slip of the hand for another. It must not be where people number things: `h1`
  * and `h2`, `rack-a` and `rack-b`, `10-0-1-1` and `10-0-1-2` are all one letter apart and all meant.
  */
-import { editDistance } from '../../base/findings/nearest';
+import { editDistance } from '../../base/collections/nearest-words';
 
 /**
  * `v` is `w` with one letter or separator inserted, left out, swapped or mistyped, and no count of

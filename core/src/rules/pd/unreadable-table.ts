@@ -6,7 +6,7 @@ import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue, reachesPdAsWritten } from '../../input/config/pd-decoding';
 import { isBeforeCatalogue } from '../../input/config/setting';
 import { isPlaceholder, resolved } from '../../input/config/value';
-import { type ConfigEntry, configEntries } from '../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { configKey } from '../../input/schemas/config/catalogue';
 import { eachMap } from '../config/judge';
 import type { Rule, Violation } from '../rule';

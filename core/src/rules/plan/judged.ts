@@ -7,8 +7,8 @@ import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
-import { judgedObjectives } from '../../input/formats/plan/judged-objectives';
 import type { Plan } from '../../input/formats/plan/plan';
+import { judgedObjectives } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 
 export interface PlacedJudgement extends ObjectiveJudgement {

@@ -4,7 +4,7 @@ import { asMap } from '#core/base/text/tree/walk';
 import { isWithin } from '#core/input/config/bounds';
 import type { ConfigMap } from '#core/input/config/maps';
 import { amountOf, durationMs, faultOf, sizeBytes } from '#core/input/config/value';
-import { configEntries } from '#core/input/config/walk';
+import { configEntries } from '#core/input/formats/keys';
 import { type ConfigComponent, configKey } from '#core/input/schemas/config/catalogue';
 
 function configOf(component: ConfigComponent, text: string): ConfigMap {

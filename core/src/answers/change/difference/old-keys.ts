@@ -3,7 +3,7 @@
 import { applyEdits, removePair } from '../../../base/text/edit/edit';
 import { valueAt } from '../../../base/text/json/value';
 import { parseTomlText } from '../../../base/text/toml/toml';
-import { configEntries } from '../../../input/config/walk';
+import { configEntries } from '../../../input/formats/keys';
 import { type Objects, objectKey } from '../../actions/kubectl-objects';
 import type { Difference } from './difference';
 import { fullPath, type ManifestChange } from './manifests';

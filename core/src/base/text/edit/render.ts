@@ -1,3 +1,5 @@
+import { sanitizeLine } from '../../messages/sanitize';
+
 /** A value to be written into a file. */
 export type EditValue =
   | string
@@ -68,4 +70,9 @@ function isFlat(value: Exclude<EditValue, string | number | boolean | null>): bo
 
 function isList(value: EditValue): value is readonly EditValue[] {
   return Array.isArray(value);
+}
+
+/** A comment of YAML. A text from outside cannot end it. */
+export function commentLine(text: string): string {
+  return `# ${sanitizeLine(text)}`;
 }

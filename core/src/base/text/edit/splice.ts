@@ -1,5 +1,6 @@
 /** The edits of one file as a sorted list of replacements, in which equal edits are merged. */
 
+import { countBefore } from '../../collections/sorted';
 import type { Block, Edit } from '../tree/node';
 import { absolute } from '../tree/place';
 
@@ -68,13 +69,7 @@ export function inResult(splices: readonly Splice[]): Splice[] {
 
 /** Returns the replacements that overlap the range `[from, to]` or end where it begins or begin where it ends. */
 export function touching(splices: readonly Splice[], from: number, to: number): Splice[] {
-  let [low, high] = [0, splices.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((splices[middle]?.to ?? 0) < from) low = middle + 1;
-    else high = middle;
-  }
-  let end = low;
-  while ((splices[end]?.from ?? Number.POSITIVE_INFINITY) <= to) end++;
-  return splices.slice(low, end);
+  const first = countBefore(splices, (splice) => splice.to < from);
+  const end = countBefore(splices, (splice) => splice.from <= to);
+  return splices.slice(first, end);
 }

@@ -4,6 +4,7 @@ import { parseFile } from '../parse';
 import type { Edit, MapNode, Pair, Place, SequenceNode, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
 import { asMap, entries } from '../tree/walk';
+import { lineEnd, lineStart } from '../yaml/lexical';
 import { copyInFlow } from './copy-yaml';
 import { appendYaml, applyEdits, lineBreakOf, removePair } from './edit';
 
@@ -131,7 +132,7 @@ class Merge {
   private replace(map: MapNode, own: Pair, pair: Pair): void {
     const { edited, after } = this.texts;
     const { from, to } = absolute(own);
-    const lineBreak = lineBreakOf(edited) + ' '.repeat(columnOf(edited, from));
+    const lineBreak = lineBreakOf(edited) + ' '.repeat(from - lineStart(edited, from));
     const lines = linesAt(after, absolute(pair).from, absolute(pair).to);
     const at = { block: own.block, from: own.from, to: own.from + edited.slice(from, to).trimEnd().length };
     this.edits.push({ at, newText: map.flow ? flowPair(pair) : lines.join(lineBreak) });
@@ -141,20 +142,15 @@ class Merge {
   private linesOf(place: Place): string[] {
     const { after } = this.texts;
     const { from, to } = absolute(place);
-    const end = after.indexOf('\n', to - 1);
-    return linesAt(after, from, end < 0 ? after.length : end);
+    return linesAt(after, from, lineEnd(after, to - 1));
   }
 }
 
 /** Without the indentation of the first. */
 function linesAt(text: string, from: number, to: number): string[] {
-  const column = columnOf(text, from);
+  const column = from - lineStart(text, from);
   const lines = text.slice(from, to).trimEnd().split('\n');
   return lines.map((line, at) => (at === 0 ? line : line.slice(column)));
-}
-
-function columnOf(text: string, at: number): number {
-  return at === 0 ? 0 : at - text.lastIndexOf('\n', at - 1) - 1;
 }
 
 function flowPair({ key, value }: Pair): string {

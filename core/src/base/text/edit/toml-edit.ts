@@ -4,7 +4,7 @@ import { parseTomlText } from '../toml/toml';
 import type { Edit, MapNode, Pair, ScalarNode } from '../tree/node';
 import { scalarOffsets } from '../tree/scalar-offsets';
 import { indentOf, lineEnd, lineStart } from '../yaml/lexical';
-import { editsOverlap, replaceScalar } from './edit';
+import { editsOverlap, lineBreakOf, replaceScalar } from './edit';
 import type { EditValue } from './render';
 
 /** A change of a TOML text, in its own offsets. */
@@ -220,7 +220,7 @@ function inHost(host: ScalarNode, { from, to, newText }: Change): readonly Edit[
   if (offsets === undefined || text.trim() === '' || host.text.trim() === '')
     return replaceScalar(host, text);
   const { block } = host;
-  const lineBreak = block.text.includes('\r\n') ? '\r\n' : '\n';
+  const lineBreak = lineBreakOf(block.text);
   const indented = newText.replaceAll('\n', lineBreak + ' '.repeat(contentIndent(host, offsets)));
   const start = offsets[from] ?? host.to;
   return [{ at: { block, from: start, to: Math.max(start, offsets[to] ?? host.to) }, newText: indented }];

@@ -4,6 +4,7 @@ import { limits } from '../tree/limits';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../tree/node';
 import { type ScalarOffsets, scalarOffsets } from '../tree/scalar-offsets';
 import { tooDeepAt } from '../yaml/depth';
+import { lineEnd, lineStart } from '../yaml/lexical';
 import { tomlFaultOf } from './faults';
 
 /** A TOML text as the same tree as YAML's, with places in the block that holds it. */
@@ -114,9 +115,8 @@ function withoutLine(text: string, { from, to }: Line): string {
 }
 
 function lineAt(text: string, at: number): Line {
-  const from = at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
-  const end = text.indexOf('\n', from);
-  return { from, to: end < 0 ? text.length : end };
+  const from = lineStart(text, at);
+  return { from, to: lineEnd(text, from) };
 }
 
 /** The next line upwards that says something; a comment does not. */

@@ -83,15 +83,6 @@ export function readBoolean(node: ScalarNode, profile: ScalarProfile): Reading<b
   return { ok: false, problem: unquotedIs(node, profile, ['boolean']) ? 'quoted' : 'type' };
 }
 
-export function readString(node: ScalarNode, profile: ScalarProfile): Reading<string> {
-  if (node.template) return { ok: false, problem: 'template' };
-  const found = resolveScalar(node, profile);
-  if (found.type === 'null') return { ok: false, problem: 'null' };
-  const isString = found.type === 'string' || found.type === 'timestamp';
-  if (profile === 'tiup' || isString) return { ok: true, value: node.text };
-  return { ok: false, problem: 'type' };
-}
-
 /** Whether a quoted scalar would be of one of the types without its quotes. */
 function unquotedIs(node: ScalarNode, profile: ScalarProfile, types: readonly Resolved['type'][]): boolean {
   return node.style !== 'plain' && types.includes(resolvePlain(node.text, profile).type);

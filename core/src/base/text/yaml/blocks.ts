@@ -1,9 +1,10 @@
 import { concat } from '../../collections/concat';
 import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, YamlNode } from '../tree/node';
+import type { BlockContent } from './convert';
 import { type Cut, cutDocument } from './cut';
 import { readLean } from './lean';
-import { type BlockContent, readBlock } from './read-block';
+import { readBlock } from './read-block';
 
 /** A block of a file with what was read from it. As long as its text stays, an edit only moves it. */
 export interface ReadBlock {

@@ -1,17 +1,9 @@
 import { concat } from '../../collections/concat';
-import type {
-  Block,
-  MapNode,
-  Pair,
-  Place,
-  ScalarNode,
-  SequenceNode,
-  SyntaxProblem,
-  YamlNode,
-} from '../tree/node';
+import type { Block, MapNode, Pair, Place, SequenceNode, SyntaxProblem, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
 import { mergesOf } from '../tree/walk';
 import type { ReadBlock } from './blocks';
+import { duplicateKeys } from './convert';
 
 export interface ComposedDocument {
   readonly root: YamlNode | undefined;
@@ -45,7 +37,8 @@ export function composeDocument(whole: Block, blocks: readonly ReadBlock[]): Com
     pairs,
     ...mergesOf(pairs),
   };
-  return { root, problems: repeatedSections(pairs) };
+  // Each block has reported the keys that it repeats itself.
+  return { root, problems: duplicateKeys(pairs).filter(({ at, related }) => at.block !== related?.block) };
 }
 
 /** The pairs of a block; of a head and its items, one pair. */
@@ -65,18 +58,4 @@ function sectionPairs(whole: Block, head: ReadBlock, parts: readonly ReadBlock[]
 /** A place in the whole file, from the start of one place to the end of another. */
 function stretch(whole: Block, first: Place, last: Place): Place {
   return { block: whole, from: absolute(first).from, to: absolute(last).to };
-}
-
-/** The same check as within a block (`yaml-tree.ts`), between the sections of a file. */
-function repeatedSections(pairs: readonly Pair[]): readonly SyntaxProblem[] {
-  const first = new Map<string, ScalarNode>();
-  const problems: SyntaxProblem[] = [];
-  for (const { key } of pairs) {
-    const earlier = first.get(key.text);
-    if (earlier === undefined) first.set(key.text, key);
-    else if (earlier.block !== key.block) {
-      problems.push({ code: 'yaml/duplicate-key', at: key, related: earlier, args: { key: key.text } });
-    }
-  }
-  return problems;
 }

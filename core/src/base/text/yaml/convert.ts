@@ -11,6 +11,7 @@ import {
   type YAMLSeq,
   type Pair as YamlPair,
 } from 'yaml';
+import { repeats } from '../../collections/maps';
 import { aliasTo } from '../tree/alias-copy';
 import { limits } from '../tree/limits';
 import type {
@@ -44,13 +45,6 @@ interface Conversion {
   aliases: boolean;
 }
 
-export interface ConvertedTree {
-  readonly root: YamlNode | undefined;
-  readonly problems: readonly SyntaxProblem[];
-  /** Anchors or aliases occur: the block cannot be read apart from the rest of its document. */
-  readonly linked: boolean;
-}
-
 /**
  * Turns a document of the `yaml` package into our tree. Ranges are ours: a block collection reaches from its
  * first key or dash to the end of its last value, without the white space and comments behind it.
@@ -60,7 +54,7 @@ export function convertDocument(
   block: Block,
   original: (offset: number) => number,
   templates: readonly Repair[],
-): ConvertedTree {
+): BlockContent {
   const conversion: Conversion = {
     block,
     original,
@@ -161,7 +155,7 @@ function convertMap(into: Conversion, map: YAMLMap, at: number): MapNode {
   const [start, end] = rangeOf(into, map, at);
   const pairs: Pair[] = [];
   for (const item of map.items) pairs.push(convertPair(into, item as YamlPair, at));
-  findDuplicates(into, pairs);
+  for (const problem of duplicateKeys(pairs)) into.problems.push(problem);
   findFaultyMerges(into, pairs);
   const flow = map.flow === true;
   const from = flow ? start : (pairs[0]?.from ?? start);
@@ -219,15 +213,14 @@ function colonEnd(text: string, keyTo: number): number {
   return text[at] === ':' || text[at] === '：' ? at + 1 : keyTo;
 }
 
-/** Keys are compared by their text alone, as TiUP's and Kubernetes' decoders do. */
-function findDuplicates(into: Conversion, pairs: readonly Pair[]): void {
-  const first = new Map<string, ScalarNode>();
-  for (const { key } of pairs) {
-    const earlier = first.get(key.text);
-    if (earlier === undefined) first.set(key.text, key);
-    else
-      into.problems.push({ code: 'yaml/duplicate-key', at: key, related: earlier, args: { key: key.text } });
-  }
+/** Returns a problem for each repeated key. Keys are compared by their text alone, as TiUP and Kubernetes do. */
+export function duplicateKeys(pairs: readonly Pair[]): SyntaxProblem[] {
+  return repeats(pairs, ({ key }) => key.text).map(({ first, again: { key } }) => ({
+    code: 'yaml/duplicate-key',
+    at: key,
+    related: first.key,
+    args: { key: key.text },
+  }));
 }
 
 /** go-yaml takes nothing but maps in. An alias that leads nowhere is told by itself. */
@@ -288,4 +281,12 @@ function styleOf(value: Scalar): ScalarNode['style'] {
     default:
       return 'plain';
   }
+}
+
+/** What a block holds, however broken it is. */
+export interface BlockContent {
+  readonly root: YamlNode | undefined;
+  readonly problems: readonly SyntaxProblem[];
+  /** Anchors or aliases occur: the block means the same only together with the rest of its document. */
+  readonly linked: boolean;
 }

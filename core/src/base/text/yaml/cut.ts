@@ -1,4 +1,4 @@
-import { indentOf, lineEnd } from './lexical';
+import { indentOf, isEmptyLine, lineEnd } from './lexical';
 
 /** A stretch of a document that is read on its own. */
 export interface Cut {
@@ -73,13 +73,6 @@ function itemStarts(text: string, from: number, to: number): readonly number[] |
 function matches(pattern: RegExp, text: string, at: number): boolean {
   pattern.lastIndex = at;
   return pattern.test(text);
-}
-
-/** A blank line or a comment. */
-function isEmptyLine(text: string, at: number): boolean {
-  const end = lineEnd(text, at);
-  const c = text.charCodeAt(at + indentOf(text, at, end));
-  return c === 35 || c === 10 || c === 13 || Number.isNaN(c);
 }
 
 /** A space, a line break or the end of the text. */

@@ -1,5 +1,6 @@
 import type { Block, Directive, YamlDocument, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
+import { lineEnd } from './lexical';
 
 /** `# regionwise: name=value …`, and `# regionwise-disable-…` with codes behind it. */
 const spoken = /(?<=^|[ \t])#[ \t]*(regionwise:|regionwise-(disable-[a-z-]+))[ \t]*([^\r\n]*)/gm;
@@ -49,8 +50,7 @@ function* matchesIn(
   let word = text.indexOf('regionwise');
   while (word >= 0) {
     const from = text.lastIndexOf('\n', word) + 1;
-    const end = text.indexOf('\n', word);
-    const to = end < 0 ? text.length : end;
+    const to = lineEnd(text, word);
     for (const match of text.slice(from, to).matchAll(pattern)) yield { match, at: from + match.index };
     word = text.indexOf('regionwise', to);
   }

@@ -16,7 +16,8 @@ export function faultOf(error: YAMLError, text: string): SyntaxFault {
   const reason = reasonOf(error, text);
   const [from, to] = place(error, reason, text);
   if (isBelowValue(error, reason, from, text)) {
-    return faultAt('indentation', nextToken(text, lineEnd(text, from)), text);
+    const below = nextToken(text, lineEnd(text, from));
+    return { reason: 'indentation', from: below, to: wordEnd(text, below), tolerable: false };
   }
   if (reason === 'escape') return { reason, from, to: Math.min(from + 2, text.length), tolerable: false };
   return { reason, from, to, tolerable: reason === 'indentation' && /same column/.test(error.message) };
@@ -27,10 +28,6 @@ function isBelowValue(error: YAMLError, reason: SyntaxFault['reason'], from: num
   if (error.code !== 'MULTILINE_IMPLICIT_KEY' && reason !== 'nested-mapping') return false;
   const before = text.slice(lineStart(text, from), from);
   return /:[ \t]+$/.test(before) && !/:(?:\s|$)/.test(firstLine(text, from));
-}
-
-function faultAt(reason: SyntaxFault['reason'], from: number, text: string): SyntaxFault {
-  return { reason, from, to: wordEnd(text, from), tolerable: false };
 }
 
 function reasonOf(error: YAMLError, text: string): SyntaxFault['reason'] {

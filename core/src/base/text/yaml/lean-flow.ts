@@ -1,11 +1,10 @@
 import type { Block, MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
 import { flowScalar } from './lean-patterns';
+import { indentOf } from './lexical';
 import { isTemplate } from './templates';
 
 /** Nesting of brackets on one line beyond which the full parser is asked. */
 const deepest = 16;
-
-const spaces = / */y;
 
 /** Reads `[…]` or `{…}` that ends on its line, for the lean reader; gives up at anything unusual. */
 export function readFlow(block: Block, from: number, depth = 0): MapNode | SequenceNode | undefined {
@@ -58,7 +57,11 @@ function readValue(block: Block, at: number, depth: number): YamlNode | undefine
 function readScalar(block: Block, from: number): ScalarNode | undefined {
   flowScalar.lastIndex = from;
   const source = flowScalar.exec(block.text)?.[0];
-  if (source === undefined) return undefined;
+  return source === undefined ? undefined : scalarOf(block, from, source);
+}
+
+/** Returns the node of a scalar that is written on one line, plain or in quotes, and without escapes. */
+export function scalarOf(block: Block, from: number, source: string): ScalarNode {
   const to = from + source.length;
   const first = source[0];
   if (first !== '"' && first !== "'") {
@@ -70,7 +73,5 @@ function readScalar(block: Block, from: number): ScalarNode | undefined {
 }
 
 function behindSpaces(text: string, at: number): number {
-  spaces.lastIndex = at;
-  spaces.test(text);
-  return spaces.lastIndex;
+  return at + indentOf(text, at, text.length);
 }

@@ -9,10 +9,9 @@
 
 import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
-import { readFlow } from './lean-flow';
+import { readFlow, scalarOf } from './lean-flow';
 import { behind, emptyLine, line, lineRest, lineToBracket, printableLine } from './lean-patterns';
-import { indentOf, lineEnd } from './lexical';
-import { isTemplate } from './templates';
+import { indentOf, isEmptyLine, lineEnd } from './lexical';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -54,7 +53,7 @@ class LeanReader {
   read(): MapNode | SequenceNode | undefined {
     const { text } = this;
     for (let at = 0; at < text.length; ) {
-      const next = isEmpty(text, at) ? behind(emptyLine, text, at) : this.readLine(at);
+      const next = isEmptyLine(text, at) ? behind(emptyLine, text, at) : this.readLine(at);
       if (next === undefined) return undefined;
       at = next;
     }
@@ -76,8 +75,8 @@ class LeanReader {
         setValue(head, scalar);
         return scalar?.to;
       }
-      const { valueAt } = head;
-      setValue(head, quoted !== undefined ? this.quoted(valueAt, quoted) : this.plain(valueAt, plain));
+      const source = quoted ?? plain;
+      if (source !== undefined) setValue(head, scalarOf(this.block, head.valueAt, source));
       return next;
     }
     lineToBracket.lastIndex = at;
@@ -115,25 +114,6 @@ class LeanReader {
     if (pair === undefined) return undefined;
     frame.pending = pair.to;
     return { frame, pair, valueAt: pair.key.to + colon };
-  }
-
-  private quoted(from: number, source: string): ScalarNode {
-    const style = source.startsWith('"') ? 'double' : 'single';
-    const text = source.slice(1, -1);
-    const scalar = {
-      kind: 'scalar',
-      block: this.block,
-      from,
-      to: from + source.length,
-      style,
-      text,
-    } as const;
-    return /[{<]/.test(text) && isTemplate(text) ? { ...scalar, template: true } : scalar;
-  }
-
-  private plain(from: number, text: string | undefined): ScalarNode | undefined {
-    if (text === undefined) return undefined;
-    return { kind: 'scalar', block: this.block, from, to: from + text.length, style: 'plain', text };
   }
 
   /** The collection that a line at this column continues or begins. */
@@ -256,13 +236,6 @@ function isRepeated(frame: Frame, pairs: readonly Pair[], text: string): boolean
   if (frame.keys.has(text)) return true;
   frame.keys.add(text);
   return false;
-}
-
-/** Whether the line at `at` has no content, as far as its first character tells. */
-function isEmpty(text: string, at: number): boolean {
-  let c = text.charCodeAt(at);
-  while (c === 32) c = text.charCodeAt(++at);
-  return c === 35 || c === 10 || c === 13 || Number.isNaN(c);
 }
 
 /**

@@ -114,3 +114,9 @@ export function behindLine(text: string, at: number): number {
   const end = text.indexOf('\n', at);
   return end < 0 ? text.length : end + 1;
 }
+
+/** Says whether the line at `from` is blank or a comment, to go by its first character after the spaces. */
+export function isEmptyLine(text: string, from: number): boolean {
+  const code = text.charCodeAt(from + indentOf(text, from, text.length));
+  return code === 35 || code === 10 || code === 13 || Number.isNaN(code);
+}

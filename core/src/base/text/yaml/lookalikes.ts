@@ -36,17 +36,13 @@ const ascii: Readonly<Record<string, string>> = {
 /** Longer lines are not written by hand, and each candidate costs a look at its line. */
 const longestLine = 2000;
 
-function mayHoldLookalikes(text: string): boolean {
-  return lookalike.test(text);
-}
-
 /**
  * The look-alikes of a text that stand where YAML has an indicator, a quote or white space, each with what
  * was meant. Those inside quotes, comments, block scalars or running text are left alone. Whether a place is
  * really wrong is for the parser to say: see `recover.ts`.
  */
 export function findLookalikes(text: string): readonly Repair[] {
-  if (!mayHoldLookalikes(text)) return [];
+  if (!lookalike.test(text)) return [];
   const marks = classify(text);
   const found: Repair[] = [];
   for (let from = 0; from < text.length; ) {

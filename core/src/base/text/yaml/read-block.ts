@@ -1,23 +1,15 @@
 import { limits } from '../tree/limits';
-import type { Block, SyntaxProblem, YamlNode } from '../tree/node';
+import type { Block, SyntaxProblem } from '../tree/node';
 import { visible } from '../tree/visible';
 import { type Attempt, attempt } from './attempt';
 import { controlCharacters } from './control-characters';
-import { convertDocument } from './convert';
+import { type BlockContent, convertDocument } from './convert';
 import { tooDeepAt } from './depth';
 import { classify, Lexical, lineEnd, lineStart } from './lexical';
 import { findLookalikes } from './lookalikes';
 import { recover, tabRepairs } from './recover';
 import { editOf, mergeRepairs, type Repair } from './repair';
 import { findTemplates } from './templates';
-
-/** What a block holds, however broken it is. */
-export interface BlockContent {
-  readonly root: YamlNode | undefined;
-  readonly problems: readonly SyntaxProblem[];
-  /** Anchors or aliases occur: the block means the same only together with the rest of its document. */
-  readonly linked: boolean;
-}
 
 /**
  * Reads a block of at most one document with the full YAML parser. Where `mend` is set, broken places are

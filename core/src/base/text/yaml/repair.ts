@@ -1,3 +1,4 @@
+import { countBefore } from '../../collections/sorted';
 import type { Block, Edit } from '../tree/node';
 
 /**
@@ -22,43 +23,20 @@ export interface RepairedText {
 }
 
 export function applyRepairs(text: string, repairs: readonly Repair[]): RepairedText {
-  if (repairs.length === 0) return { text, original: (offset) => offset };
-  const pieces: string[] = [];
-  /** For each repair: where it begins and ends in the repaired text. */
-  const starts: number[] = [];
-  const ends: number[] = [];
-  let at = 0;
-  let length = 0;
-  for (const repair of repairs) {
-    pieces.push(text.slice(at, repair.from), repair.text);
-    length += repair.from - at;
-    starts.push(length);
-    length += repair.text.length;
-    ends.push(length);
+  let [repaired, at] = ['', 0];
+  /** Each repair with the offsets at which it begins and ends in the repaired text. */
+  const placed = repairs.map((repair) => {
+    repaired += text.slice(at, repair.from) + repair.text;
     at = repair.to;
-  }
-  pieces.push(text.slice(at));
-  return { text: pieces.join(''), original: (offset) => originalOffset(repairs, starts, ends, offset) };
-}
-
-function originalOffset(
-  repairs: readonly Repair[],
-  starts: readonly number[],
-  ends: readonly number[],
-  offset: number,
-): number {
-  let low = 0;
-  let high = repairs.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((starts[middle] ?? 0) < offset) low = middle + 1;
-    else high = middle;
-  }
-  const repair = repairs[low - 1];
-  if (repair === undefined) return offset;
-  const end = ends[low - 1] ?? 0;
-  if (offset >= end) return repair.to + (offset - end);
-  return Math.min(repair.to, repair.from + (offset - (starts[low - 1] ?? 0)));
+    return { repair, start: repaired.length - repair.text.length, end: repaired.length };
+  });
+  const original = (offset: number) => {
+    const last = placed[countBefore(placed, ({ start }) => start < offset) - 1];
+    if (last === undefined) return offset;
+    const { repair, start, end } = last;
+    return offset >= end ? repair.to + (offset - end) : Math.min(repair.to, repair.from + (offset - start));
+  };
+  return { text: repaired + text.slice(at), original };
 }
 
 /** `repairs` with one more; those that it covers or cuts give way to it. */
@@ -92,13 +70,6 @@ export function mergeRepairs(base: readonly Repair[], added: readonly Repair[]):
 
 /** Whether one of the sorted repairs overlaps `[from, to)`. */
 export function isRepaired(repairs: readonly Repair[], from: number, to: number): boolean {
-  let low = 0;
-  let high = repairs.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((repairs[middle]?.to ?? 0) <= from) low = middle + 1;
-    else high = middle;
-  }
-  const found = repairs[low];
+  const found = repairs[countBefore(repairs, (repair) => repair.to <= from)];
   return found !== undefined && found.from < to;
 }

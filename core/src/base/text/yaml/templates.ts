@@ -51,19 +51,17 @@ export function findTemplates(text: string): readonly Repair[] {
   return repairs;
 }
 
+/** What closes an expression, by its start. All others end with one brace. */
+const closers = [
+  ['{{{', '}}}'],
+  ['{{', '}}'],
+  ['{%', '%}'],
+  ['{#', '#}'],
+  ['<%', '%>'],
+] as const;
+
 function closing(text: string, from: number): number | undefined {
-  const second = text[from + 1];
-  const three = text.startsWith('{{{', from);
-  const end =
-    text[from] === '$' || text[from] === '%'
-      ? '}'
-      : text[from] === '<'
-        ? '%>'
-        : second === '{'
-          ? three
-            ? '}}}'
-            : '}}'
-          : `${second}}`;
+  const [, end = '}'] = closers.find(([start]) => text.startsWith(start, from)) ?? [];
   const at = text.slice(from + 2, from + longest).indexOf(end);
   return at < 0 ? undefined : from + 2 + at + end.length;
 }

@@ -1,10 +1,11 @@
 /** The settings of one process: its own over the shared ones, over the defaults of its version. */
+
+import type { ConfigEntry } from '../../formats/keys';
 import { type ConfigKey, configKey } from '../../schemas/config/catalogue';
 import { isUnsigned, refusesRange } from '../../schemas/config/reactions';
 import { isWithin } from '../bounds';
 import type { ConfigMap } from '../maps';
 import { amountOf, amountOfText, faultOf, isPlaceholder, resolved } from '../value';
-import type { ConfigEntry } from '../walk';
 
 /** What a process sees of its machine. An unknown value is NaN, so that no comparison with it holds. */
 export interface Machine {

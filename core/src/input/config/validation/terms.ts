@@ -106,19 +106,6 @@ export function constant(value: number, unit: Unit = 'number'): Term {
   return { keys: [], of: () => ({ value, keys: [], text: message(verbatim(printed)) }) };
 }
 
-/** One of two terms, by a condition that reads `keys`. */
-export function either(
-  keys: readonly string[],
-  condition: (values: InForce) => boolean,
-  then: Term,
-  otherwise: Term,
-): Term {
-  return {
-    keys: [...then.keys, ...otherwise.keys, ...keys],
-    of: (values) => (condition(values) ? then : otherwise).of(values),
-  };
-}
-
 /** The cores that the process sees. A quota may be a fraction. */
 export const cores: Term = {
   keys: [],

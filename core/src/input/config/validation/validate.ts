@@ -4,7 +4,7 @@ import { append } from '../../../base/collections/maps';
 import { broughtBy, ltsReleases } from '../../../base/facts/versions';
 import { tr } from '../../../base/messages/message';
 import { asScalar } from '../../../base/text/tree/walk';
-import type { ConfigEntry } from '../walk';
+import type { ConfigEntry } from '../../formats/keys';
 import type { Change, Check, Refusal } from './check';
 import { type InForce, statedKeys } from './in-force';
 

@@ -6,13 +6,13 @@ import { removePair } from '../../../base/text/edit/edit';
 import { removeTomlKey } from '../../../base/text/edit/toml-edit';
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, asSequence, find, resolve } from '../../../base/text/tree/walk';
-import type { ConfigEntry } from '../../config/walk';
 import {
   managedFolders,
   managedKeys,
   managedProxyKeys,
   tiflashDataPath,
 } from '../../schemas/operator/managed-keys';
+import type { ConfigEntry } from '../keys';
 import { configLeaves } from './config/config';
 import { problem } from './problem';
 import { dataVolume } from './resources';

@@ -1,5 +1,6 @@
 /** One file of a folder of dumps: what it holds, and what is wrong with it. */
 
+import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
 import type { Template } from '../../../base/messages/message';
@@ -10,7 +11,16 @@ import { parseJsonValue, stringList } from '../../../base/text/json/value';
 import { type LongText, wholeText } from '../../../base/text/tree/long-text';
 import type { Block, MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find, mapAt, scalarAt, textAt } from '../../../base/text/tree/walk';
+import {
+  asMap,
+  asScalar,
+  asSequence,
+  find,
+  itemsAt,
+  mapAt,
+  scalarAt,
+  textAt,
+} from '../../../base/text/tree/walk';
 import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
 import { contentOf, type DumpKind, dumpCommands, jsonStart, kindByName } from './kind';
@@ -177,8 +187,10 @@ function contentsOf(
   if (root === undefined) return { fault, findings: [] };
   if (kind === 'rules') return { contents: { kind, root }, fault, findings: [] };
   if (kind === 'members' || kind === 'health') {
-    const { members, findings } = readMembers(root);
-    return { ...(members.length === 0 ? {} : { contents: { kind, members } }), fault, findings };
+    const members = readMembers(root);
+    if (members.length > 0) return { contents: { kind, members }, fault, findings: [] };
+    const at = find(map, 'members')?.key ?? root;
+    return { fault, findings: [newFinding(dumpCode.empty, 'warning', at, messages.emptyList)] };
   }
   if (map === undefined) return { fault, findings: [] };
   switch (kind) {
@@ -191,35 +203,22 @@ function contentsOf(
   }
 }
 
-interface ReadMembers {
-  readonly members: readonly RunningMember[];
-  readonly findings: readonly Finding[];
-}
-
 /** `pd-ctl member` and `pd-ctl health`: the PD members as they know one another. */
-function readMembers(root: YamlNode): ReadMembers {
-  const pair = find(asMap(root), 'members');
-  const items = asSequence(pair?.value ?? root)?.items ?? [];
+function readMembers(root: YamlNode): RunningMember[] {
+  const items = asSequence(find(asMap(root), 'members')?.value ?? root)?.items ?? [];
   const leader = textAt(mapAt(asMap(root), 'leader'), 'name');
-  const members = items.flatMap((item): RunningMember[] => {
-    const map = asMap(item);
+  return items.map(asMap).flatMap((map) => {
     const name = scalarAt(map, 'name');
-    const url = asScalar(asSequence(find(map, 'client_urls')?.value)?.items[0]);
+    const url = asScalar(itemsAt(map, 'client_urls')[0]);
     if (name === undefined || url === undefined) return [];
-    const isHealthy = booleanOf(textAt(map, 'health'));
-    return [
-      {
-        name: name.text,
-        address: url.text.replace(/^\w+:\/\//, '').replace(/\/.*$/, ''),
-        at: name,
-        ...(isHealthy === undefined ? {} : { isHealthy }),
-        ...(name.text === leader ? { isLeader: true } : {}),
-      },
-    ];
+    return present<RunningMember>({
+      name: name.text,
+      address: url.text.replace(/^\w+:\/\//, '').replace(/\/.*$/, ''),
+      at: name,
+      isHealthy: booleanOf(textAt(map, 'health')),
+      isLeader: name.text === leader || undefined,
+    });
   });
-  const findings =
-    members.length > 0 ? [] : [newFinding(dumpCode.empty, 'warning', pair?.key ?? root, messages.emptyList)];
-  return { members, findings };
 }
 
 type SchedulerDump =

@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { asMap, asScalar, scalarAt, textAt } from '../../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../cluster/cluster';
+import { isStore } from '../../cluster/cluster';
 import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
 import { matchPods } from './match-pods';
@@ -26,7 +27,7 @@ export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): 
   const living = (store: RunningStore) => (store.state === 'Tombstone' ? 1 : 0);
   for (const store of [...stores].sort((a, b) => living(b) - living(a)))
     byAddress.set(plain(store.address), store);
-  const listed = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
+  const listed = cluster.instances.filter(isStore);
   const storeOf =
     cluster.kubernetes === undefined
       ? new Map<Instance, RunningStore>()

@@ -3,9 +3,6 @@
 import type { JsonCursor } from '../../../base/text/json/cursor';
 import type { Peer, PeerRole } from '../../../engines/placement/model/region';
 
-/** The engine's own peer: the names are PD's. */
-export type DumpedPeer = Peer;
-
 const roleNames: Readonly<Record<string, PeerRole>> = {
   learner: 'learner',
   incomingvoter: 'incomingVoter',
@@ -16,7 +13,7 @@ const roleNames: Readonly<Record<string, PeerRole>> = {
 };
 
 /** `{"id": 4, "store_id": 1, "role_name": "Voter"}`; what is no object counts as a peer of no store. */
-export function readPeer(cursor: JsonCursor): DumpedPeer {
+export function readPeer(cursor: JsonCursor): Peer {
   let id = 0;
   let storeId = 0;
   let role: PeerRole = 'voter';

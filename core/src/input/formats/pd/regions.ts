@@ -5,12 +5,13 @@ import { newFinding } from '../../../base/findings/finding';
 import { JsonCursor, type JsonFault } from '../../../base/text/json/cursor';
 import type { LongText } from '../../../base/text/tree/long-text';
 import type { Block, Place } from '../../../base/text/tree/node';
+import type { Peer } from '../../../engines/placement/model/region';
 import { Column } from '../../cluster/column';
-import { type PeerRole, peerRoles, type RunningRegions } from '../../cluster/running';
+import { peerRoles, type RunningRegions } from '../../cluster/running';
 import { IdSet } from './id-set';
 import { dumpCommands } from './kind';
 import { dumpCode, messages } from './messages';
-import { type DumpedPeer, numberAt, readPeer } from './peer';
+import { numberAt, readPeer } from './peer';
 
 export interface ReadRegions {
   readonly regions: RunningRegions | undefined;
@@ -67,7 +68,7 @@ class Table {
   private readonly roles = new Column(Uint8Array);
 
   /** A peer of the Region that is added next. */
-  addPeer(peer: DumpedPeer): void {
+  addPeer(peer: Peer): void {
     this.stores.push(peer.storeId);
     this.roles.push(roleIndex(peer));
   }
@@ -126,20 +127,14 @@ function readRegion(cursor: JsonCursor, table: Table): void {
 }
 
 /** A witness that votes is told from the voters that hold data. */
-function roleIndex({ role, isWitness }: DumpedPeer): number {
+function roleIndex({ role, isWitness }: Peer): number {
   return isWitness && role === 'voter' ? witness : indexOfRole[role];
 }
 
 const witness = peerRoles.indexOf('witness');
-const shortRoles: Readonly<Record<DumpedPeer['role'], PeerRole>> = {
-  voter: 'voter',
-  learner: 'learner',
-  incomingVoter: 'incoming',
-  demotingVoter: 'demoting',
-};
-const indexOfRole = {
-  voter: peerRoles.indexOf(shortRoles.voter),
-  learner: peerRoles.indexOf(shortRoles.learner),
-  incomingVoter: peerRoles.indexOf(shortRoles.incomingVoter),
-  demotingVoter: peerRoles.indexOf(shortRoles.demotingVoter),
+const indexOfRole: Readonly<Record<Peer['role'], number>> = {
+  voter: peerRoles.indexOf('voter'),
+  learner: peerRoles.indexOf('learner'),
+  incomingVoter: peerRoles.indexOf('incoming'),
+  demotingVoter: peerRoles.indexOf('demoting'),
 };

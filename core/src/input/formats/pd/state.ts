@@ -1,5 +1,6 @@
 /** The dumps of one moment together: what they tell of the cluster. */
 
+import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
 import type { RunningRegions, RunningState, RunningStore } from '../../cluster/running';
@@ -42,26 +43,21 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
   const get = <K extends DumpContents['kind']>(kind: K) => first.get(kind)?.contents as Of<K> | undefined;
   const stores = get('stores')?.stores;
   const regions = get('regions')?.regions;
-  const config = get('config')?.config;
-  const members = (get('health') ?? get('members'))?.members;
-  const leader = get('members')?.members.find(({ isLeader }) => isLeader)?.name;
-  const pausedSchedulers = get('paused')?.names;
-  const rulesOff = first.get('rules-off')?.place;
   if (regions !== undefined) findings.push(...regionFindings(regions, stores));
-  const state: RunningState = {
+  const state = present<RunningState>({
     place: (first.get('stores') ?? head).place,
     schedulerStores: {
       'evict-leader': get('evict-leader')?.storeIds,
       'grant-leader': get('grant-leader')?.storeIds,
     },
-    ...(pausedSchedulers === undefined ? {} : { pausedSchedulers }),
-    ...(rulesOff === undefined ? {} : { rulesOff }),
-    ...(stores === undefined ? {} : { stores }),
-    ...(config === undefined ? {} : { config }),
-    ...(members === undefined ? {} : { members }),
-    ...(leader === undefined ? {} : { leader }),
-    ...(regions === undefined || stores === undefined ? {} : { regions }),
-  };
+    pausedSchedulers: get('paused')?.names,
+    rulesOff: first.get('rules-off')?.place,
+    stores,
+    config: get('config')?.config,
+    members: (get('health') ?? get('members'))?.members,
+    leader: get('members')?.members.find(({ isLeader }) => isLeader)?.name,
+    regions: stores && regions,
+  });
   return { state, findings };
 }
 

@@ -21,7 +21,7 @@ const numbers: Readonly<Record<keyof Numbers, string>> = {
   slowScore: 'slow_score',
 };
 
-const nodeStates: Readonly<Record<string, NodeState>> = {
+export const nodeStates: Readonly<Record<string, NodeState>> = {
   preparing: 'Preparing',
   serving: 'Serving',
   removing: 'Removing',

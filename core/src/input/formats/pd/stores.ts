@@ -1,5 +1,7 @@
 /** `pd-ctl store`: the stores as PD knows them. */
 
+import { repeats } from '../../../base/collections/maps';
+import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
 import { newFinding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
@@ -15,12 +17,13 @@ import {
   textAt,
 } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
+import type { NodeState } from '../../../engines/placement/model/store';
 import type { Label } from '../../cluster/label';
 import type { RunningStore, RunningStoreState } from '../../cluster/running';
 import type { Sourced } from '../../cluster/source';
 import { dumpCommands } from './kind';
 import { dumpCode, messages } from './messages';
-import { readStatus } from './store-status';
+import { nodeStates, readStatus } from './store-status';
 
 export interface ReadStores {
   readonly stores: readonly RunningStore[];
@@ -70,20 +73,12 @@ function countFindings(root: MapNode, found: number): Finding[] {
 }
 
 function sameAddresses(stores: readonly RunningStore[]): Finding[] {
-  const first = new Map<string, RunningStore>();
-  const findings: Finding[] = [];
-  for (const store of stores) {
-    if (store.state === 'Tombstone') continue;
-    const before = first.get(store.address);
-    if (before === undefined) {
-      first.set(store.address, store);
-      continue;
-    }
-    const args = { one: before.id, other: store.id, address: store.address };
-    const related = [{ at: before.at, message: message(messages.firstStore, { id: before.id }) }];
-    findings.push(newFinding(dumpCode.address, 'error', store.at, messages.sameAddress, { args, related }));
-  }
-  return findings;
+  const living = stores.filter(({ state }) => state !== 'Tombstone');
+  return repeats(living, ({ address }) => address).map(({ first, again }) => {
+    const args = { one: first.id, other: again.id, address: again.address };
+    const related = [{ at: first.at, message: message(messages.firstStore, { id: first.id }) }];
+    return newFinding(dumpCode.address, 'error', again.at, messages.sameAddress, { args, related });
+  });
 }
 
 function readStore(
@@ -105,26 +100,21 @@ function readStore(
   const size = (key: string) => sizeOf(scalarAt(status, key), findings);
   const [capacity, available, used] = [size('capacity'), size('available'), size('used_size')];
   const labels = readLabels(find(meta, 'labels')?.value);
-  const version = textAt(meta, 'version');
-  const leaders = countOf(find(status, 'leader_count')?.value);
-  const regions = countOf(find(status, 'region_count')?.value);
-  const { state, stateAt } = stateOf(meta, address, findings);
-  return {
+  return present<RunningStore>({
     id,
     address: address.text,
     isTiFlash: labels.some(({ key, value }) => key === 'engine' && /^tiflash/.test(value)),
-    state,
+    ...stateOf(meta, address, findings),
     labels,
-    ...(version === undefined ? {} : { version }),
-    ...(capacity === undefined || capacity.value === 0 ? {} : { capacityBytes: capacity }),
-    ...(available === undefined ? {} : { availableBytes: available }),
-    ...(used === undefined ? {} : { usedBytes: used }),
-    ...(leaders === undefined ? {} : { leaders }),
-    ...(regions === undefined ? {} : { regions }),
+    version: textAt(meta, 'version'),
+    capacityBytes: capacity?.value === 0 ? undefined : capacity,
+    availableBytes: available,
+    usedBytes: used,
+    leaders: countOf(find(status, 'leader_count')?.value),
+    regions: countOf(find(status, 'region_count')?.value),
     status: readStatus(meta, status),
     at: address,
-    stateAt,
-  };
+  });
 }
 
 function countOf(node: YamlNode | undefined): number | undefined {
@@ -165,15 +155,11 @@ const states: Readonly<Record<string, RunningStoreState>> = {
   down: 'Down',
 };
 const byNumber: readonly RunningStoreState[] = ['Up', 'Offline', 'Tombstone'];
-const byNodeState: Readonly<Record<string, RunningStoreState>> = {
-  preparing: 'Up',
-  serving: 'Up',
-  removing: 'Offline',
-  removed: 'Tombstone',
-  '0': 'Up',
-  '1': 'Up',
-  '2': 'Offline',
-  '3': 'Tombstone',
+const byNodeState: Readonly<Record<NodeState, RunningStoreState>> = {
+  Preparing: 'Up',
+  Serving: 'Up',
+  Removing: 'Offline',
+  Removed: 'Tombstone',
 };
 
 function stateOf(
@@ -185,7 +171,10 @@ function stateOf(
     const scalar = scalarAt(meta, key);
     if (scalar === undefined) continue;
     const text = scalar.text.toLowerCase();
-    const state = key.startsWith('node') ? byNodeState[text] : (states[text] ?? byNumber[Number(text)]);
+    const nodeState = nodeStates[text];
+    const state = key.startsWith('node')
+      ? nodeState && byNodeState[nodeState]
+      : (states[text] ?? byNumber[Number(text)]);
     if (state !== undefined) return { state, stateAt: scalar };
     const args = { text: scalar.text, what: message(messages.state) };
     findings.push(newFinding(dumpCode.value, 'warning', scalar, messages.badValue, { args }));

@@ -1,9 +1,8 @@
 /** Every key of a plan file, in the order of the design. */
 
 import { type KeySpec, keyTree } from '../schema/key-spec';
-import { backups } from './keys/backups';
 import { catalogue } from './keys/catalogue';
-import { methods, objectives, observed, version } from './keys/goals';
+import { backups, methods, objectives, observed, version } from './keys/goals';
 import { failures, machines, network, prices, schedule } from './keys/surroundings';
 import { workload } from './keys/workload';
 

@@ -232,3 +232,8 @@ export interface PlannedFormula {
 export function speedAlone({ disks }: Hardware): Disk | undefined {
   return disks.find(({ size, path }) => size === undefined && path === undefined);
 }
+
+/** Objectives of a plan that can be judged. */
+export const judgedObjectives = ['survive', 'rto', 'rpo', 'restore', 'p99', 'headroom'] as const;
+
+export type JudgedObjective = (typeof judgedObjectives)[number];

@@ -3,7 +3,8 @@
 import { present } from '../../../base/collections/present';
 import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
-import { tr } from '../../../base/messages/message';
+import { type Message, tr } from '../../../base/messages/message';
+import { parseFile } from '../../../base/text/parse';
 import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
 import { firstDocumentPlace } from '../../../base/text/tree/place';
 import {
@@ -17,7 +18,6 @@ import {
   scalarAt,
 } from '../../../base/text/tree/walk';
 import { profiles } from '../../../engines/formula/catalogue';
-import type { Sourced } from '../../cluster/source';
 import { surviveLevel } from '../../cluster/survive-objective';
 import { type Codes, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
@@ -51,17 +51,13 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const place = firstDocumentPlace(parsed);
   const at = new Reader(root, planTree);
   const formulas = readFormulas(at.below('formulas').map);
-  const catalogueName = at.text('catalogue');
-  const profile = oneOf(profiles, at.text('profile'));
-  const plan: Plan = {
+  const plan = present<Plan>({
     path: parsed.path,
     place,
     root,
-    ...present<Pick<Plan, 'version' | 'proxy' | 'environment'>>({
-      version: at.text('version'),
-      proxy: at.text('proxy'),
-      environment: at.text('environment'),
-    }),
+    version: at.text('version'),
+    proxy: at.text('proxy'),
+    environment: at.text('environment'),
     workload: readWorkload(at.below('workload')),
     observed: readObserved(at.below('observed')),
     objectives: readObjectives(at.below('objectives')),
@@ -70,16 +66,16 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     hosts: new Map(at.below('hosts').each((inner, key, pair) => [key, readHost(inner, pair)] as const)),
     sites: at.items('sites', readSite),
     catalogue: at.items('catalogue', readCatalogueMachine),
-    ...(catalogueName === undefined ? {} : { catalogueName }),
+    catalogueName: at.text('catalogue'),
     sharing:
       asSequence(find(root, 'sharing')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []) ?? [],
     network: readNetwork(at.below('network')),
     failures: readFailures(at.below('failures')),
     prices: readPrices(at.below('prices')),
     computeNodes: at.below('schedule').items('computeNodes', readScheduled),
-    ...(profile === undefined ? {} : { profile }),
+    profile: at.word('profile', profiles),
     formulas,
-  };
+  });
   const findings = [
     ...validate(parsed.documents[0]?.root, planTree, planCodes, 'plan'),
     ...checkStatements(plan, planCodes),
@@ -89,14 +85,6 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     ...checkFormulas(formulas),
   ];
   return { plan, findings };
-}
-
-function oneOf<T extends string>(
-  words: readonly T[],
-  text: Sourced<string> | undefined,
-): Sourced<T> | undefined {
-  const value = words.find((word) => word === text?.value);
-  return text === undefined || value === undefined ? undefined : { ...text, value };
 }
 
 function readWorkload(at: Reader): Workload {
@@ -112,7 +100,7 @@ function readWorkload(at: Reader): Workload {
     cdc: cdc?.value === 'all' ? { ...cdc, value: 'all' } : at.quantity('cdc', 'rate'),
     reads: at.quantity('reads', 'share'),
     statements: readStatements(at.below('statements')),
-    costPerQuery: oneOf(costsPerQuery, at.text('costPerQuery')),
+    costPerQuery: at.word('costPerQuery', costsPerQuery),
     autocommit: at.quantity('autocommit', 'share'),
     replicaRead: at.text('replicaRead'),
     zone: at.text('zone'),
@@ -148,7 +136,7 @@ function readAnalyticQuery(at: Reader, place: MapNode): AnalyticQuery {
   return present<AnalyticQuery>({
     place,
     rows: at.quantity('rows', 'count'),
-    costPerQuery: oneOf(costsPerQuery, at.text('costPerQuery')),
+    costPerQuery: at.word('costPerQuery', costsPerQuery),
     cpuTime: at.quantity('cpuTime', 'duration'),
     perHour: at.quantity('perHour', 'count'),
     atOnce: at.integer('atOnce'),
@@ -226,11 +214,10 @@ function readHardware(at: Reader): Hardware {
 }
 
 function readHost(at: Reader, pair: MapNode['pairs'][number]): HostPlan {
-  const labels = at.below('labels').map;
   return {
     ...readHardware(at),
     key: pair.key,
-    labels: entries(labels).flatMap(({ key, value }) => {
+    labels: entries(at.below('labels').map).flatMap(({ key, value }) => {
       const scalar = asScalar(value);
       if (scalar === undefined || scalar.text === '') return [];
       return [{ key: key.text, value: scalar.text, keyAt: key, valueAt: scalar }];
@@ -325,4 +312,10 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
       ? [schemaError(codes.value, at, messages.noPrice)]
       : [];
   });
+}
+
+/** The first error that the reader finds in the text of a plan. */
+export function firstPlanError(text: string): Message | undefined {
+  const { findings } = readPlan(parseFile('topology.plan.yaml', text));
+  return findings.find(({ severity }) => severity === 'error')?.message;
 }

@@ -1,4 +1,4 @@
-/** Reads the values of a plan by the rows of their keys. */
+/** Reads the values of a plan, or of the settings, by the rows of their keys. */
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
@@ -48,7 +48,7 @@ export class Reader {
     return planned(amount.value, value);
   }
 
-  text(key: string): Sourced<string> | undefined {
+  text(key: string): Written<string> | undefined {
     const type = childOf(this.node, key)?.spec?.type;
     const scalar = scalarAt(this.map, key);
     if (scalar === undefined || scalar.text === '') return undefined;
@@ -56,6 +56,12 @@ export class Reader {
     if (type?.kind === 'text' && type.pattern !== undefined && !type.pattern.test(scalar.text))
       return undefined;
     return planned(scalar.text, scalar);
+  }
+
+  word<T extends string>(key: string, words: readonly T[]): Sourced<T> | undefined {
+    const text = this.text(key);
+    const value = words.find((word) => word === text?.value);
+    return text === undefined || value === undefined ? undefined : { ...text, value };
   }
 
   boolean(key: string): Sourced<boolean> | undefined {
@@ -78,6 +84,8 @@ function measures<D extends DimensionName>(value: Quantity, dimension: D): value
   return value.dimension === dimension;
 }
 
-function planned<T>(value: T, at: YamlNode): Sourced<T> {
+type Written<T> = Required<Sourced<T>>;
+
+function planned<T>(value: T, at: YamlNode): Written<T> {
   return { value, origin: 'plan', at };
 }

@@ -1,5 +1,6 @@
 /** Reads `<name>.scenario.yaml`. What is wrong is a finding; what is right is used. */
 
+import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import { limits } from '../../../base/text/tree/limits';
@@ -27,6 +28,7 @@ import { validate } from '../schema/validate';
 import { actions, metrics, scenarioTree } from './keys';
 import {
   type Comparison,
+  type DoEvent,
   type Expectation,
   type FailureMode,
   type Scenario,
@@ -66,20 +68,18 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
   const expectations = itemsOf(root, 'expect').flatMap(readExpectations);
   const state = mapAt(root, 'state');
   const seed = textAt(root, 'seed');
-  const scenario: Scenario = {
+  const scenario = present<Scenario>({
     path: parsed.path,
     place,
-    ...named('topology', wordAt(root, 'topology')),
+    topology: wordAt(root, 'topology'),
     seed: seed !== undefined && /^[0-9]{1,10}$/.test(seed) ? Number(seed) : 1,
-    ...named('fill', quantityAt(state, 'fill', 'share')),
-    ...named('regions', quantityAt(state, 'regions', 'count')),
-    ...named('writes', wordAt(root, 'writes')),
-    events: events
-      .flatMap(({ event }) => (event === undefined ? [] : [event]))
-      .sort((a, b) => a.atMs - b.atMs),
-    ...named('untilMs', quantityAt(root, 'until', 'duration')),
-    expectations: expectations.flatMap(({ expectation }) => (expectation === undefined ? [] : [expectation])),
-  };
+    fill: quantityAt(state, 'fill', 'share'),
+    regions: quantityAt(state, 'regions', 'count'),
+    writes: wordAt(root, 'writes'),
+    events: events.flatMap(({ event }) => event ?? []).sort((a, b) => a.atMs - b.atMs),
+    untilMs: quantityAt(root, 'until', 'duration'),
+    expectations: expectations.flatMap(({ expectation }) => expectation ?? []),
+  });
   if (isTooLong) {
     const at = find(root, 'events')?.key ?? place;
     const args = { count: items.length, limit: limits.events };
@@ -115,11 +115,6 @@ function itemsOf(map: MapNode | undefined, key: string): MapNode[] {
   return itemsAt(map, key)
     .map(asMap)
     .filter((item) => item !== undefined);
-}
-
-function named<K extends string, T>(key: K, value: T | undefined): Partial<Record<K, T>> {
-  // A computed key makes the literal wider than the record that it is.
-  return value === undefined ? {} : ({ [key]: value } as Partial<Record<K, T>>);
 }
 
 function wordAt(map: MapNode | undefined, key: string): Sourced<string> | undefined {
@@ -178,19 +173,19 @@ function eventOf(map: MapNode, atMs: number): ScenarioEvent | undefined {
   const action = actions.find((known) => known === word);
   if (action === undefined) return undefined;
   const config = mapAt(map, 'config');
-  return {
+  return present<DoEvent>({
     ...base,
     kind: 'do',
     action,
     config: settingsOf(config),
-    ...named('store', wordAt(map, 'store')),
-    ...named('topology', wordAt(map, 'topology')),
-    ...named('table', wordAt(map, 'table')),
-    ...named('rate', quantityAt(map, 'rate', 'byteRate')),
-    ...named('forMs', quantityAt(map, 'for', 'duration')),
-    ...named('share', quantityAt(map, 'share', 'share')),
-    ...named('regions', quantityAt(map, 'regions', 'count')),
-  };
+    store: wordAt(map, 'store'),
+    topology: wordAt(map, 'topology'),
+    table: wordAt(map, 'table'),
+    rate: quantityAt(map, 'rate', 'byteRate'),
+    forMs: quantityAt(map, 'for', 'duration'),
+    share: quantityAt(map, 'share', 'share'),
+    regions: quantityAt(map, 'regions', 'count'),
+  });
 }
 
 /** Nested maps are paths, and a list is its items with commas, as pd-ctl takes them. */
@@ -217,7 +212,7 @@ function modeOf(map: MapNode): FailureMode {
     case 'partition': {
       const [from, to] = [wordAt(details, 'from')?.value, wordAt(details, 'to')?.value];
       const oneWay = booleanOf(wordAt(details, 'oneWay')?.value) === true;
-      return { kind, ...named('from', from), ...named('to', to), oneWay };
+      return { kind, ...(from && { from }), ...(to && { to }), oneWay };
     }
     case 'slowDisk':
       return { kind, factor: quantityAt(details, 'factor', 'factor')?.value ?? usualSlowness };
@@ -270,17 +265,17 @@ function readExpectation(map: MapNode, metric: (typeof metrics)[number]): ReadEx
   });
   return {
     findings: [],
-    expectation: {
+    expectation: present<Expectation>({
       place: map,
       text: written.join(', '),
       metric: metric.name,
       comparison: comparisonOf(compared?.[1]),
       value: parsed.value.mid,
-      ...named('percentile', quantityAt(map, 'percentile', 'count')?.value),
-      ...named('fromMs', quantityAt(map, 'from', 'duration')?.value),
-      ...named('at', at),
-      ...named('store', wordAt(map, 'store')?.value),
-    },
+      percentile: quantityAt(map, 'percentile', 'count')?.value,
+      fromMs: quantityAt(map, 'from', 'duration')?.value,
+      at,
+      store: wordAt(map, 'store')?.value,
+    }),
   };
 }
 

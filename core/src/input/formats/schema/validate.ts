@@ -3,7 +3,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asScalar, entries, resolve } from '../../../base/text/tree/walk';
+import { asMap, entries, resolve } from '../../../base/text/tree/walk';
 import { dimensions } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import { readAmount } from './amount';
@@ -65,30 +65,25 @@ function validateValue(pair: Pair, value: YamlNode | undefined, node: KeyNode, c
         return type.words.includes(found.text) ? [] : [badWord(found, type.words, codes)];
       if (found.kind !== 'sequence')
         return [schemaError(codes.type, found, messages.wantedList, { where: key })];
-      return found.items.flatMap((item) => validateItem(pair, item, node, codes));
+      return found.items.flatMap((item) => (node.item ? validateValue(pair, item, node.item, codes) : []));
     case 'word-or-map':
       if (found.kind === 'map') return validateMap(found, node, codes, key);
-      return validateScalar(asScalar(found), found, type, node, codes, key);
+      return validateScalar(found, type, node, codes, key);
     default:
-      return validateScalar(asScalar(found), found, type, node, codes, key);
+      return validateScalar(found, type, node, codes, key);
   }
-}
-
-function validateItem(pair: Pair, item: YamlNode, node: KeyNode, codes: Codes): Finding[] {
-  return node.item === undefined ? [] : validateValue(pair, item, node.item, codes);
 }
 
 type ScalarType = Exclude<ValueType, { readonly kind: 'quantity' | 'map' | 'list' | 'formula' | 'any' }>;
 
 function validateScalar(
-  scalar: ScalarNode | undefined,
-  at: YamlNode,
+  scalar: YamlNode,
   type: ScalarType,
   node: KeyNode,
   codes: Codes,
   where: string,
 ): Finding[] {
-  if (scalar === undefined) return [schemaError(codes.type, at, messages.wantedScalar, { where })];
+  if (scalar.kind !== 'scalar') return [schemaError(codes.type, scalar, messages.wantedScalar, { where })];
   const { text } = scalar;
   switch (type.kind) {
     case 'word':

@@ -1,10 +1,12 @@
 /** Reads `.regionwise.yaml`. What is wrong is a finding; what is right is used. */
 
-import type { Finding, Severity } from '../../../base/findings/finding';
+import { present } from '../../../base/collections/present';
+import type { Finding } from '../../../base/findings/finding';
 import { languages } from '../../../base/messages/catalogues';
 import { tr } from '../../../base/messages/message';
-import type { MapNode, ParsedFile, ScalarNode } from '../../../base/text/tree/node';
-import { asMap, find, firstToken, itemsAt, scalarAt, textAt } from '../../../base/text/tree/walk';
+import type { MapNode, ParsedFile } from '../../../base/text/tree/node';
+import { asMap, find, firstToken } from '../../../base/text/tree/walk';
+import { Reader } from '../plan/reader';
 import { codesOf, schemaError } from '../schema/messages';
 import { validate } from '../schema/validate';
 import { settingsTree } from './keys';
@@ -29,20 +31,16 @@ export function isSettings(path: string): boolean {
 
 export function readSettings(parsed: ParsedFile): SettingsFile {
   const root = parsed.documents[0]?.root;
-  const map = asMap(root);
-  const items = itemsAt(map, 'ignore').map(asMap);
-  const read = items.flatMap((item) => (item === undefined ? [] : [readIgnore(item)]));
-  const findings = [...validate(root, settingsTree, settingsCodes, '.regionwise.yaml')];
-  const failOn = wordAt(map, 'failOn', ['error', 'warning', 'information', 'hint', 'never'] as const);
-  const language = wordAt(map, 'language', languages);
-  const version = validText(map, 'clusterVersion')?.text;
-  const settings: Settings = {
-    ignore: read.flatMap(({ ignore }) => (ignore === undefined ? [] : [ignore])),
-    ...(failOn === undefined ? {} : { failOn: failOn satisfies Severity | 'never' }),
-    ...(version === undefined ? {} : { clusterVersion: /^\d/.test(version) ? `v${version}` : version }),
-    ...(language === undefined ? {} : { language }),
-  };
-  return { settings, findings: [...findings, ...read.flatMap((one) => one.findings)] };
+  const at = new Reader(asMap(root), settingsTree);
+  const ignores = at.items('ignore', readIgnore);
+  const settings = present<Settings>({
+    ignore: ignores.flatMap(({ ignore }) => ignore ?? []),
+    failOn: at.word('failOn', ['error', 'warning', 'information', 'hint', 'never'] as const)?.value,
+    clusterVersion: at.text('clusterVersion')?.value.replace(/^\d/, 'v$&'),
+    language: at.word('language', languages)?.value,
+  });
+  const findings = validate(root, settingsTree, settingsCodes, '.regionwise.yaml');
+  return { settings, findings: [...findings, ...ignores.flatMap((one) => one.findings)] };
 }
 
 interface ReadIgnore {
@@ -51,48 +49,22 @@ interface ReadIgnore {
   readonly findings: readonly Finding[];
 }
 
-function readIgnore(map: MapNode): ReadIgnore {
-  const code = validText(map, 'code', 'ignore[].code');
-  const path = validText(map, 'path', 'ignore[].path');
-  const until = validText(map, 'until', 'ignore[].until');
+function readIgnore(at: Reader, map: MapNode): ReadIgnore {
+  const [code, path, until] = ['code', 'path', 'until'].map((key) => at.text(key));
   const findings: Finding[] = [];
   if (find(map, 'code') === undefined)
     findings.push(schemaError(settingsCodes.value, firstToken(map), words.noCode));
-  const noDay = until !== undefined && !isDay(until.text);
-  if (noDay) findings.push(schemaError(settingsCodes.value, until, words.noDate, { text: until.text }));
-  const broken = (key: string, value: ScalarNode | undefined) =>
-    find(map, key) !== undefined && value === undefined;
-  if (code === undefined || broken('path', path) || broken('until', until) || noDay)
-    return { ignore: undefined, findings };
-  const ignore: Ignore = {
-    code: code.text,
-    codeAt: code,
-    ...(path === undefined ? {} : { path: path.text }),
-    ...(until === undefined ? {} : { until: { date: until.text, at: until } }),
-  };
+  if (until !== undefined && !isDay(until.value))
+    findings.push(schemaError(settingsCodes.value, until.at, words.noDate, { text: until.value }));
+  const isBroken = ['path', 'until'].some((key) => find(map, key) && !at.text(key));
+  if (code === undefined || isBroken || findings.length > 0) return { ignore: undefined, findings };
+  const ignore = present<Ignore>({
+    code: code.value,
+    codeAt: code.at,
+    path: path?.value,
+    until: until && { date: until.value, at: until.at },
+  });
   return { ignore, findings };
-}
-
-/** The value of a key where the row's pattern takes it; the rows tell where it does not. */
-function validText(map: MapNode | undefined, key: string, row = key): ScalarNode | undefined {
-  const scalar = scalarAt(map, key);
-  const spec = row === key ? settingsTree.children.get(key) : ignoreKey(key);
-  const type = spec?.spec?.type;
-  if (scalar === undefined || scalar.text === '' || type?.kind !== 'text') return undefined;
-  return type.pattern === undefined || type.pattern.test(scalar.text) ? scalar : undefined;
-}
-
-function ignoreKey(key: string) {
-  return settingsTree.children.get('ignore')?.item?.children.get(key);
-}
-
-function wordAt<T extends string>(
-  map: MapNode | undefined,
-  key: string,
-  allowed: readonly T[],
-): T | undefined {
-  const text = textAt(map, key);
-  return allowed.find((word) => word === text);
 }
 
 /** Whether `2027-02-30` is a day: of a shape that the pattern has taken. */

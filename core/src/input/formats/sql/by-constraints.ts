@@ -77,7 +77,7 @@ function readOption(settings: PolicySettings, name: OptionName, role: RuleRole, 
   const wrong = (): ReadOption => {
     const template = role === 'leader' ? messages.listOnly : messages.listOrDictionary;
     const args = { option: name, example: role === 'leader' ? listExample : dictionaryExample };
-    const at = option.literal.place(0, option.literal.text.length);
+    const at = option.literal.at;
     return {
       list: [],
       drafts: [],

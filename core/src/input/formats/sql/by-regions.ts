@@ -9,7 +9,7 @@ import { nearest } from '../../../base/findings/nearest';
 import type { Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
 import type { PolicyConstraint } from './constraint';
-import { type Piece, split } from './constraint-list';
+import { split } from './constraint-list';
 import type { Draft } from './draft';
 import { messages, policyFinding, writeFix } from './messages';
 import { followersDefault, schedules } from './options';
@@ -55,16 +55,14 @@ export function byRegions(settings: PolicySettings, head: Place): Translated {
 }
 
 /** Nobody moves the leaders elsewhere then: the others have no quorum. */
-function checkMajority(primary: Piece, atHome: number, replicas: number): Finding[] {
+function checkMajority(primary: PlacedWord, atHome: number, replicas: number): Finding[] {
   if (atHome === replicas || atHome < majority(replicas)) return [];
   const args = { primary: primary.text, atHome, replicas };
   return [policyFinding(['majority-in-primary', 'information'], primary.at, messages.majority, { args })];
 }
 
-function trimmed(option: TextOption | undefined): Piece | undefined {
-  if (option === undefined) return undefined;
-  const { literal } = option;
-  return split({ text: literal.text, at: literal.place(0, literal.text.length) }, '\n')[0];
+function trimmed(option: TextOption | undefined): PlacedWord | undefined {
+  return option && split(option.literal, '\n')[0];
 }
 
 function isMajority(schedule: TextOption | undefined): boolean {
@@ -72,8 +70,8 @@ function isMajority(schedule: TextOption | undefined): boolean {
 }
 
 function checkPrimary(
-  primary: Piece | undefined,
-  regions: readonly Piece[],
+  primary: PlacedWord | undefined,
+  regions: readonly PlacedWord[],
   { texts }: PolicySettings,
 ): Finding[] {
   const names = regions.map(({ text }) => text);
@@ -101,7 +99,7 @@ function checkSchedule(schedule: TextOption | undefined): Finding[] {
   const { text } = schedule.literal;
   if (schedules.some((known) => known === text.toUpperCase())) return [];
   const near = nearest(text, schedules);
-  const at = schedule.literal.place(0, text.length);
+  const at = schedule.literal.at;
   const fixes = near === undefined ? [] : [writeFix(at, near)];
   return [policyFinding(['bad-schedule', 'error'], at, messages.schedule, { args: { text }, fixes })];
 }

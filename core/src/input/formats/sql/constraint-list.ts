@@ -8,19 +8,14 @@ import { parseFile } from '../../../base/text/parse';
 import type { Place, ScalarNode } from '../../../base/text/tree/node';
 import { absolute } from '../../../base/text/tree/place';
 import { asMap, asScalar, asSequence } from '../../../base/text/tree/walk';
+import type { PlacedWord } from '../../cluster/placement';
 import type { Literal } from './literal';
-
-/** A stretch of the text with where it stands in the file. */
-export interface Piece {
-  readonly text: string;
-  readonly at: Place;
-}
 
 export interface DictionaryEntry {
   /** The constraints and attributes between the commas of the key. */
-  readonly parts: readonly Piece[];
+  readonly parts: readonly PlacedWord[];
   /** The whole key. */
-  readonly key: Piece;
+  readonly key: PlacedWord;
   /** Absent where it is no whole number. */
   readonly count: { readonly value: number; readonly at: Place } | undefined;
   /** The key holds `:2`, since no space stands behind the colon. */
@@ -28,7 +23,7 @@ export interface DictionaryEntry {
 }
 
 export type ConstraintText =
-  | { readonly kind: 'list'; readonly items: readonly Piece[] }
+  | { readonly kind: 'list'; readonly items: readonly PlacedWord[] }
   | { readonly kind: 'dictionary'; readonly entries: readonly DictionaryEntry[] }
   /** Neither, or no YAML. */
   | { readonly kind: 'neither' };
@@ -68,7 +63,7 @@ export function readConstraintText(literal: Literal): ConstraintText {
 }
 
 /** The text of a scalar in its place; with escapes in it, the place is that of the whole. */
-function piece(node: ScalarNode, literal: Literal): Piece {
+function piece(node: ScalarNode, literal: Literal): PlacedWord {
   const { from, to } = absolute(node);
   const quote = node.style === 'plain' ? 0 : 1;
   const isPlain = to - from - 2 * quote === node.text.length;
@@ -79,7 +74,7 @@ function piece(node: ScalarNode, literal: Literal): Piece {
 }
 
 /** The parts between separators, without the white space around them. */
-export function split(whole: Piece, separator: string): Piece[] {
+export function split(whole: PlacedWord, separator: string): PlacedWord[] {
   let from = 0;
   return whole.text.split(separator).map((part) => {
     const lead = part.length - part.trimStart().length;
@@ -90,7 +85,7 @@ export function split(whole: Piece, separator: string): Piece[] {
 }
 
 /** A part of a piece; where the piece has no place letter by letter, its whole place. */
-export function slice({ text, at }: Piece, from: number, to: number): Piece {
+export function slice({ text, at }: PlacedWord, from: number, to: number): PlacedWord {
   const isExact = at.to - at.from === text.length;
   return {
     text: text.slice(from, to),

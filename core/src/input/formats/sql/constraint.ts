@@ -6,8 +6,8 @@
 import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { LabelConstraint } from '../../../engines/placement/model/rule';
-import type { ConstraintPlaces } from '../../cluster/placement';
-import { type Piece, slice, split } from './constraint-list';
+import type { ConstraintPlaces, PlacedWord } from '../../cluster/placement';
+import { slice, split } from './constraint-list';
 import { messages, policyFinding } from './messages';
 
 export interface PolicyConstraint {
@@ -21,7 +21,7 @@ export interface ReadConstraints {
   readonly findings: readonly Finding[];
 }
 
-export function readConstraints(pieces: readonly Piece[]): ReadConstraints {
+export function readConstraints(pieces: readonly PlacedWord[]): ReadConstraints {
   const findings: Finding[] = [];
   const constraints: PolicyConstraint[] = [];
   for (const piece of pieces) {
@@ -36,7 +36,7 @@ export function readConstraints(pieces: readonly Piece[]): ReadConstraints {
 const example = '+zone=z1';
 
 /** What a constraint says, or why it is none. */
-export function readConstraint(piece: Piece): PolicyConstraint | Finding {
+export function readConstraint(piece: PlacedWord): PolicyConstraint | Finding {
   const wrong = () =>
     policyFinding(['bad-constraint', 'error'], piece.at, messages.constraint, {
       args: { text: piece.text, example },

@@ -1,8 +1,9 @@
 /** The keys and values of labels in the options of policies, statement by statement, whatever becomes of the policies. */
-import type { LabelWord } from '../../cluster/placement';
+
+import type { LabelWord, PlacedWord } from '../../cluster/placement';
 import { setsReplicas, type TiflashStatement } from '../../cluster/tiflash-statements';
 import { readConstraint } from './constraint';
-import { type Piece, readConstraintText, split } from './constraint-list';
+import { readConstraintText, split } from './constraint-list';
 import type { Literal } from './literal';
 import type { PolicyStatement } from './statements';
 
@@ -24,22 +25,21 @@ export function tiflashWords(statements: readonly TiflashStatement[]): LabelWord
 }
 
 /** TiDB takes regions by the label of that name, and by no other. */
-function implied({ at }: Piece): LabelWord {
+function implied({ at }: PlacedWord): LabelWord {
   return { kind: 'label-key', text: 'region', at, bare: true };
 }
 
 function regions(literal: Literal): LabelWord[] {
-  const whole = { text: literal.text, at: literal.place(0, literal.text.length) };
-  return split(whole, ',').map((piece) => valueIn(piece, 'region'));
+  return split(literal, ',').map((piece) => valueIn(piece, 'region'));
 }
 
-function listed(literal: Literal): readonly Piece[] {
+function listed(literal: Literal): readonly PlacedWord[] {
   const read = readConstraintText(literal);
   if (read.kind === 'neither') return [];
   return read.kind === 'list' ? read.items : read.entries.flatMap(({ parts }) => parts);
 }
 
-function wordsOf(piece: Piece): LabelWord[] {
+function wordsOf(piece: PlacedWord): LabelWord[] {
   const read = readConstraint(piece);
   if ('code' in read) return [];
   const { constraint, places } = read;
@@ -51,10 +51,10 @@ function wordsOf(piece: Piece): LabelWord[] {
   return [keyIn({ text: key, at: places.key }), ...values];
 }
 
-function keyIn({ text, at }: Piece): LabelWord {
+function keyIn({ text, at }: PlacedWord): LabelWord {
   return { kind: 'label-key', text, at, bare: true };
 }
 
-function valueIn({ text, at }: Piece, of: string): LabelWord {
+function valueIn({ text, at }: PlacedWord, of: string): LabelWord {
   return { kind: 'label-value', text, of, at, bare: true };
 }

@@ -1,8 +1,9 @@
 /** The text of a quoted string or name, with the place of every letter of it. */
-import type { Block, Place } from '../../../base/text/tree/node';
 
-export interface Literal {
-  readonly text: string;
+import type { Block, Place } from '../../../base/text/tree/node';
+import type { PlacedWord } from '../../cluster/placement';
+
+export interface Literal extends PlacedWord {
   /** Where a stretch of the text stands in the file. */
   readonly place: (from: number, to: number) => Place;
   /** With its quotes. */
@@ -34,6 +35,7 @@ export function readLiteral(block: Block, from: number, to: number): Literal {
   const offset = (index: number) => offsets[Math.min(index, offsets.length - 1)] ?? from;
   return {
     text,
+    at: { block, from: offset(0), to: from + end },
     whole: { block, from, to },
     place: (start, stop) => ({ block, from: offset(start), to: offset(stop) }),
   };

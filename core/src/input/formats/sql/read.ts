@@ -24,12 +24,11 @@ import { asAscii, lookAlikeFindings } from './look-alikes';
 import { messages, policyFinding, writeFix } from './messages';
 import { type OptionName, optionNames } from './options';
 import { type PolicySettings, readSettings } from './settings';
-import { type PolicyStatement, placementStatements, type Word } from './statements';
+import { type PolicyStatement, placementStatements } from './statements';
 import { readTiflash } from './tiflash';
 import { tokensOf } from './tokens';
 
 export interface SqlFile {
-  readonly path: string;
   /** As they are at the end of the file. */
   readonly policies: readonly PlacementPolicy[];
   readonly attachments: readonly Attachment[];
@@ -60,7 +59,6 @@ export function readSql(written: Block): ReadSql {
   );
   return {
     file: {
-      path: block.path,
       policies,
       attachments,
       words: [...labelWords(statements), ...tiflashWords(tiflash.statements)],
@@ -93,7 +91,7 @@ function tablesOf({ name }: PlacementPolicy, attachments: readonly Attachment[])
 
 /** A policy as it stands after some of the statements. */
 interface Known {
-  readonly name: Word;
+  readonly name: PlacedWord;
   readonly settings: PolicySettings;
   readonly policy: PlacementPolicy;
 }
@@ -126,7 +124,7 @@ function readPolicies(statements: readonly PolicyStatement[]): {
   return { policies: [...known.values()].map(({ policy }) => policy), findings };
 }
 
-function checkName(statement: PolicyStatement, name: Word, before: Known | undefined): Finding[] {
+function checkName(statement: PolicyStatement, name: PlacedWord, before: Known | undefined): Finding[] {
   const { kind, orReplace, ifExists } = statement;
   if (kind === 'create' && name.text.toLowerCase() === 'default')
     return [policyFinding(['reserved-name', 'error'], name.at, messages.reserved)];
@@ -142,7 +140,7 @@ interface MadePolicy {
   readonly findings: readonly Finding[];
 }
 
-function readPolicy(statement: PolicyStatement, name: Word): MadePolicy {
+function readPolicy(statement: PolicyStatement, name: PlacedWord): MadePolicy {
   const settings = readSettings(statement);
   const isEmpty = statement.options.length === 0 && statement.strays.length === 0;
   const empty = isEmpty ? [policyFinding(['bad-statement', 'error'], name.at, messages.noOptions)] : [];
@@ -153,12 +151,6 @@ function readPolicy(statement: PolicyStatement, name: Word): MadePolicy {
   const all = [...empty, ...settings.findings, ...findings, ...preferences.findings];
   const isRefused = all.some(({ severity }) => severity === 'error');
   const rules = isRefused ? [] : tidy(drafts).map((draft, at) => toRule(draft, at, preferences.labels));
-  const primary = settings.texts.get('PRIMARY_REGION');
-  const schedule = settings.texts.get('SCHEDULE');
-  const placed = ({ literal }: NonNullable<typeof primary>): PlacedWord => ({
-    text: literal.text.trim(),
-    at: literal.place(0, literal.text.length),
-  });
   return {
     settings,
     findings: all,
@@ -169,8 +161,6 @@ function readPolicy(statement: PolicyStatement, name: Word): MadePolicy {
       tables: [],
       survivalPreferences: preferences.labels,
       end: behind(statement.options.at(-1)?.whole ?? name.at),
-      ...(primary === undefined ? {} : { primaryRegion: placed(primary) }),
-      ...(schedule === undefined ? {} : { schedule: placed(schedule) }),
     },
   };
 }
@@ -187,7 +177,7 @@ function survivalPreferences({ texts }: PolicySettings): {
   if (option === undefined) return { labels: [], findings: [] };
   const read = readConstraintText(option.literal);
   if (read.kind === 'list') return { labels: read.items, findings: [] };
-  const at = option.literal.place(0, option.literal.text.length);
+  const at = option.literal.at;
   const args = { example: '"[zone, host]"' };
   return { labels: [], findings: [policyFinding(['bad-value', 'error'], at, messages.survival, { args })] };
 }
@@ -217,7 +207,7 @@ function toRule(draft: Draft, index: number, labels: readonly PlacedWord[]): Wri
 }
 
 /** `ALTER` does not add to what was there. */
-function checkLost(name: Word, before: Known, after: PolicySettings): Finding[] {
+function checkLost(name: PlacedWord, before: Known, after: PolicySettings): Finding[] {
   const has = ({ texts, counts }: PolicySettings, option: OptionName) =>
     texts.has(option) || counts.has(option);
   const lost = optionNames.filter((option) => has(before.settings, option) && !has(after, option));
@@ -228,7 +218,7 @@ function checkLost(name: Word, before: Known, after: PolicySettings): Finding[] 
 }
 
 /** The policy may be in the cluster already: only what looks like a slip of one of the file is told. */
-function checkAttachment(policy: Word, names: readonly string[]): Finding[] {
+function checkAttachment(policy: PlacedWord, names: readonly string[]): Finding[] {
   if (names.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
   const near = names.find((name) => surely(policy.text, name) && letters(policy.text) !== letters(name));
   if (near === undefined) return [];

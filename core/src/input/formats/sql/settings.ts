@@ -1,20 +1,22 @@
 /** The options of a policy as TiDB keeps them: of an option that stands twice, the last. */
+
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
+import type { PlacedWord } from '../../cluster/placement';
 import type { Literal } from './literal';
 import { messages, policyFinding, writeFix } from './messages';
 import { followersMost, type OptionName, optionNames, policyOptions } from './options';
-import type { PolicyStatement, Word, WrittenOption } from './statements';
+import type { PolicyStatement, WrittenOption } from './statements';
 
 export interface TextOption {
-  readonly name: Word;
+  readonly name: PlacedWord;
   readonly literal: Literal;
 }
 
 export interface CountOption {
-  readonly name: Word;
-  readonly count: Word;
+  readonly name: PlacedWord;
+  readonly count: PlacedWord;
   readonly value: number;
 }
 
@@ -42,7 +44,7 @@ export function readSettings(statement: PolicyStatement): PolicySettings {
   const texts = new Map<OptionName, TextOption>();
   const counts = new Map<OptionName, CountOption>();
   const findings: Finding[] = statement.strays.map((stray) => unknownOption(stray));
-  const seen = new Map<OptionName, Word>();
+  const seen = new Map<OptionName, PlacedWord>();
   for (const option of statement.options) {
     const name = optionNames.find((known) => known === option.name.text.toUpperCase());
     if (name === undefined) {
@@ -68,7 +70,7 @@ export function readSettings(statement: PolicyStatement): PolicySettings {
   return { texts, counts, findings };
 }
 
-function unknownOption(word: Word): Finding {
+function unknownOption(word: PlacedWord): Finding {
   const near = nearest(word.text, optionNames);
   const args = { text: word.text, near: near ?? '', known: optionNames.join(', ') };
   if (near === undefined)
@@ -77,7 +79,7 @@ function unknownOption(word: Word): Finding {
   return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOptionNear, { args, fixes });
 }
 
-function twice(option: OptionName, again: Word, first: Word): Finding {
+function twice(option: OptionName, again: PlacedWord, first: PlacedWord): Finding {
   const related = [{ at: first.at, message: message(messages.first) }];
   return policyFinding(['option-twice', 'warning'], again.at, messages.twice, { args: { option }, related });
 }

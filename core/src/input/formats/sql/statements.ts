@@ -1,20 +1,15 @@
 /** The statements on placement of a text: policies that are made, changed or dropped, and what is given one. */
 
 import type { Block, Place } from '../../../base/text/tree/node';
-import type { Attachment, PolicyTarget } from '../../cluster/placement';
+import type { Attachment, PlacedWord, PolicyTarget } from '../../cluster/placement';
 import { type Literal, readLiteral } from './literal';
 import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
-export interface Word {
-  readonly text: string;
-  readonly at: Place;
-}
-
 /** An option as it is written; without a value where none stands behind it. */
 export interface WrittenOption {
-  readonly name: Word;
-  readonly value?: Literal | { readonly count: Word } | { readonly other: Word };
+  readonly name: PlacedWord;
+  readonly value?: Literal | { readonly count: PlacedWord } | { readonly other: PlacedWord };
   /** From the name to the end of the value. */
   readonly whole: Place;
 }
@@ -26,10 +21,10 @@ export interface PolicyStatement {
   readonly ifExists: boolean;
   /** What to underline where nothing smaller is wrong. */
   readonly head: Place;
-  readonly name: Word | undefined;
+  readonly name: PlacedWord | undefined;
   readonly options: readonly WrittenOption[];
   /** What stands where an option should, and is none. */
-  readonly strays: readonly Word[];
+  readonly strays: readonly PlacedWord[];
 }
 
 export interface PlacementStatements {
@@ -96,7 +91,7 @@ class StatementReader extends TokenReader {
   /** Up to the end of the statement: a semicolon, another delimiter, the next statement. */
   private options(): Pick<PolicyStatement, 'options' | 'strays'> {
     const options: WrittenOption[] = [];
-    const strays: Word[] = [];
+    const strays: PlacedWord[] = [];
     for (;;) {
       if (this.symbol(0) === ',') this.at++;
       const token = this.tokens[this.at];
@@ -110,7 +105,7 @@ class StatementReader extends TokenReader {
     return { options, strays };
   }
 
-  private option(name: Word): WrittenOption {
+  private option(name: PlacedWord): WrittenOption {
     const { from } = name.at;
     const hasEquals = this.symbol(0) === '=';
     if (hasEquals) this.at++;

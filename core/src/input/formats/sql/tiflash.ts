@@ -134,8 +134,8 @@ class TiflashReader extends TokenReader {
       const token = this.tokens[this.at];
       if (token !== undefined && hole.test(this.text(token))) return undefined;
       if (!isSpelt || token?.kind !== 'string') return this.refuseLabel(isSpelt);
-      const { text, whole, place } = readLiteral(this.block, token.from, token.to);
-      labels.push({ text, at: text === '' ? whole : place(0, text.length) });
+      const { text, at, whole } = readLiteral(this.block, token.from, token.to);
+      labels.push({ text, at: text === '' ? whole : at });
       this.at++;
     } while (this.takeSymbol(','));
     return labels;

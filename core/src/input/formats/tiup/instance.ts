@@ -7,9 +7,9 @@ import { asScalar, find, firstToken, mapAt, scalarAt } from '../../../base/text/
 import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
 import type { Instance, Resources } from '../../cluster/cluster';
 import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/source';
-import { tiflashModeIn } from '../../config/storage-engine';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
+import { tiflashModeIn } from '../tiflash-mode';
 import { isNull, meantInt } from './decode';
 import { mergeLabels, readLabels } from './labels';
 import { labelPath, type Shared } from './shared';

@@ -1,11 +1,12 @@
 /** The tables by their names. One source may name the database of a table, and another not. */
 
+import type { SqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable } from '../inventory';
 import type { Definition } from './definition';
-import type { TableName, TiflashReplicas } from './script';
+import type { TiflashReplicas } from './script';
 
 export interface Entry {
-  name: TableName;
+  name: SqlTableName;
   definition?: Definition | undefined;
   /** The file that defined it, and the script of that file, by their numbers. All migrations are one script. */
   origin?: { readonly file: number; readonly script: number } | undefined;
@@ -15,11 +16,6 @@ export interface Entry {
   sizesFirst?: boolean;
   /** No definition shows them, so they outlast a second account of the table. */
   tiflash?: TiflashReplicas | undefined;
-}
-
-/** `database.table`, or the table alone. */
-export function fullName({ database, table }: TableName): string {
-  return database === undefined ? table : `${database}.${table}`;
 }
 
 export class Catalogue {
@@ -44,7 +40,7 @@ export class Catalogue {
     this.entries.delete(entry);
   }
 
-  rename(entry: Entry, name: TableName): void {
+  rename(entry: Entry, name: SqlTableName): void {
     this.unlist(entry);
     entry.name = name;
     this.add(entry);
@@ -54,7 +50,7 @@ export class Catalogue {
    * The table of exactly this name. Else the only one whose name differs in letter case, or in that one of the two lacks
    * its database, if `mayDiffer` allows it.
    */
-  find(name: TableName, mayDiffer: (entry: Entry) => boolean = () => true): Entry | undefined {
+  find(name: SqlTableName, mayDiffer: (entry: Entry) => boolean = () => true): Entry | undefined {
     const [table, database] = keysOf(name);
     const databases = this.byName.get(table);
     if (databases === undefined) return undefined;
@@ -72,7 +68,7 @@ export class Catalogue {
   }
 
   /** Whether several databases have a table of this name, and the name does not say which. */
-  isAmbiguous({ database, table }: TableName): boolean {
+  isAmbiguous({ database, table }: SqlTableName): boolean {
     return database === undefined && (this.byName.get(table.toLowerCase())?.size ?? 0) > 1;
   }
 
@@ -85,6 +81,13 @@ export class Catalogue {
   }
 }
 
-function keysOf({ database = '', table }: TableName): [string, string] {
+function keysOf({ database = '', table }: SqlTableName): [string, string] {
   return [table.toLowerCase(), database.toLowerCase()];
+}
+
+const systemSchemas = new Set(['information_schema', 'metrics_schema', 'mysql', 'performance_schema', 'sys']);
+
+/** Whether a database is one of MySQL's or TiDB's own. These hold no data to plan for. */
+export function isSystemSchema(database: string | undefined): boolean {
+  return database !== undefined && systemSchemas.has(database.toLowerCase());
 }

@@ -1,10 +1,11 @@
 /** Reads what one statement does to tables, databases and placement policies. */
 
 import { message } from '../../../base/messages/message';
+import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { indexClause, policyIn, readAlterations, readItem, readOptions, tiflashIn } from './clauses';
 import { type Column, packed } from './columns';
 import { messages } from './messages';
-import type { Change, Clause, IfExists, TableName } from './script';
+import type { Change, Clause, IfExists } from './script';
 import { Cursor, splitAtCommas, type Term } from './terms';
 
 const queryStarts = new Set(['SELECT', 'AS', 'WITH']);
@@ -154,7 +155,7 @@ function isDumplingView(body: readonly Term[], options: readonly Term[]): boolea
   );
 }
 
-function readName(cursor: Cursor, database: string | undefined): TableName {
+function readName(cursor: Cursor, database: string | undefined): SqlTableName {
   const first = cursor.name();
   return cursor.take('.') ? { database: first, table: cursor.name() } : { database, table: first };
 }

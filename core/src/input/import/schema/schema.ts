@@ -1,13 +1,15 @@
 /** The tables and placement policies that all files leave, when their statements are applied in order. */
 
 import { type Message, message } from '../../../base/messages/message';
+import type { SqlTableName } from '../../cluster/tiflash-statements';
+import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable, Inventory } from '../inventory';
-import { Catalogue, type Entry, fullName } from './catalogue';
+import { Catalogue, type Entry } from './catalogue';
 import { shortened } from './ddl';
 import { keysOf } from './definition';
 import { messages } from './messages';
 import { dumplingDatabase, inRunningOrder, isMigration, isUndoing } from './order';
-import type { Statement, TableName } from './script';
+import type { Statement } from './script';
 import { type Placed, type Replicated, type Server, Session } from './session';
 
 export interface SchemaFile {
@@ -124,7 +126,7 @@ function isCompound({ changes }: Statement): boolean {
 /** Whether the files have a table of this name in several databases. A name without its database then joins none. */
 function sharedNames(files: readonly SchemaFile[]): (table: string) => boolean {
   const [first, shared] = [new Map<string, string>(), new Set<string>()];
-  const note = ({ database, table }: TableName) => {
+  const note = ({ database, table }: SqlTableName) => {
     if (database === undefined) return;
     const key = table.toLowerCase();
     if (!first.has(key)) first.set(key, database);
@@ -138,7 +140,7 @@ function sharedNames(files: readonly SchemaFile[]): (table: string) => boolean {
   return (table) => shared.has(table);
 }
 
-function nameOfSizes({ name }: ImportedTable): TableName {
+function nameOfSizes({ name }: ImportedTable): SqlTableName {
   const dot = name.indexOf('.');
   return { database: dot < 0 ? undefined : name.slice(0, dot), table: name.slice(dot + 1) };
 }
@@ -146,7 +148,7 @@ function nameOfSizes({ name }: ImportedTable): TableName {
 function tableOf(entry: Entry): ImportedTable {
   const { definition, sizes, sizesFirst, tiflash } = entry;
   const keys = definition && keysOf(definition);
-  const name = fullName(entry.name);
+  const name = sqlTableName(entry.name);
   const [first, second] = sizesFirst ? [sizes, keys] : [keys, sizes];
   return Object.assign({ name }, second, first, { name }, tiflash?.count ? { tiflash: tiflash.count } : {});
 }

@@ -1,13 +1,8 @@
 /** What the statements of a schema do, apart from how they are written. Names of columns and indexes are in lower case. */
 
 import type { Message } from '../../../base/messages/message';
+import type { SqlTableName } from '../../cluster/tiflash-statements';
 import type { Columns, Pattern } from './columns';
-
-export interface TableName {
-  /** Undefined where neither the statement nor a USE names it. */
-  readonly database: string | undefined;
-  readonly table: string;
-}
 
 export interface Index {
   /** Empty until the server would give it one. The primary key is called `primary`. */
@@ -75,10 +70,10 @@ export type IfExists = 'refuse' | 'keep' | 'replace';
 export type Change =
   | {
       readonly kind: 'createTable';
-      readonly name: TableName;
+      readonly name: SqlTableName;
       readonly ifExists: IfExists;
       readonly isTemporary: boolean;
-      readonly like: TableName | undefined;
+      readonly like: SqlTableName | undefined;
       /** A query adds columns that are not known. */
       readonly hasQuery: boolean;
       readonly columns: Columns;
@@ -87,23 +82,23 @@ export type Change =
     }
   | {
       readonly kind: 'alterTable';
-      readonly name: TableName;
+      readonly name: SqlTableName;
       readonly clauses: readonly Clause[];
       readonly isOptional: boolean;
     }
   | {
       readonly kind: 'renameTable';
-      readonly name: TableName;
-      readonly to: TableName;
+      readonly name: SqlTableName;
+      readonly to: SqlTableName;
       readonly isOptional: boolean;
     }
   | {
       readonly kind: 'dropTable';
-      readonly name: TableName;
+      readonly name: SqlTableName;
       readonly isOptional: boolean;
       readonly isTemporary: boolean;
     }
-  | { readonly kind: 'createView'; readonly name: TableName }
+  | { readonly kind: 'createView'; readonly name: SqlTableName }
   | { readonly kind: 'createDatabase'; readonly database: string }
   | { readonly kind: 'dropDatabase'; readonly database: string; readonly isOptional: boolean }
   /** Gives a policy to the future tables of a database, or to a range of the cluster. */

@@ -1,16 +1,17 @@
 /** Applies the statements of one file to the catalogue, as one connection to a server would. */
 
 import { type Message, message } from '../../../base/messages/message';
+import type { SqlTableName } from '../../cluster/tiflash-statements';
+import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable } from '../inventory';
-import { Catalogue, type Entry, fullName } from './catalogue';
+import { Catalogue, type Entry, isSystemSchema } from './catalogue';
 import { alter, bareDefinition, type Definition, keysOf } from './definition';
 import { messages } from './messages';
-import type { Change, TableName, TiflashReplicas } from './script';
-import { isSystemSchema } from './system-schemas';
+import type { Change, TiflashReplicas } from './script';
 
 /** A table or a partition with its policy, which is undefined for DEFAULT. */
 export interface Placed {
-  readonly name: TableName;
+  readonly name: SqlTableName;
   readonly partition?: string | undefined;
   readonly policy: string | undefined;
 }
@@ -102,7 +103,7 @@ export class Session {
   }
 
   /** Adds a row of information_schema.TABLES. What an earlier row says stays. */
-  addSizes(name: TableName, sizes: ImportedTable): void {
+  addSizes(name: SqlTableName, sizes: ImportedTable): void {
     const entry = this.named(
       this.server.tables.find(name, (one) => !this.sized.has(one)),
       name,
@@ -118,13 +119,13 @@ export class Session {
   close(): { readonly differing: string[]; readonly unsized: string[] } {
     const differing: string[] = [];
     for (const [entry, first] of this.firstAccounts) {
-      if (!isAlike(entry.definition, first.definition)) differing.push(fullName(entry.name));
+      if (!isAlike(entry.definition, first.definition)) differing.push(sqlTableName(entry.name));
       Object.assign(entry, first);
     }
     const gone = [...this.dropped, ...this.setAside.entries];
     return {
       differing,
-      unsized: gone.flatMap(({ name, sizes }) => (sizes === undefined ? [] : fullName(name))),
+      unsized: gone.flatMap(({ name, sizes }) => (sizes === undefined ? [] : sqlTableName(name))),
     };
   }
 
@@ -157,7 +158,9 @@ export class Session {
         this.firstAccounts.set(entry, { definition: entry.definition, origin: entry.origin });
       else if (ifExists === 'keep') return [];
       else if (ifExists === 'refuse')
-        return isAlike(entry.definition, known) ? [] : [message(messages.hasTable, { name: fullName(name) })];
+        return isAlike(entry.definition, known)
+          ? []
+          : [message(messages.hasTable, { name: sqlTableName(name) })];
     }
     if (change.like) entry.tiflash = this.existing(change.like)?.tiflash;
     entry.definition = known;
@@ -227,7 +230,7 @@ export class Session {
     if (other !== undefined && other !== entry) {
       // Sizes that were taken after the migration have the new name already.
       if (other.definition !== undefined || (entry.sizes !== undefined && entry.definition === undefined))
-        return [message(messages.hasTable, { name: fullName(target) })];
+        return [message(messages.hasTable, { name: sqlTableName(target) })];
       entry.sizes = other.sizes ?? entry.sizes;
       tables.remove(other);
     }
@@ -269,26 +272,26 @@ export class Session {
   private readonly isOfOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
 
   /** A temporary table hides a table of its name. */
-  private existing(name: TableName): Entry | undefined {
+  private existing(name: SqlTableName): Entry | undefined {
     return this.temporary.find(this.qualified(name)) ?? this.server.tables.find(this.qualified(name));
   }
 
   /** The entry, which learns its database from the name, or a new one. */
-  private named(entry: Entry | undefined, name: TableName): Entry {
+  private named(entry: Entry | undefined, name: SqlTableName): Entry {
     if (entry === undefined) return this.server.tables.add({ name });
     if (entry.name.database === undefined && name.database !== undefined)
       this.server.tables.rename(entry, name);
     return entry;
   }
 
-  private qualified(name: TableName): TableName {
+  private qualified(name: SqlTableName): SqlTableName {
     return name.database === undefined ? { ...name, database: this.file.database } : name;
   }
 
-  private notFound(written: TableName): Message {
+  private notFound(written: SqlTableName): Message {
     const name = this.qualified(written);
     return message(this.server.tables.isAmbiguous(name) ? messages.severalTables : messages.noTable, {
-      name: fullName(name),
+      name: sqlTableName(name),
     });
   }
 }

@@ -1,18 +1,13 @@
 /** The cells of a row of information_schema.TABLES. */
 
+import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
 
 const namesListed = 5;
 
-/** Undefined where the cell is absent, empty or NULL. */
-export function cell(row: Row, column: string): string | undefined {
-  const text = row.get(column)?.trim();
-  return text === undefined || /^(?:|NULL|\\N|\(null\)|<null>)$/i.test(text) ? undefined : text;
-}
-
 /** `database.table`, as far as the row has them. */
 export function nameOf(row: Row): string {
-  const [database, table] = [cell(row, 'table_schema'), row.get('table_name') || 'NULL'];
+  const [database, table] = [cellOf(row, 'table_schema'), row.get('table_name') || 'NULL'];
   return database === undefined ? table : `${database}.${table}`;
 }
 
@@ -34,6 +29,6 @@ export function countOf(text: string | undefined): number | undefined {
 
 export function isCompressed(row: Row): boolean {
   return ['row_format', 'create_options', 'engine'].some((column) =>
-    /compress|rocksdb|tokudb|archive/i.test(cell(row, column) ?? ''),
+    /compress|rocksdb|tokudb|archive/i.test(cellOf(row, column) ?? ''),
   );
 }

@@ -2,8 +2,9 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
-import { cell, countOf, listOf, nameOf } from './size-cells';
+import { countOf, listOf, nameOf } from './size-cells';
 
 const messages = {
   sums: tr('Rows that are the sum of other rows are left out: {names}.'),
@@ -41,7 +42,7 @@ export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Mess
   const hasSchemas = tables.some(({ schema }) => schema !== undefined);
   const others = entries.filter((entry) => entry.isMarked && !sums.has(entry));
   const nameless = new Set(
-    others.filter(({ row, schema }) => cell(row, 'table_name') === undefined || (hasSchemas && !schema)),
+    others.filter(({ row, schema }) => cellOf(row, 'table_name') === undefined || (hasSchemas && !schema)),
   );
   const largest = tables.reduce((most, entry) => Math.max(most, sizeOf(entry)), 0);
   const doubtful = others.filter((entry) => !nameless.has(entry) && largest > 0 && sizeOf(entry) > largest);
@@ -59,8 +60,8 @@ export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Mess
 }
 
 function entryOf(row: Row): Entry {
-  const [schema, name] = [cell(row, 'table_schema'), cell(row, 'table_name')];
-  const counts = summedColumns.map((column) => countOf(cell(row, column)));
+  const [schema, name] = [cellOf(row, 'table_schema'), cellOf(row, 'table_name')];
+  const counts = summedColumns.map((column) => countOf(cellOf(row, column)));
   return {
     row,
     schema,

@@ -1,8 +1,9 @@
 /** Lengths that a query turned into KB, MB or GB. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
+import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
-import { cell, countOf, isCompressed, nameOf } from './size-cells';
+import { countOf, isCompressed, nameOf } from './size-cells';
 
 const messages = {
   notBytes: tr(
@@ -30,7 +31,7 @@ export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
   const tables = rows
     .filter((row) => !isCompressed(row))
     .map((row) => {
-      const count = (column: string) => countOf(cell(row, column));
+      const count = (column: string) => countOf(cellOf(row, column));
       const [data, index, mean] = [count('data_length'), count('index_length'), count('avg_row_length')];
       return { row, count: count('table_rows') ?? 0, data, index, mean };
     })
@@ -41,7 +42,7 @@ export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
     const args = {
       column: column.toUpperCase(),
       table: nameOf(row),
-      length: cell(row, column) ?? '',
+      length: cellOf(row, column) ?? '',
       rows: count,
     };
     return { isCertain, row, problem: message(isCertain ? messages.notBytes : messages.fewBytes, args) };

@@ -2,11 +2,12 @@
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { ImportedTable, Read } from '../inventory';
+import { cellOf } from '../tables/table';
 import type { Row } from '../terminal/block';
-import { cell, countOf, isCompressed, listOf, nameOf } from './size-cells';
+import { isSystemSchema } from './catalogue';
+import { countOf, isCompressed, listOf, nameOf } from './size-cells';
 import { withoutSums } from './size-sums';
 import { checkUnits } from './size-units';
-import { isSystemSchema } from './system-schemas';
 
 const messages = {
   notNumber: tr(
@@ -37,17 +38,17 @@ export function readTableSizes(rows: readonly Row[]): Read {
   const [seen, repeated, added] = [new Set<string>(), new Set<string>(), new Set<string>()];
   for (const row of own) {
     const name = nameOf(row);
-    const counts = countColumns.map((column) => countOf(cell(row, column)));
+    const counts = countColumns.map((column) => countOf(cellOf(row, column)));
     const column = countColumns[counts.findIndex(Number.isNaN)];
     if (column !== undefined) {
-      const args = { column: column.toUpperCase(), table: name, text: cell(row, column) ?? '' };
+      const args = { column: column.toUpperCase(), table: name, text: cellOf(row, column) ?? '' };
       return { ok: false, problem: message(messages.notNumber, args), line: rows.indexOf(row) + 1 };
     }
     const [count, rowBytes, data, index = 0] = counts;
     // A name comes again for each partition, or where TABLE_SCHEMA was not selected.
     const before = tables.get(name);
     const key = `${counts} ${name}`;
-    if (seen.has(key) && cell(row, 'table_schema') !== undefined) {
+    if (seen.has(key) && cellOf(row, 'table_schema') !== undefined) {
       repeated.add(name);
       continue;
     }
@@ -77,17 +78,17 @@ export function readTableSizes(rows: readonly Row[]): Read {
 
 /** Without TABLE_TYPE, a view shows by having no counts. MariaDB has a type of its own for tables with a history. */
 function holdsData(row: Row): boolean {
-  if (isSystemSchema(cell(row, 'table_schema'))) return false;
-  const type = cell(row, 'table_type');
+  if (isSystemSchema(cellOf(row, 'table_schema'))) return false;
+  const type = cellOf(row, 'table_type');
   if (type !== undefined) return /^(?:BASE TABLE|SYSTEM VERSIONED)$/i.test(type);
-  return [...countColumns, ...keyColumns].some((column) => cell(row, column) !== undefined);
+  return [...countColumns, ...keyColumns].some((column) => cellOf(row, column) !== undefined);
 }
 
 /** TiDB calls its engine InnoDB too. Without its own columns it shows by lengths that are not whole pages. */
 function counterOf(rows: readonly Row[]): 'innodb' | 'tidb' {
   if ([...(rows[0]?.keys() ?? [])].some((column) => column.startsWith('tidb_'))) return 'tidb';
   const lengths = rows.flatMap((row) => {
-    const text = cell(row, 'data_length') ?? '';
+    const text = cellOf(row, 'data_length') ?? '';
     return /^[1-9]\d*$/.test(text) ? [Number(text)] : [];
   });
   const inPages = lengths.filter((bytes) => bytes % 1024 === 0);
@@ -95,15 +96,15 @@ function counterOf(rows: readonly Row[]): 'innodb' | 'tidb' {
 }
 
 function keyOf(row: Row): Pick<ImportedTable, 'primary' | 'clustered'> {
-  const sharding = cell(row, 'tidb_row_id_sharding_info') ?? '';
+  const sharding = cellOf(row, 'tidb_row_id_sharding_info') ?? '';
   if (sharding.startsWith('PK_AUTO_RANDOM_BITS')) return { primary: 'auto_random', clustered: true };
   if (/^SHARD_BITS=[1-9]/.test(sharding)) return { primary: 'shard_row_id', clustered: false };
-  const type = cell(row, 'tidb_pk_type');
+  const type = cellOf(row, 'tidb_pk_type');
   if (type !== undefined) return { clustered: type === 'CLUSTERED' };
   return sharding.includes('PK_IS_HANDLE') ? { clustered: true } : {};
 }
 
 function policyOf(row: Row): Pick<ImportedTable, 'policy'> {
-  const policy = cell(row, 'tidb_placement_policy_name');
+  const policy = cellOf(row, 'tidb_placement_policy_name');
   return policy === undefined ? {} : { policy };
 }

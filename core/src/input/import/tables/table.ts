@@ -30,7 +30,7 @@ export function isBorder(text: string): boolean {
 /** A cell's value; undefined where it is absent, empty or NULL. */
 export function cellOf(cells: Row, column: string): string | undefined {
   const value = cells.get(column)?.trim();
-  return value === undefined || /^(?:|null|<null>|\\N)$/i.test(value) ? undefined : value;
+  return value === undefined || /^(?:|null|\(null\)|<null>|\\N)$/i.test(value) ? undefined : value;
 }
 
 /** A cell's number, also as a spreadsheet writes it: `12,000` or `3,3471E+11`. */

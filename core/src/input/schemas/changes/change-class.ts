@@ -1,5 +1,7 @@
 /** How a setting or a field changes in a running cluster. */
 
+import { cached } from '../../../base/collections/maps';
+
 /** Changes that take several steps in a fixed order. */
 export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket';
 
@@ -71,20 +73,16 @@ export function deployed(because: Dependence): SettingClass {
 
 /** The class of the first row that has the key. */
 export function lookUp<Class>(rows: Rows<Class>, key: string): Class | undefined {
-  return rows.find(([keys]) => patternOf(keys).test(key))?.[1];
+  return rows.find(([keys]) => cached(patterns, keys, patternOf).test(key))?.[1];
 }
 
 const patterns = new Map<string, RegExp>();
 
 function patternOf(keys: string): RegExp {
-  const known = patterns.get(keys);
-  if (known !== undefined) return known;
   const names = keys
     .trim()
     .replaceAll('.', '\\.')
     .replace(/\*+/g, (stars) => (stars === '*' ? '[^.]+' : '.+'))
     .replace(/\s+/g, '|');
-  const pattern = new RegExp(`^(?:${names})$`);
-  patterns.set(keys, pattern);
-  return pattern;
+  return new RegExp(`^(?:${names})$`);
 }

@@ -1,4 +1,5 @@
 /** The API server's schema of a kind of TiDB Operator, read from the generated table row by row. */
+import { cached } from '../../../base/collections/maps';
 import type { Json } from '../../../base/text/json/value';
 import type { CelRuleName } from './cel-rules';
 import { kinds, rows } from './generated/schemas';
@@ -35,12 +36,8 @@ export interface Schema {
 const read = new Map<number, Schema>();
 
 export function schemaRow(row: number): Schema {
-  const known = read.get(row);
-  if (known !== undefined) return known;
   // The table is ours, and its generator writes nothing else.
-  const made = JSON.parse(rows[row] ?? '{}') as Schema;
-  read.set(row, made);
-  return made;
+  return cached(read, row, () => JSON.parse(rows[row] ?? '{}') as Schema);
 }
 
 /** The schema of a kind; nothing for kinds that do not describe a cluster. */

@@ -11,7 +11,7 @@ import { sharedConfig } from '../../../input/config/component-maps';
 import { type ConfigMap, judgedBy } from '../../../input/config/maps';
 import { statedSplitBytes } from '../../../input/config/region-size';
 import { amountOf, faultOf, resolved } from '../../../input/config/value';
-import { type ConfigEntry, configEntries } from '../../../input/config/walk';
+import { type ConfigEntry, configEntries } from '../../../input/formats/keys';
 import { configKey } from '../../../input/schemas/config/catalogue';
 import { usualStoreSettings } from '../../sizing/usual-settings';
 

@@ -6,7 +6,7 @@ import { boundsText, isWithin } from '../../bounds';
 import { isPartitionedEngine } from '../../storage-engine';
 import { type Check, type Condition, explained, must, never, refuses } from '../check';
 import { flagOf, numberOf, wordOf } from '../in-force';
-import { cores, derived, either, type Term } from '../terms';
+import { cores, derived, type Term } from '../terms';
 
 export const [kib, mib, gib] = [2 ** 10, 2 ** 20, 2 ** 30];
 
@@ -38,8 +38,12 @@ export function fromRelease(release: string): Condition {
   return { keys: [], holds: ({ config }) => atLeast(config.version, release) };
 }
 
+/** Returns a term that is `then` where the condition holds, and else `otherwise`. */
 export function choose({ keys, holds }: Condition, then: Term, otherwise: Term): Term {
-  return either(keys, holds, then, otherwise);
+  return {
+    keys: [...then.keys, ...otherwise.keys, ...keys],
+    of: (values) => (holds(values) ? then : otherwise).of(values),
+  };
 }
 
 export function since(releases: string | readonly string[], ...checks: readonly Check[]): Check[] {

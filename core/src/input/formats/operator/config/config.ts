@@ -5,7 +5,7 @@ import { type Json, toJson } from '../../../../base/text/json/value';
 import { type ParsedToml, parseToml } from '../../../../base/text/toml/toml';
 import type { MapNode, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { resolve } from '../../../../base/text/tree/walk';
-import { type ConfigEntry, configEntries } from '../../../config/walk';
+import { type ConfigEntry, configEntries } from '../../keys';
 
 const hosts = new WeakMap<MapNode, ScalarNode>();
 

@@ -4,7 +4,7 @@ import { nearest } from '../../../../base/findings/nearest';
 import { message } from '../../../../base/messages/message';
 import { asSequence } from '../../../../base/text/tree/walk';
 import { headOf } from './decode';
-import { field } from './field';
+import { field } from './fields';
 import { messages, ruleFinding, writeWord } from './messages';
 import type { RawConstraint, RawRule } from './raw-rule';
 

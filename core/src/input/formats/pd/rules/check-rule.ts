@@ -9,7 +9,7 @@ import { constraintOperators, type Rule, ruleRoles } from '../../../../engines/p
 import type { RuleError, RuleErrorCode } from '../../../../engines/placement/rules/rule-error';
 import { type RuleDraft, validateRule } from '../../../../engines/placement/rules/validate';
 import { headOf } from './decode';
-import { field } from './field';
+import { field } from './fields';
 import { messages, ruleFinding, writeWord } from './messages';
 import type { RawRule } from './raw-rule';
 

@@ -1,5 +1,6 @@
 /** What is wrong with the rules of a file together: the same twice, ranges that PD refuses, rules without effect. */
 
+import { repeats } from '../../../../base/collections/maps';
 import type { Finding } from '../../../../base/findings/finding';
 import { type Message, message, type Template } from '../../../../base/messages/message';
 import type { Place } from '../../../../base/text/tree/node';
@@ -22,28 +23,17 @@ export function checkTogether(file: RuleFile, complete: boolean): Finding[] {
 }
 
 function twice({ rules, groups }: RuleFile): Finding[] {
-  const sameRules = later(rules, ({ rule }) => `${rule.groupId}/${rule.id}`).map(({ first, again }) => {
+  const sameRules = repeats(rules, ({ rule }) => `${rule.groupId}/${rule.id}`).map(({ first, again }) => {
     const args = { group: again.rule.groupId, id: again.rule.id };
     const related = [{ at: first.at, message: message(messages.first) }];
     return ruleFinding(['duplicate', 'warning'], again.at, messages.twice, { args, related });
   });
-  const sameGroups = later(groups, ({ group }) => group.id).map(({ first, again }) => {
+  const sameGroups = repeats(groups, ({ group }) => group.id).map(({ first, again }) => {
     const args = { group: again.group.id };
     const related = [{ at: first.at, message: message(messages.first) }];
     return ruleFinding(['duplicate', 'warning'], again.at, messages.groupTwice, { args, related });
   });
   return [...sameRules, ...sameGroups];
-}
-
-/** What comes again under a key that was there before. */
-function later<T>(items: readonly T[], keyOf: (item: T) => string): { first: T; again: T }[] {
-  const seen = new Map<string, T>();
-  return items.flatMap((again) => {
-    const first = seen.get(keyOf(again));
-    if (first !== undefined) return [{ first, again }];
-    seen.set(keyOf(again), again);
-    return [];
-  });
 }
 
 interface Scope {

@@ -6,12 +6,12 @@ import { nearest } from '../../../../base/findings/nearest';
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
-import { field } from './field';
 import {
   bundleFields,
   constraintFields,
   type Fields,
   type FieldType,
+  field,
   groupFields,
   ruleFields,
 } from './fields';

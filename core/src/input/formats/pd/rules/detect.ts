@@ -6,8 +6,7 @@ import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { ruleRoles } from '../../../../engines/placement/model/rule';
 import type { RuleFileShape } from '../../../cluster/placement';
 import { textOf } from './decode';
-import { field } from './field';
-import { ruleFields } from './fields';
+import { field, ruleFields } from './fields';
 
 /** Words that few others use; `group_id`, `id`, `role` and `count` are everybody’s. */
 const distinctive = ['label_constraints', 'location_labels', 'is_witness', 'isolation_level', 'start_key'];

@@ -3,6 +3,8 @@
  * Source: tikv/pd pkg/schedule/placement, Rule, RuleGroup, GroupBundle, LabelConstraint, RuleOp.
  */
 
+import type { MapNode, Pair } from '../../../../base/text/tree/node';
+
 export type FieldType = 'text' | 'integer' | 'boolean' | 'texts' | 'constraints' | 'rules';
 
 export type Fields = Readonly<Record<string, FieldType>>;
@@ -37,3 +39,8 @@ export const bundleFields: Fields = {
   group_override: 'boolean',
   rules: 'rules',
 };
+
+/** The pair of a key without case; of several the last, as Go's decoder takes it. */
+export function field(map: MapNode, name: string): Pair | undefined {
+  return map.pairs.findLast(({ key }) => key.text.toLowerCase() === name);
+}

@@ -1,7 +1,7 @@
 /** A rule as it is written, before anything is known of its values. */
 import type { MapNode, Place, ScalarNode } from '../../../../base/text/tree/node';
 import { headOf, integerOf, isTrue, mapsOf, textOf, textsOf } from './decode';
-import { field } from './field';
+import { field } from './fields';
 
 export interface RawConstraint {
   readonly map: MapNode;

@@ -1,6 +1,7 @@
 /** Reads PD's placement rules: lists of rules, bundles, groups. What is wrong is a finding; what is right is used. */
 
 import type { Finding } from '../../../../base/findings/finding';
+import { message } from '../../../../base/messages/message';
 import type { MapNode, ScalarNode, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, asScalar, asSequence } from '../../../../base/text/tree/walk';
 import { decodeKey } from '../../../../engines/placement/encoded-key';
@@ -19,7 +20,7 @@ import { checkEffect } from './check-effect';
 import { checkRule } from './check-rule';
 import { checkTogether } from './check-together';
 import { checkFields, headOf, integerOf, isTrue, mapsOf, textOf } from './decode';
-import { field } from './field';
+import { field } from './fields';
 import { messages, ruleFinding } from './messages';
 import { type RawRule, rawRule } from './raw-rule';
 
@@ -96,10 +97,7 @@ function readBundle(map: MapNode): Part {
     const at = node ?? headOf(map);
     findings.push(ruleFinding(['missing-id', 'error'], at, messages.noId, { args: { key: 'group_id' } }));
   } else if (asSequence(field(map, 'rules')?.value)?.items.length === 0) {
-    const override = {
-      template: isTrue(map, 'group_override') ? messages.overridesNothing : messages.nothing,
-      args: {},
-    };
+    const override = message(isTrue(map, 'group_override') ? messages.overridesNothing : messages.nothing);
     const args = { group: node.text, override };
     findings.push(ruleFinding(['empty-group', 'hint'], node, messages.emptyBundle, { args }));
   }
@@ -125,11 +123,11 @@ function readGroup(map: MapNode, id: string, index: string, override: string): W
 
 function readRule(map: MapNode, bundle: string | undefined): Part {
   const raw = rawRule(map, bundle);
-  const constraintMaps = mapsOf(field(map, 'label_constraints')?.value);
+
   const checked = checkRule(raw);
   const findings = [
     ...checkFields(map, 'rule'),
-    ...constraintMaps.flatMap((constraint) => checkFields(constraint, 'constraint')),
+    ...raw.constraints.flatMap((constraint) => checkFields(constraint.map, 'constraint')),
     ...checked.findings,
     ...checkEffect(raw),
   ];

@@ -5,7 +5,7 @@ import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
 import { memoryRoles } from '../plan';
-import { byteRate, count, price, share, size, time } from './types';
+import { byteRate, count, price, share, size, time, upTo } from './types';
 
 export const version: readonly KeySpec[] = [
   {
@@ -20,7 +20,7 @@ export const version: readonly KeySpec[] = [
 const measuredCpu: readonly KeySpec[] = [
   {
     path: 'observed.qps',
-    type: { kind: 'quantity', dimension: 'rate', min: '0', max: '1000000000', interval: true },
+    type: upTo('rate', '1000000000'),
     description: tr('QPS while the CPU use was measured; `workload.qps` if left out.'),
     example: '8000',
   },
@@ -175,5 +175,29 @@ export const methods: readonly KeySpec[] = [
     type: { kind: 'formula' },
     description: tr('An expression of the formula’s dimension.'),
     example: '1.4',
+  },
+];
+
+/** What BR keeps. */
+export const backups: readonly KeySpec[] = [
+  {
+    path: 'backups',
+    type: { kind: 'map' },
+    description: tr('What BR keeps in object storage. `prices.s3` gives its price.'),
+  },
+  {
+    path: 'backups.snapshots',
+    type: { kind: 'integer', min: 1, max: 10_000 },
+    description: tr('How many full snapshots are kept.'),
+    fallback: '1',
+    example: '7',
+  },
+  {
+    path: 'backups.log',
+    type: time('10 years'),
+    description: tr(
+      'How long the log backup is kept, for a restore to a point in time. By default there is none.',
+    ),
+    example: '7 days',
   },
 ];

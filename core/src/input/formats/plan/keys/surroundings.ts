@@ -4,7 +4,7 @@ import { sizedRoles } from '../../../../base/facts/hardware';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
 import { machine } from './machine';
-import { byteRate, frequency, price, time } from './types';
+import { byteRate, frequency, price, time, upTo } from './types';
 
 export const machines: readonly KeySpec[] = [
   {
@@ -170,13 +170,13 @@ export const prices: readonly KeySpec[] = [
   ),
   {
     path: 'prices.s3',
-    type: { kind: 'quantity', dimension: 'storagePrice', min: '0', max: '10 USD/GB/month', interval: true },
+    type: upTo('storagePrice', '10 USD/GB/month'),
     description: tr('Price of object storage.'),
     example: '0.023 USD/GB/month',
   },
   {
     path: 'prices.traffic',
-    type: { kind: 'quantity', dimension: 'trafficPrice', min: '0', max: '10 USD/GB', interval: true },
+    type: upTo('trafficPrice', '10 USD/GB'),
     description: tr('Price of traffic between zones, both directions together.'),
     example: '0.02 USD/GB',
   },

@@ -1,52 +1,16 @@
 /** The types of values that plans have in common. */
+import type { DimensionName } from '../../../../base/units/dimension';
 import type { QuantityType } from '../../schema/key-spec';
 
-export const size = (max = '1 EB'): QuantityType => ({
-  kind: 'quantity',
-  dimension: 'bytes',
-  min: '0',
-  max,
-  interval: true,
-});
-export const time = (max: string): QuantityType => ({
-  kind: 'quantity',
-  dimension: 'duration',
-  min: '0',
-  max,
-  interval: true,
-});
-export const share: QuantityType = {
-  kind: 'quantity',
-  dimension: 'share',
-  min: '0',
-  max: '100 %',
-  interval: true,
-};
-export const count = (max: string): QuantityType => ({
-  kind: 'quantity',
-  dimension: 'count',
-  min: '0',
-  max,
-  interval: true,
-});
-export const frequency: QuantityType = {
-  kind: 'quantity',
-  dimension: 'frequency',
-  min: '0',
-  max: '10000/year',
-  interval: true,
-};
-export const price: QuantityType = {
-  kind: 'quantity',
-  dimension: 'nodePrice',
-  min: '0',
-  max: '10000 USD/h',
-  interval: true,
-};
-export const byteRate: QuantityType = {
-  kind: 'quantity',
-  dimension: 'byteRate',
-  min: '0',
-  max: '100 TB/s',
-  interval: true,
-};
+/** Returns the type of a quantity from 0 to `max`, which may also be given as an interval. */
+export function upTo(dimension: DimensionName, max: string): QuantityType {
+  return { kind: 'quantity', dimension, min: '0', max, interval: true };
+}
+
+export const size = (max = '1 EB') => upTo('bytes', max);
+export const time = (max: string) => upTo('duration', max);
+export const count = (max: string) => upTo('count', max);
+export const share = upTo('share', '100 %');
+export const frequency = upTo('frequency', '10000/year');
+export const price = upTo('nodePrice', '10000 USD/h');
+export const byteRate = upTo('byteRate', '100 TB/s');

@@ -3,7 +3,7 @@
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { count, share, size, time } from './types';
+import { count, share, size, time, upTo } from './types';
 
 const load: readonly KeySpec[] = [
   {
@@ -64,7 +64,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.qps',
-    type: { kind: 'quantity', dimension: 'rate', min: '0', max: '1000000000', interval: true },
+    type: upTo('rate', '1000000000'),
     description: tr('Peak QPS.'),
     example: '10000',
   },
@@ -97,14 +97,7 @@ const load: readonly KeySpec[] = [
   },
   {
     path: 'workload.cdc',
-    type: {
-      kind: 'quantity',
-      dimension: 'rate',
-      min: '0',
-      max: '1000000000',
-      interval: true,
-      words: ['all'],
-    },
+    type: { ...upTo('rate', '1000000000'), words: ['all'] },
     description: tr(
       'Changed rows a second that TiCDC reads, or `all` for one row for each write. They grow with the queries. `size` and `design` then count TiCDC nodes.',
     ),
