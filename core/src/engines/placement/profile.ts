@@ -23,13 +23,10 @@ export interface Profile {
   readonly pausesLeaderByDirection: boolean;
   /** `tiflash_compute` is an engine of its own. */
   readonly tiflashComputeEngine: boolean;
-  readonly splitScatterScheduleLimit: number;
   /** DR auto-sync looks at placement rules; before, at `primary-replicas` and `dr-replicas` alone. */
   readonly drCountsByRules: boolean;
   /** TiKV reports queries, by which hot Regions are found; before, bytes and keys alone. */
   readonly reportsQueries: boolean;
-  /** TiKV reports the CPU time of reads. */
-  readonly reportsReadCpu: boolean;
 }
 
 /** The version whose decisions are taken where none is named. */
@@ -49,10 +46,8 @@ export function profileOf(version: string): Profile {
     balanceLeaderBatchMax: master ? 100 : 10,
     pausesLeaderByDirection: master,
     tiflashComputeEngine: master,
-    splitScatterScheduleLimit: master ? 4 : 0,
     drCountsByRules: since('v7.5.0') || (since('v6.5.6') && !since('v6.6.0')),
     reportsQueries: since('v5.2.0'),
-    reportsReadCpu: since('v8.5.7'),
   };
 }
 

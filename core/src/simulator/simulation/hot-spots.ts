@@ -1,9 +1,8 @@
 /** PD's hot-region scheduler on the Regions that take a large part of the writes. */
 
-import { type Loads, noLoads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
+import { type Loads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
 import { HotPeerCache, steadyFlow } from '../../engines/placement/schedulers/hot-region/hot-peer-cache';
 import { firstHotRegionState, hotRegionFor } from '../../engines/placement/schedulers/hot-region/hot-region';
-import type { StoreFlows } from '../../engines/placement/schedulers/hot-region/load';
 import { withEnd } from '../../engines/placement/schedulers/hot-region/pending';
 import { run } from '../pd/patrol';
 import type { Flows } from '../writes/flows';
@@ -12,7 +11,7 @@ import type { Process } from './event-queue';
 import type { Stage } from './stage';
 import type { WriteSteps } from './writing';
 
-const reportMs = reportSeconds.write * 1000;
+const reportMs = reportSeconds * 1000;
 
 /** PD wants three hot reports and five minutes of history. After that, a few more without a move mean that it is done. */
 const quiet = { atFirst: 9, later: 4 };
@@ -35,7 +34,7 @@ export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
 
 function* levelling(stage: Stage, steps: WriteSteps): Process {
   const { world, pd } = stage;
-  const cache = new HotPeerCache('write');
+  const cache = new HotPeerCache();
   let state = firstHotRegionState;
   for (let reports = 0, left = quiet.atFirst; left > 0 && reports < reportsMost; reports++, left--) {
     const { flows } = steps.writes;
@@ -44,7 +43,7 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
     const { hotRegionCacheHitsThreshold, hotRegionScheduleLimit } = pd.cluster.view.config.schedule;
     for (const piece of hot) {
       const region = world.regions[piece.id - 1];
-      const flow = steadyFlow(loadsOf(rateOf(piece), piece.range.part.entryBytes), reportSeconds.write);
+      const flow = steadyFlow(loadsOf(rateOf(piece), piece.range.part.entryBytes), reportSeconds);
       if (region?.leader)
         cache.report(
           region,
@@ -54,7 +53,7 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
         );
     }
     world.hotRegions = cache.hotRegions(hotRegionCacheHitsThreshold);
-    const hotPeers = { read: [], write: cache.hotPeers(hotRegionCacheHitsThreshold) };
+    const hotPeers = cache.hotPeers(hotRegionCacheHitsThreshold);
     const entryBytes = hot[0]?.range.part.entryBytes ?? 1;
     const moves = pd.isWorking && pd.runs('hot-region') ? hotRegionScheduleLimit : 0;
     // Its history has a sample for every half minute.
@@ -111,15 +110,15 @@ function rateOf({ inserts, updates }: Piece): number {
 
 /** Each row is taken to be one request. */
 function loadsOf(bytes: number, entryBytes: number, ledBytes = bytes): Loads {
-  return { byte: bytes, key: bytes / entryBytes, query: ledBytes / entryBytes, cpu: 0 };
+  return { byte: bytes, key: bytes / entryBytes, query: ledBytes / entryBytes };
 }
 
 /** A store counts the bytes and keys of all its peers, and the requests of its leaders. */
-function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: number): Map<number, StoreFlows> {
+function storeFlows({ world }: Stage, { copies, leads }: Flows, entryBytes: number): Map<number, Loads> {
   return new Map(
     world.now.stores.flatMap(({ id, nodeState }, storeIndex) => {
       const write = loadsOf(copies[storeIndex] ?? 0, entryBytes, leads[storeIndex] ?? 0);
-      return world.isUp(id) && nodeState !== 'Removed' ? [[id, { read: noLoads, write }] as const] : [];
+      return world.isUp(id) && nodeState !== 'Removed' ? [[id, write] as const] : [];
     }),
   );
 }

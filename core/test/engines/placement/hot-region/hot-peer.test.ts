@@ -50,7 +50,7 @@ const cool = steadyFlow({ byte: 10 }, 60);
 
 /** `h` and `c` for a report of a minute that is hot or cool: degree and patience of the peer on store 1. */
 function degrees(reports: string): string {
-  const cache = new HotPeerCache('write');
+  const cache = new HotPeerCache();
   const one = region('1* 2 3');
   [...reports].forEach((mark, at) => {
     cache.report(one, [1], mark === 'h' ? hot : cool, at * 60_000);
@@ -74,7 +74,7 @@ describe('a hot peer', () => {
   }
 
   it('is given to the schedulers from the third report on, and not where the last was cool', () => {
-    const cache = new HotPeerCache('write');
+    const cache = new HotPeerCache();
     const one = region('1* 2 3');
     const counts = [hot, hot, hot, cool, hot].map((flow, at) => {
       cache.report(one, [1, 2], flow, at * 60_000);
@@ -84,7 +84,7 @@ describe('a hot peer', () => {
   });
 
   it('goes with its peer, and hands its heat on to a new one of the Region', () => {
-    const cache = new HotPeerCache('write');
+    const cache = new HotPeerCache();
     for (let at = 0; at < 3; at++) cache.report(region('1* 2 3'), [1, 2], hot, at * 60_000);
     cache.report(region('1* 4 3'), [1, 4], hot, 180_000);
     assert.deepEqual(
@@ -97,7 +97,7 @@ describe('a hot peer', () => {
   });
 
   it('counts nothing of the first report after the leader moved', () => {
-    const cache = new HotPeerCache('write');
+    const cache = new HotPeerCache();
     for (let at = 0; at < 3; at++) cache.report(region('1* 2 3'), [1, 2], hot, at * 60_000);
     cache.report(region('1 2* 3'), [1, 2], cool, 180_000);
     const both = [1, 2].map((store) => cache.of(1, store));
@@ -110,22 +110,8 @@ describe('a hot peer', () => {
     );
   });
 
-  it('cools down where the store does not name it, and is gone after two minutes', () => {
-    const cache = new HotPeerCache('read');
-    const read = steadyFlow({ query: 1000 }, 10);
-    for (let at = 0; at < 3; at++) cache.report(region('1* 2 3'), [1], read, at * 10_000);
-    assert.equal(cache.hotPeers(3).length, 1);
-    const left: number[] = [];
-    for (let at = 3; at < 16; at++) {
-      cache.reportOthersCold(1, new Set(), 10, at * 10_000);
-      left.push(cache.of(1, 1)?.antiCount ?? 0);
-    }
-    assert.deepEqual(left, [11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0, 0]);
-    assert.equal(cache.hotPeers(0).length, 0);
-  });
-
   it('has a higher bar on a store with sixty others', () => {
-    const cache = new HotPeerCache('write');
+    const cache = new HotPeerCache();
     for (let id = 1; id <= 60; id++) {
       cache.report(region('1* 2 3', { id }), [1], steadyFlow({ byte: 100_000 }, 60), 0);
     }
@@ -136,7 +122,7 @@ describe('a hot peer', () => {
   });
 
   it('says nothing for less than three seconds', () => {
-    const cache = new HotPeerCache('read');
+    const cache = new HotPeerCache();
     cache.report(region('1* 2 3'), [1], steadyFlow({ query: 1e6 }, 2), 0);
     assert.deepEqual(cache.records, []);
   });

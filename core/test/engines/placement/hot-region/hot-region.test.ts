@@ -3,21 +3,23 @@ import fc from 'fast-check';
 import { everyOutcome } from '#core/engines/placement/choice';
 import type { Region } from '#core/engines/placement/model/region';
 import { applyOperator } from '#core/engines/placement/operator/apply';
-import type { HotResource, Loads } from '#core/engines/placement/schedulers/hot-region/dimension';
-import { sumLoads } from '#core/engines/placement/schedulers/hot-region/dimension';
+import {
+  type HotResource,
+  type Loads,
+  sumLoads,
+} from '#core/engines/placement/schedulers/hot-region/dimension';
 import {
   firstHotRegionState,
   type HotRegionInput,
+  type HotRegionRound,
   type HotRegionState,
-  hotRegion,
   hotRegionFor,
 } from '#core/engines/placement/schedulers/hot-region/hot-region';
-import type { StoreFlows } from '#core/engines/placement/schedulers/hot-region/load';
 import { remembered, withEnd } from '#core/engines/placement/schedulers/hot-region/pending';
 import { runs } from '../../../../../tools/mocha/runs';
 import { seeded } from '../settle/pd-result';
-import { config, region, store, view } from '../sketch';
-import { flows, hotPeer, idle, input, loads, peersOf, told } from './sketch';
+import { region, store, view } from '../sketch';
+import { flows, hotPeer, input, peersOf, told } from './sketch';
 
 const four = [1, 2, 3, 4].map((id) => store(`${id}`));
 const cluster = view(four);
@@ -40,7 +42,7 @@ describe('hot Regions that are written', () => {
   const regions = [1, 2, 3].map((id) => region('1* 2 3', { id }));
   const peers = peersOf(regions, () => ({ byte: 1_000_000, key: 1000 }));
   const leaders = peersOf(regions, () => ({ byte: 1_000_000, key: 1000, query: 500 }));
-  const write = flows('write', [
+  const write = flows([
     { byte: 3e6, key: 3000, query: 1500 },
     { byte: 3e6, key: 3000 },
     { byte: 3e6, key: 3000 },
@@ -48,10 +50,7 @@ describe('hot Regions that are written', () => {
   ]);
 
   it('move to the store that has none, of whichever and from wherever', () => {
-    const found = outcomes(
-      'write-peer',
-      input(cluster, regions, { flows: write, hotPeers: { read: [], write: peers } }),
-    );
+    const found = outcomes('write-peer', input(cluster, regions, { flows: write, hotPeers: peers }));
     assert.equal(found.length, 9);
     assert.deepEqual(found.slice(0, 2), [
       '1 move-hot-write-leader: AddLearner 4, Enter +4 -1, 1→4, Leave +4 -1, RemovePeer 1',
@@ -60,10 +59,7 @@ describe('hot Regions that are written', () => {
   });
 
   it('lead elsewhere where the leaders are on one store', () => {
-    const found = outcomes(
-      'write-leader',
-      input(cluster, regions, { flows: write, hotPeers: { read: [], write: leaders } }),
-    );
+    const found = outcomes('write-leader', input(cluster, regions, { flows: write, hotPeers: leaders }));
     assert.deepEqual(found, [
       '1 transfer-hot-write-leader: 1→2',
       '1 transfer-hot-write-leader: 1→3',
@@ -75,18 +71,16 @@ describe('hot Regions that are written', () => {
   });
 
   const refusals: readonly (readonly [string, Partial<HotRegionInput>])[] = [
-    ['where no peer is hot', { hotPeers: { read: [], write: [] } }],
+    ['where no peer is hot', { hotPeers: [] }],
     ['where no store has reported', { flows: new Map() }],
     [
       'where every store has as much',
       {
-        flows: flows(
-          'write',
-          Array.from({ length: 4 }, () => ({ byte: 3e6, key: 3000 })),
-        ),
+        flows: flows(Array.from({ length: 4 }, () => ({ byte: 3e6, key: 3000 }))),
       },
     ],
     ['where PD does not know the Regions', { regionOf: () => undefined }],
+    ['above 512 MiB', { regionOf: (id) => region('1* 2 3', { id, approximateSizeMib: 513 }) }],
     ['where a peer is down', { regionOf: (id) => region('1* 2 3!', { id }) }],
     ['where the rules are not met', { regionOf: (id) => region('1* 2', { id }) }],
     [
@@ -97,13 +91,13 @@ describe('hot Regions that are written', () => {
     ['to a store reserved for others', { view: view([...four.slice(0, 3), store('4 specialUse=reserved')]) }],
     [
       'where the leaders have moved lately',
-      { hotPeers: { read: [], write: peers.map((peer) => ({ ...peer, leaderTransferMs: -100_000 })) } },
+      { hotPeers: peers.map((peer) => ({ ...peer, leaderTransferMs: -100_000 })) },
     ],
   ];
   for (const [name, change] of refusals) {
     it(`do not move ${name}`, () => {
       const asked = {
-        ...input(cluster, regions, { flows: write, hotPeers: { read: [], write: peers } }),
+        ...input(cluster, regions, { flows: write, hotPeers: peers }),
         ...change,
       };
       assert.deepEqual(outcomes('write-peer', asked), ['']);
@@ -112,17 +106,17 @@ describe('hot Regions that are written', () => {
 
   it('move to a store for hot Regions', () => {
     const special = view([...four.slice(0, 3), store('4 specialUse=hotRegion')]);
-    const asked = input(special, regions, { flows: write, hotPeers: { read: [], write: peers } });
+    const asked = input(special, regions, { flows: write, hotPeers: peers });
     assert.equal(outcomes('write-peer', asked).length, 9);
   });
 
   it('move one after the other: the first is pending, and then counts until the figures show it', () => {
-    const asked = input(cluster, regions, { flows: write, hotPeers: { read: [], write: peers } });
+    const asked = input(cluster, regions, { flows: write, hotPeers: peers });
     const first = hotRegionFor(firstHotRegionState, asked, 'write-peer');
     const [pending] = first.state.pendings;
     assert.deepEqual(
-      [pending?.regionId, pending?.fromStores, pending?.toStore, pending?.loads.write.byte],
-      [1, [1], 4, 1_000_000],
+      [pending?.regionId, pending?.fromStore, pending?.toStore, pending?.loads.byte],
+      [1, 1, 4, 1_000_000],
     );
     const done = withEnd(first.state.pendings, 1, 5000, true);
     assert.deepEqual(
@@ -137,7 +131,7 @@ describe('hot Regions that are written', () => {
         { ...state, pendings: [] },
         input(aliveAt(seconds * 1000), regions, {
           flows: write,
-          hotPeers: { read: [], write: peers },
+          hotPeers: peers,
         }),
         'write-peer',
       );
@@ -152,111 +146,33 @@ describe('hot Regions that are written', () => {
   });
 });
 
-describe('hot Regions that are read', () => {
-  const regions = [1, 2, 3, 4].map((id) => region('1* 2 3', { id }));
-  const read = peersOf(regions, () => ({ cpu: 100, byte: 1e6 })).filter(({ isLeader }) => isLeader);
-  const busy = flows('read', [{ cpu: 400, byte: 4e6 }, {}, {}, {}]);
-
-  it('lead elsewhere, or move with their leader where the target has no peer', () => {
-    const found = outcomes(
-      'read-peer',
-      input(cluster, regions, { flows: busy, hotPeers: { read, write: [] } }),
-    );
-    assert.equal(found.length, 12);
-    assert.deepEqual(found.slice(0, 3), [
-      '1 move-hot-read-leader: AddLearner 4, Enter +4 -1, 1→4, Leave +4 -1, RemovePeer 1',
-      '1 transfer-hot-read-leader: 1→2',
-      '1 transfer-hot-read-leader: 1→3',
-    ]);
-  });
-
-  it('are drawn in half of the rounds', () => {
-    const asked = input(cluster, regions, { flows: busy, hotPeers: { read, write: [] } });
-    const drawn = everyOutcome((choose) => {
-      let isFirst = true;
-      return hotRegion(firstHotRegionState, {
-        ...asked,
-        choose: (options) => {
-          if (!isFirst) return options[0];
-          isFirst = false;
-          return choose(options);
-        },
-      }).operators.length;
-    });
-    assert.deepEqual(drawn, [0, 0, 1, 1]);
-  });
-
+describe('two hot Regions that pull in different dimensions', () => {
   it('swap where one alone would spoil the second dimension', () => {
-    const one = region('1* 2 3', { id: 1 });
-    const back = region('2* 1 3', { id: 2 });
-    const leading = [
-      hotPeer(1, 1, { cpu: 300, byte: 100_000 }, { isLeader: true }),
-      hotPeer(2, 2, { cpu: 0, byte: 3_000_000 }, { isLeader: true }),
-    ];
-    const stores = [store('1'), store('2'), store('3', { pauseLeaderIn: true })];
-    const asked = input(view(stores), [one, back], {
-      flows: flows('read', [
-        { cpu: 1000, byte: 1_000_000 },
-        { cpu: 400, byte: 7_000_000 },
+    const regions = [region('1* 3 4', { id: 1 }), region('2* 3 4', { id: 2 })];
+    const asked = input(cluster, regions, {
+      flows: flows([
+        { byte: 100_000, key: 1000 },
+        { byte: 40_000, key: 7000 },
       ]),
-      hotPeers: { read: leading, write: [] },
+      hotPeers: [hotPeer(1, 1, { byte: 30_000, key: 100 }), hotPeer(2, 2, { key: 3000 })],
     });
-    const first = hotRegionFor(firstHotRegionState, asked, 'read-leader');
-    const state = { ...firstHotRegionState, searchesReverts: { 'read-leader': true } };
-    assert.equal(told(first.operators), '1 transfer-hot-read-leader: 1→2');
-    assert.equal(first.state.searchesReverts['read-leader'], true);
-    assert.equal(
-      told(hotRegionFor(state, asked, 'read-leader').operators),
-      '1 transfer-hot-read-leader: 1→2; 2 transfer-hot-read-leader: 2→1',
-    );
-  });
-});
-
-describe('a Region that is too hot, or too large', () => {
-  const bucket = (startKey: string, endKey: string, byte: number) => ({
-    startKey,
-    endKey,
-    loads: loads({ byte }),
-  });
-  const buckets = [bucket('', '30', 100), bucket('30', '60', 500), bucket('60', '90', 400)];
-  const one = region('1* 2 3', { startKey: '', endKey: '90' });
-  const asked = (more: Partial<HotRegionInput>, size = 96) =>
-    input(view(four, { config: config({}) }), [{ ...one, approximateSizeMib: size }], {
-      flows: flows('write', [{ byte: 3e6, key: 10 }, { byte: 3e6 }, { byte: 3e6 }, {}]),
-      hotPeers: { read: [], write: peersOf([one], () => ({ byte: 1e6, key: 5 })) },
-      ...more,
-    });
-
-  it('is split where half of it flows, if TiKV reports buckets', () =>
-    assert.deepEqual(outcomes('write-peer', asked({ bucketsOf: () => buckets })), [
-      '1 split-hot-write-region: Split USEKEY 60',
-    ]));
-  it('is not split where all flows in one bucket', () => {
-    const found = outcomes('write-peer', asked({ bucketsOf: () => [bucket('', '90', 100)] }));
-    assert.ok(found.length > 0 && found.every((text) => text.includes('move-hot-write')));
-  });
-  it('is not moved above 512 MiB without buckets, and split in the middle with them', () => {
-    const settingsOf = { bucketsOf: () => buckets };
-    assert.deepEqual(outcomes('write-peer', asked({}, 513)), ['']);
-    const calm = hotPeer(1, 1, { byte: 100_000, key: 5 }, { isLeader: true });
-    const found = outcomes(
-      'write-peer',
-      asked({ ...settingsOf, hotPeers: { read: [], write: [calm] } }, 513),
-    );
-    assert.deepEqual(found, ['1 split-hot-write-region: Split USEKEY 60']);
+    const moved = ({ operators }: HotRegionRound) => operators.map(({ regionId }) => regionId);
+    const first = hotRegionFor(firstHotRegionState, asked, 'write-peer');
+    const state = { ...firstHotRegionState, searchesReverts: first.state.searchesReverts };
+    assert.deepEqual([moved(first), moved(hotRegionFor(state, asked, 'write-peer'))], [[1], [1, 2]]);
   });
 });
 
 describe('rounds of the hot-region scheduler', () => {
-  /** What the leaders of the Regions write and read, by store. */
-  function flowsOf(regions: readonly Region[], rates: readonly Loads[]): ReadonlyMap<number, StoreFlows> {
+  /** What the leaders of the Regions write, by store. */
+  function flowsOf(regions: readonly Region[], rates: readonly Loads[]): ReadonlyMap<number, Loads> {
     return new Map(
       four.map(({ id }) => {
         const of = (isThere: (one: Region) => boolean) =>
           sumLoads(regions.flatMap((one, at) => (isThere(one) ? (rates[at] ?? []) : [])));
         const write = of(({ peers }) => peers.some(({ storeId }) => storeId === id));
         const led = of(({ leader }) => leader?.storeId === id);
-        return [id, { ...idle, write: { ...write, query: led.query }, read: led }];
+        return [id, { ...write, query: led.query }];
       }),
     );
   }
@@ -265,13 +181,11 @@ describe('rounds of the hot-region scheduler', () => {
     byte: fc.nat(5_000_000),
     key: fc.nat(5000),
     query: fc.nat(5000),
-    cpu: fc.nat(500),
   });
   const places = fc.constantFrom('1* 2 3', '1* 2 4', '2* 1 4', '3* 1 2', '4* 2 3');
   const hotRegions = fc.array(fc.tuple(places, rate), { minLength: 1, maxLength: 8 });
 
-  // Reads and writes may pull a leader to and fro for ever: PD levels each for itself.
-  for (const resource of ['read-leader', 'write-peer', 'write-leader'] as const) {
+  for (const resource of ['write-peer', 'write-leader'] as const) {
     it(`come to an end for ${resource}, with one move after the other`, () => {
       fc.assert(
         fc.property(hotRegions, fc.nat(), (drawn, seed) => {
@@ -286,7 +200,7 @@ describe('rounds of the hot-region scheduler', () => {
             const asked = input(cluster, regions, {
               choose,
               flows: flowsOf(regions, rates),
-              hotPeers: { read: peers.filter(({ isLeader }) => isLeader), write: peers },
+              hotPeers: peers,
             });
             // Each move is done before the next, and the figures show it.
             const found = hotRegionFor({ ...firstHotRegionState, searchesReverts }, asked, resource);
@@ -322,13 +236,13 @@ describe('rounds of the hot-region scheduler', () => {
           const peers = drawn.map((one) => hotPeer(one.region, one.store, one.loads, { isLeader }));
           const regions = [1, 2, 3].map((id) => region('1* 2 3', { id }));
           const asked = input(cluster, regions, {
-            flows: new Map(reported.map(([id, load]) => [id, { read: load, write: load }])),
-            hotPeers: { read: peers, write: peers },
+            flows: new Map(reported),
+            hotPeers: peers,
           });
-          for (const resource of ['read-peer', 'write-peer', 'write-leader'] as const) {
+          for (const resource of ['write-peer', 'write-leader'] as const) {
             const state = {
               ...firstHotRegionState,
-              searchesReverts: { 'read-peer': true, 'write-peer': true },
+              searchesReverts: { 'write-leader': true, 'write-peer': true },
             };
             const { operators } = hotRegionFor(state, asked, resource);
             assert.equal(new Set(operators.map(({ regionId }) => regionId)).size, operators.length);

@@ -7,13 +7,9 @@ import { loadDetails } from '#core/engines/placement/schedulers/hot-region/load'
 import type { PendingMove } from '#core/engines/placement/schedulers/hot-region/pending';
 import { problemOf } from '#core/engines/placement/schedulers/hot-region/problem';
 import { rankOf } from '#core/engines/placement/schedulers/hot-region/rank';
-import {
-  defaultHotRegionSettings,
-  prioritiesOf,
-  zombieMs,
-} from '#core/engines/placement/schedulers/hot-region/settings';
+import { prioritiesOf, zombieMs } from '#core/engines/placement/schedulers/hot-region/settings';
 import { region, store, view } from '../sketch';
-import { flows, hotPeer, idle, loads } from './sketch';
+import { flows, hotPeer, loads } from './sketch';
 
 const cluster = view([store('1'), store('2')]);
 
@@ -24,13 +20,12 @@ function ranked(source: number, target: number, moved: number, pendings: readonl
     {
       stores: cluster.stores,
       profile: cluster.profile,
-      flows: flows('write', [
+      flows: flows([
         { byte: source, key: 1000 },
         { byte: target, key: 1000 },
       ]),
       peers: [peer],
       pendings,
-      pendingWeight: 1,
       history: new Map(),
     },
     'write-peer',
@@ -38,7 +33,6 @@ function ranked(source: number, target: number, moved: number, pendings: readonl
   const problem = problemOf({
     view: cluster,
     choose: takeFirst,
-    settings: defaultHotRegionSettings,
     resource: 'write-peer',
     priorities: ['byte', 'key'],
     regionOf: () => undefined,
@@ -112,9 +106,9 @@ describe('the score of a move', () => {
     const pending = (byte: number): readonly PendingMove[] => [
       {
         regionId: 9,
-        fromStores: [1],
+        fromStore: 1,
         toStore: 2,
-        loads: { read: loads({}), write: loads({ byte }) },
+        loads: loads({ byte }),
         zombieMs: 30_000,
         end: null,
       },
@@ -138,50 +132,34 @@ describe('the score of a move', () => {
 
 describe('the dimensions of hot Regions', () => {
   const rows: readonly (readonly [string, HotResource, string])[] = [
-    ['v5.1.0', 'read-leader', 'byte key'],
     ['v5.1.0', 'write-leader', 'key byte'],
     ['v5.1.0', 'write-peer', 'byte key'],
-    ['v8.5.6', 'read-peer', 'query byte'],
     ['v8.5.6', 'write-leader', 'query byte'],
-    ['v8.5.7', 'read-peer', 'cpu byte'],
-    ['v9.0.0', 'read-leader', 'cpu byte'],
     ['v9.0.0', 'write-peer', 'byte key'],
   ];
   for (const [version, resource, expected] of rows) {
     it(`are ${expected} for ${resource} in ${version}`, () =>
-      assert.equal(prioritiesOf(resource, defaultHotRegionSettings, profileOf(version)).join(' '), expected));
+      assert.equal(prioritiesOf(resource, profileOf(version)).join(' '), expected));
   }
-
-  it('are as configured where the version reports them', () => {
-    const settings = { ...defaultHotRegionSettings, readPriorities: ['query', 'key'] as const };
-    assert.deepEqual(
-      ['v5.1.0', 'v8.5.7'].map((version) => prioritiesOf('read-peer', settings, profileOf(version))),
-      [
-        ['byte', 'key'],
-        ['query', 'key'],
-      ],
-    );
-  });
 
   it('say how long a finished move still counts', () => {
     const of = (resource: HotResource, first: 'byte' | 'query', isTiflash = false) =>
-      zombieMs(resource, first, isTiflash, defaultHotRegionSettings) / 1000;
+      zombieMs(resource, first, isTiflash) / 1000;
     assert.deepEqual(
       [
-        of('read-leader', 'byte'),
         of('write-peer', 'byte'),
         of('write-peer', 'byte', true),
         of('write-leader', 'query'),
         of('write-leader', 'byte'),
       ],
-      [30, 30, 180, 30, 180],
+      [30, 180, 30, 180],
     );
   });
 });
 
 describe('the loads of stores', () => {
   const stores = [store('1'), store('2'), store('3', { pauseLeaderIn: true }), store('4 engine=tiflash')];
-  const write = flows('write', [{ byte: 300, query: 30 }, { byte: 100 }, { byte: 200 }, { byte: 900 }]);
+  const write = flows([{ byte: 300, query: 30 }, { byte: 100 }, { byte: 200 }, { byte: 900 }]);
   const detailsOf = (resource: HotResource) =>
     loadDetails(
       {
@@ -194,7 +172,6 @@ describe('the loads of stores', () => {
           hotPeer(3, 4, { byte: 5 }),
         ],
         pendings: [],
-        pendingWeight: 1,
         history: new Map(),
       },
       resource,
@@ -234,13 +211,12 @@ describe('the loads of stores', () => {
       {
         stores,
         profile: cluster.profile,
-        flows: new Map([[2, idle]]),
+        flows: new Map([[2, loads({})]]),
         peers: [],
         pendings: [],
-        pendingWeight: 1,
         history: new Map(),
       },
-      'read-peer',
+      'write-peer',
     );
     assert.deepEqual([...details.keys()], [2]);
   });

@@ -6,7 +6,6 @@ import { type Loads, noLoads } from '#core/engines/placement/schedulers/hot-regi
 import { emptyWindow } from '#core/engines/placement/schedulers/hot-region/flow-window';
 import type { HotPeer } from '#core/engines/placement/schedulers/hot-region/hot-peer';
 import type { HotRegionInput } from '#core/engines/placement/schedulers/hot-region/hot-region';
-import type { StoreFlows } from '#core/engines/placement/schedulers/hot-region/load';
 import { steps } from '../sketch';
 
 export function loads(some: Partial<Loads>): Loads {
@@ -28,7 +27,6 @@ export function hotPeer(
     loads: loads(some),
     window: emptyWindow,
     pending: { seconds: 0, amounts: noLoads },
-    isCold: false,
     isHeritable: true,
     leaderTransferMs: null,
     regionStores: [],
@@ -49,14 +47,9 @@ export function peersOf(
   );
 }
 
-export const idle: StoreFlows = { read: noLoads, write: noLoads };
-
 /** Stores 1, 2, 3, … with so much a second each. */
-export function flows(
-  kind: 'read' | 'write',
-  list: readonly Partial<Loads>[],
-): ReadonlyMap<number, StoreFlows> {
-  return new Map(list.map((some, at) => [at + 1, { ...idle, [kind]: loads(some) }]));
+export function flows(list: readonly Partial<Loads>[]): ReadonlyMap<number, Loads> {
+  return new Map(list.map((some, at) => [at + 1, loads(some)]));
 }
 
 export function input(
@@ -69,7 +62,7 @@ export function input(
     choose: takeFirst,
     regionOf: (id) => regions.find((region) => region.id === id),
     flows: new Map(),
-    hotPeers: { read: [], write: [] },
+    hotPeers: [],
     ...more,
   };
 }

@@ -6,10 +6,10 @@ import { excludedFilter, hotTargetFilter, specialUseFilter } from '../../filter/
 import { passes, type StoreFilter } from '../../filter/store-filter';
 import { storeStateFilter } from '../../filter/store-state';
 import { isLearner, peerOnStore } from '../../model/region';
-import { type Dimension, flowOf, type Loads, movesLeader } from './dimension';
+import type { Dimension, Loads } from './dimension';
 import type { LoadDetail } from './load';
 import type { Problem } from './problem';
-import { tiflashTolerance } from './settings';
+import { hotSettings, tiflashTolerance } from './settings';
 import type { HotMove } from './solution';
 
 export const schedulerName = 'balance-hot-region-scheduler';
@@ -19,10 +19,9 @@ const use = specialUseFilter('hotRegion');
 
 /** Stores above what is expected, now and in all of the last five minutes. */
 export function sourcesOf(problem: Problem): readonly LoadDetail[] {
-  const { settings } = problem;
   return [...problem.details.values()].filter((detail) => {
-    if (detail.peers.length === 0 || !takesTiflash(problem, detail)) return false;
-    const factor = settings.srcToleranceRatio + (detail.isTiflash ? tiflashTolerance : 0);
+    if (detail.peers.length === 0) return false;
+    const factor = toleranceOf(detail);
     return isInRange(problem, detail, detail.low.loads, (load, expected) => load > factor * expected);
   });
 }
@@ -37,8 +36,7 @@ export function targetsOf(problem: Problem, source: LoadDetail, move: HotMove): 
 /** They are the same for every peer that may move. */
 const belowExpected = remembered((problem: Problem): readonly LoadDetail[] =>
   [...problem.details.values()].filter((detail) => {
-    if (!takesTiflash(problem, detail)) return false;
-    const factor = problem.settings.dstToleranceRatio + (detail.isTiflash ? tiflashTolerance : 0);
+    const factor = toleranceOf(detail);
     return isInRange(problem, detail, detail.high.loads, (load, expected) => load * factor < expected);
   }),
 );
@@ -48,15 +46,10 @@ interface Possible {
   readonly filters: readonly StoreFilter[];
 }
 
-const nothing: Possible = { candidates: [], filters: [] };
-
 function possibleTargets(problem: Problem, source: LoadDetail, { peer, region }: HotMove): Possible {
   const { view, resource } = problem;
   const all = belowExpected(problem);
-  const isRead = flowOf(resource) === 'read';
-  if (!movesLeader(resource)) {
-    // A leader's reads move with the leader.
-    if (isRead && peer.isLeader) return nothing;
+  if (resource === 'write-peer') {
     const own = new Set(region.peers.map(({ storeId }) => storeId));
     const safeguard = placementSafeguard(view, region, source.store);
     return {
@@ -64,23 +57,17 @@ function possibleTargets(problem: Problem, source: LoadDetail, { peer, region }:
       filters: [movesPeer, hotTargetFilter, excludedFilter(own, own), use, safeguard],
     };
   }
-  if (!peer.isLeader) return nothing;
-  const filters = [transfersLeader, use, ...leaderSafeguard(view, region, source.store, isRead)];
+  if (!peer.isLeader) return { candidates: [], filters: [] };
+  const filters = [transfersLeader, use, ...leaderSafeguard(view, region, source.store, false)];
   const isFollower = ({ store }: LoadDetail) => {
     const found = peerOnStore(region, store.id);
     return found !== undefined && !isLearner(found) && found.id !== region.leader?.id;
   };
-  if (!isRead) return { candidates: all.filter(isFollower), filters };
-  const mayLead = ({ store }: LoadDetail) =>
-    store.id !== peer.storeId &&
-    (peerOnStore(region, store.id) !== undefined ||
-      passes(view, [movesPeer], 'target', store, schedulerName));
-  return { candidates: all.filter(mayLead), filters };
+  return { candidates: all.filter(isFollower), filters };
 }
 
-/** Of TiFlash PD moves peers by their writes, and nothing else. */
-function takesTiflash({ settings, resource }: Problem, { isTiflash }: LoadDetail): boolean {
-  return !isTiflash || (settings.enableForTiflash && resource === 'write-peer');
+function toleranceOf({ isTiflash }: LoadDetail): number {
+  return hotSettings.toleranceRatio + (isTiflash ? tiflashTolerance : 0);
 }
 
 /** In one of the two dimensions; where leaders write, in the first. The history may pass in another than now. */

@@ -10,7 +10,7 @@ export interface RankedSolution extends Solution {
   readonly ranked: Ranked;
 }
 
-const rateStep: Readonly<Record<Dimension, number>> = { byte: 100, key: 10, query: 10, cpu: 10 };
+const rateStep: Readonly<Record<Dimension, number>> = { byte: 100, key: 10, query: 10 };
 
 /** Whether `next` takes the place of `best`; of equals the one that was there stays. */
 export function isBetter(problem: Problem, next: RankedSolution, best: RankedSolution): boolean {

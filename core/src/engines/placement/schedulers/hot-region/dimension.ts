@@ -1,40 +1,29 @@
 /** What is measured of a hot peer and of a store, always for a second. Source: tikv/pd pkg/statistics/utils/kind.go. */
 
-export const dimensions = ['byte', 'key', 'query', 'cpu'] as const;
+export const dimensions = ['byte', 'key', 'query'] as const;
 export type Dimension = (typeof dimensions)[number];
 
-/** Bytes, keys and queries a second; CPU time as TiKV reports it. */
+/** Bytes, keys and queries a second, as they are written. */
 export type Loads = Readonly<Record<Dimension, number>>;
 
-export type FlowKind = 'read' | 'write';
-
-export const noLoads: Loads = { byte: 0, key: 0, query: 0, cpu: 0 };
+export const noLoads: Loads = { byte: 0, key: 0, query: 0 };
 
 export function mapLoads(make: (dimension: Dimension) => number): Loads {
-  return { byte: make('byte'), key: make('key'), query: make('query'), cpu: make('cpu') };
+  return { byte: make('byte'), key: make('key'), query: make('query') };
 }
 
 export function sumLoads(list: readonly Loads[]): Loads {
-  const sum = { byte: 0, key: 0, query: 0, cpu: 0 };
-  for (const { byte, key, query, cpu } of list) {
+  const sum = { byte: 0, key: 0, query: 0 };
+  for (const { byte, key, query } of list) {
     sum.byte += byte;
     sum.key += key;
     sum.query += query;
-    sum.cpu += cpu;
   }
   return sum;
 }
 
-/** What PD moves for one kind of flow: a peer, or the leader. */
-export type HotResource = 'read-peer' | 'read-leader' | 'write-peer' | 'write-leader';
+/** What PD moves to level the writes: a peer, or the leader. Reads are not modelled. */
+export type HotResource = 'write-peer' | 'write-leader';
 
-export function flowOf(resource: HotResource): FlowKind {
-  return resource === 'read-peer' || resource === 'read-leader' ? 'read' : 'write';
-}
-
-export function movesLeader(resource: HotResource): boolean {
-  return resource === 'read-leader' || resource === 'write-leader';
-}
-
-/** Seconds between two reports: reads come with the store's heartbeat, writes with the Region's. */
-export const reportSeconds: Readonly<Record<FlowKind, number>> = { read: 10, write: 60 };
+/** Seconds between two reports of a Region's writes, which come with its heartbeat. */
+export const reportSeconds = 60;

@@ -1,26 +1,15 @@
 /**
- * The hot peers of a cluster for one kind of flow, fed by heartbeats. What it knows is plain records.
+ * The hot peers of a cluster for its writes, fed by heartbeats. What it knows is plain records.
  * Source: tikv/pd pkg/statistics/hot_peer_cache.go.
  */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Region } from '../../model/region';
-import {
-  type Dimension,
-  dimensions,
-  type FlowKind,
-  type Loads,
-  mapLoads,
-  noLoads,
-  reportSeconds,
-} from './dimension';
+import { type Dimension, dimensions, type Loads, mapLoads, reportSeconds } from './dimension';
 import type { Flow } from './flow-window';
 import { fullAntiCount, type HotPeer, newHotPeer, nextHotPeer } from './hot-peer';
 
 /** Below these nothing is hot, however idle the store. */
-const minThresholds: Readonly<Record<FlowKind, Loads>> = {
-  read: { byte: 8192, key: 128, query: 128, cpu: 1 },
-  write: { byte: 1024, key: 32, query: 32, cpu: Number.POSITIVE_INFINITY },
-};
+const minThresholds: Loads = { byte: 1024, key: 32, query: 32 };
 
 /** From so many hot peers on the bar of a store follows the coolest of the hottest. */
 const topPeers = 60;
@@ -34,8 +23,6 @@ export class HotPeerCache {
   private readonly thresholds = new Map<number, { readonly atMs: number; readonly loads: Loads }>();
   private expiredMs: number | undefined;
 
-  constructor(readonly kind: FlowKind) {}
-
   /** All records, also of peers that are not hot enough to be moved. */
   get records(): readonly HotPeer[] {
     return [...this.byStore.values()].flatMap((peers) => [...peers.values()]);
@@ -43,9 +30,8 @@ export class HotPeerCache {
 
   /** Those that are hot for so many reports, and were so in the last. */
   hotPeers(minHotDegree: number): readonly HotPeer[] {
-    const full = fullAntiCount[this.kind];
     return this.records.filter(
-      ({ hotDegree, isCold, antiCount }) => hotDegree >= minHotDegree && !isCold && antiCount === full,
+      ({ hotDegree, antiCount }) => hotDegree >= minHotDegree && antiCount === fullAntiCount,
     );
   }
 
@@ -78,34 +64,6 @@ export class HotPeerCache {
     }
   }
 
-  /** A store's heartbeat came without these Regions that were hot there: they cool down. */
-  reportOthersCold(storeId: number, named: ReadonlySet<number>, seconds: number, nowMs: number): void {
-    if (seconds < minReportSeconds) return;
-    for (const from of [...(this.byStore.get(storeId)?.values() ?? [])]) {
-      if (named.has(from.regionId)) continue;
-      const bar = this.thresholdsOf(storeId, nowMs);
-      const amounts = mapLoads((dimension) =>
-        Number.isFinite(bar[dimension]) ? bar[dimension] * seconds : 0,
-      );
-      const report = { ...from, isCold: true, flow: { seconds, amounts }, nowMs };
-      const heritage = { from, isInherited: false, leaderMoved: false, wasCool: false };
-      const next = nextHotPeer(this.kind, report, heritage, bar);
-      if (next === undefined) this.remove(from.regionId, storeId);
-      else this.put(next);
-    }
-  }
-
-  /** A Region's heartbeat names another leader: reads follow it at once, and neither peer is moved for a while. */
-  leaderChanged({ id, leader }: Region, nowMs: number): void {
-    if (this.kind === 'write' || leader === null) return;
-    const known = this.storesOf(id).flatMap((storeId) => this.of(id, storeId) ?? []);
-    const old = known.filter((peer) => peer.isLeader && peer.storeId !== leader.storeId);
-    if (old.length === 0) return;
-    for (const peer of old) this.put({ ...peer, isLeader: false, leaderTransferMs: nowMs });
-    const next = this.of(id, leader.storeId);
-    if (next !== undefined) this.put({ ...next, isLeader: true, leaderTransferMs: nowMs });
-  }
-
   private reported(
     region: Region,
     storeId: number,
@@ -120,9 +78,7 @@ export class HotPeerCache {
     const bar = this.thresholdsOf(storeId, nowMs);
     if (from === undefined) {
       const rate = (dimension: Dimension) => flow.amounts[dimension] / flow.seconds;
-      return dimensions.some((dimension) => rate(dimension) >= bar[dimension])
-        ? newHotPeer(this.kind, peer)
-        : 'unknown';
+      return dimensions.some((dimension) => rate(dimension) >= bar[dimension]) ? newHotPeer(peer) : 'unknown';
     }
     const heritage = {
       from,
@@ -130,7 +86,7 @@ export class HotPeerCache {
       leaderMoved: this.hasLeaderMoved(region, from),
       wasCool: own === undefined && from.regionStores.includes(storeId),
     };
-    return nextHotPeer(this.kind, { ...peer, isCold: false }, heritage, bar);
+    return nextHotPeer(peer, heritage, bar);
   }
 
   /** The first peer of the Region whose record may be inherited; the last one known where none may. */
@@ -152,14 +108,13 @@ export class HotPeerCache {
   private thresholdsOf(storeId: number, nowMs: number): Loads {
     const known = this.thresholds.get(storeId);
     if (known !== undefined && nowMs - known.atMs <= thresholdTtlMs) return known.loads;
-    const least = minThresholds[this.kind];
     const peers = [...(this.byStore.get(storeId)?.values() ?? [])];
     const loads =
       peers.length < topPeers
-        ? least
+        ? minThresholds
         : mapLoads((dimension) => {
             const sorted = peers.map((peer) => peer.loads[dimension]).sort((a, b) => b - a);
-            return Math.max(least[dimension], (sorted[topPeers - 1] ?? 0) * topShare);
+            return Math.max(minThresholds[dimension], (sorted[topPeers - 1] ?? 0) * topShare);
           });
     this.thresholds.set(storeId, { atMs: nowMs, loads });
     return loads;
@@ -182,7 +137,7 @@ export class HotPeerCache {
     // Many Regions report at one time.
     if (nowMs === this.expiredMs) return;
     this.expiredMs = nowMs;
-    const ttlMs = peerTtlReports * reportSeconds[this.kind] * 1000;
+    const ttlMs = peerTtlReports * reportSeconds * 1000;
     for (const { regionId, storeId, updatedMs } of this.records) {
       if (nowMs - updatedMs > ttlMs) this.remove(regionId, storeId);
     }
@@ -193,6 +148,6 @@ export class HotPeerCache {
 export function steadyFlow(perSecond: Partial<Loads>, seconds: number): Flow {
   return {
     seconds,
-    amounts: mapLoads((dimension) => (perSecond[dimension] ?? noLoads[dimension]) * seconds),
+    amounts: mapLoads((dimension) => (perSecond[dimension] ?? 0) * seconds),
   };
 }

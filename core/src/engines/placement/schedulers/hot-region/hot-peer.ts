@@ -2,15 +2,7 @@
  * A peer with more flow than others, report by report: it gets hotter with each in which it is hot, and is dropped after
  * some in which it is not. Source: tikv/pd pkg/statistics/hot_peer.go and hot_peer_cache.go.
  */
-import {
-  type Dimension,
-  dimensions,
-  type FlowKind,
-  type Loads,
-  mapLoads,
-  noLoads,
-  reportSeconds,
-} from './dimension';
+import { type Dimension, dimensions, type Loads, mapLoads, noLoads, reportSeconds } from './dimension';
 import { emptyWindow, type Flow, type FlowWindow, smoothedRate, withFlow } from './flow-window';
 
 export interface HotPeer {
@@ -26,8 +18,6 @@ export interface HotPeer {
   readonly window: FlowWindow;
   /** What has come since its degree last changed. */
   readonly pending: Flow;
-  /** The store's heartbeat did not name it. */
-  readonly isCold: boolean;
   /** A new peer of the Region may begin with what is known of this one. */
   readonly isHeritable: boolean;
   readonly leaderTransferMs: number | null;
@@ -37,7 +27,7 @@ export interface HotPeer {
 }
 
 /** Reports that may be cool before a peer is dropped: two minutes' worth. */
-export const fullAntiCount: Readonly<Record<FlowKind, number>> = { read: 12, write: 2 };
+export const fullAntiCount = 2;
 
 export interface PeerReport {
   readonly regionId: number;
@@ -49,19 +39,18 @@ export interface PeerReport {
 }
 
 const noFlow: Flow = { seconds: 0, amounts: noLoads };
+const firstHeat = { hotDegree: 1, antiCount: fullAntiCount, isHeritable: true };
 
 /** A peer that was not hot so far. It counts at once where a whole interval was reported. */
-export function newHotPeer(kind: FlowKind, { flow, nowMs, ...peer }: PeerReport): HotPeer {
-  const interval = reportSeconds[kind];
-  const isWhole = flow.seconds >= interval;
-  const window = withFlow(emptyWindow, flow, interval);
+export function newHotPeer({ flow, nowMs, ...peer }: PeerReport): HotPeer {
+  const isWhole = flow.seconds >= reportSeconds;
+  const window = withFlow(emptyWindow, flow, reportSeconds);
   return {
     ...peer,
-    ...(isWhole ? firstHeat(kind) : { hotDegree: 0, antiCount: 0, isHeritable: false }),
+    ...(isWhole ? firstHeat : { hotDegree: 0, antiCount: 0, isHeritable: false }),
     loads: smoothed(window),
     window,
     pending: isWhole ? noFlow : flow,
-    isCold: false,
     leaderTransferMs: null,
     updatedMs: nowMs,
   };
@@ -78,12 +67,7 @@ export interface Heritage {
 }
 
 /** The record after a report; nothing where the peer is no longer hot. */
-export function nextHotPeer(
-  kind: FlowKind,
-  report: PeerReport & { readonly isCold: boolean },
-  heritage: Heritage,
-  thresholds: Loads,
-): HotPeer | undefined {
+export function nextHotPeer(report: PeerReport, heritage: Heritage, thresholds: Loads): HotPeer | undefined {
   const { from, leaderMoved } = heritage;
   const { flow, nowMs, ...peer } = report;
   const base: HotPeer = {
@@ -94,27 +78,21 @@ export function nextHotPeer(
     updatedMs: nowMs,
   };
   // What a Region reports first after a transfer was counted by the leader before.
-  if (leaderMoved && kind === 'write') return base;
-  const interval = reportSeconds[kind];
-  const window = withFlow(from.window, flow, interval);
+  if (leaderMoved) return base;
+  const window = withFlow(from.window, flow, reportSeconds);
   const pending = joined(heritage.isInherited ? { ...from.pending, amounts: noLoads } : from.pending, flow);
   const measured = { ...base, window, loads: smoothed(window), pending };
-  if (pending.seconds < interval) return measured;
+  if (pending.seconds < reportSeconds) return measured;
   const isHot = dimensions.some(
     (dimension) => pending.amounts[dimension] / pending.seconds >= thresholds[dimension],
   );
   const settled = { ...measured, pending: noFlow };
-  if (report.isCold) return cooler(settled, from);
-  if (heritage.wasCool) return isHot ? { ...settled, ...firstHeat(kind) } : undefined;
-  return isHot ? hotter(kind, settled, from) : cooler(settled, from);
+  if (heritage.wasCool) return isHot ? { ...settled, ...firstHeat } : undefined;
+  return isHot ? hotter(settled, from) : cooler(settled, from);
 }
 
-function firstHeat(kind: FlowKind): Pick<HotPeer, 'hotDegree' | 'antiCount' | 'isHeritable'> {
-  return { hotDegree: 1, antiCount: fullAntiCount[kind], isHeritable: true };
-}
-
-function hotter(kind: FlowKind, peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotPeer {
-  const antiCap = Math.max(antiCount, Math.min(antiCount + 1, fullAntiCount[kind]));
+function hotter(peer: HotPeer, { hotDegree, antiCount }: HotPeer): HotPeer {
+  const antiCap = Math.max(antiCount, Math.min(antiCount + 1, fullAntiCount));
   return { ...peer, hotDegree: hotDegree + 1, antiCount: antiCap, isHeritable: true };
 }
 

@@ -2,30 +2,16 @@
  * What each store has to do now, what it will have once pending moves are done, and what it should have.
  * Source: tikv/pd pkg/statistics/store_hot_peers_infos.go, store_load.go and collector.go.
  */
+
 import { mapped } from '../../../../base/collections/mapped';
 import { groupBy } from '../../../../base/collections/maps';
 import type { Store } from '../../model/store';
 import type { Profile } from '../../profile';
 import { engineOf } from '../../store/label';
-import {
-  type FlowKind,
-  flowOf,
-  type HotResource,
-  type Loads,
-  mapLoads,
-  movesLeader,
-  noLoads,
-  sumLoads,
-} from './dimension';
+import { type HotResource, type Loads, mapLoads, noLoads, sumLoads } from './dimension';
 import type { HotPeer } from './hot-peer';
 import { type LoadHistory, noHistory } from './load-history';
-import { type PendingMove, pendingOf } from './pending';
-
-/** What a store reports, for a second. */
-export interface StoreFlows extends Readonly<Record<FlowKind, Loads>> {
-  /** The sum over its Regions, which stands for TiFlash's writes; that of its hot peers where it is not traced. */
-  readonly regionsWrite?: Loads;
-}
+import { type PendingMove, type PendingShare, pendingOf } from './pending';
 
 export interface StoreLoad {
   readonly loads: Loads;
@@ -37,9 +23,7 @@ export interface LoadDetail {
   readonly isTiflash: boolean;
   readonly peers: readonly HotPeer[];
   readonly current: StoreLoad;
-  /** With what is pending. */
-  readonly future: StoreLoad;
-  /** Of now and then the lower, and the higher. */
+  /** The lower and the higher of the current load and that after the pending moves. */
   readonly low: StoreLoad;
   readonly high: StoreLoad;
   readonly expected: Loads;
@@ -53,11 +37,10 @@ export interface LoadInput {
   readonly stores: readonly Store[];
   readonly profile: Profile;
   /** A store that is not in it takes no part. */
-  readonly flows: ReadonlyMap<number, StoreFlows>;
-  /** Those of this kind of flow that are hot enough. */
+  readonly flows: ReadonlyMap<number, Loads>;
+  /** Those that are hot enough. */
   readonly peers: readonly HotPeer[];
   readonly pendings: readonly PendingMove[];
-  readonly pendingWeight: number;
   readonly history: ReadonlyMap<number, LoadHistory>;
 }
 
@@ -68,7 +51,7 @@ const noPeers: readonly HotPeer[] = [];
 /** By store. TiKV and TiFlash are expected to be level each among its own. */
 export function loadDetails(input: LoadInput, resource: HotResource): ReadonlyMap<number, LoadDetail> {
   const peers = groupBy(
-    input.peers.filter(({ isLeader }) => isLeader || !movesLeader(resource)),
+    input.peers.filter(({ isLeader }) => isLeader || resource === 'write-peer'),
     ({ storeId }) => storeId,
   );
   const parts = mapped(input.stores, (store) =>
@@ -93,42 +76,36 @@ function partOf(
   if (flows === undefined || !takesPart(store, isTiflash, resource)) return undefined;
   const ofPeers = sumLoads(mapped(peers, ({ loads }) => loads));
   const current = { loads: currentLoads(flows, ofPeers, isTiflash, resource), hotPeers: peers.length };
-  const future = withPending(current, input, resource, store.id);
+  const future = withPending(current, pendingOf(input.pendings, store.id));
   const history = (input.history.get(store.id) ?? noHistory).samples;
   const low = extreme(Math.min, current, future);
   const high = extreme(Math.max, current, future);
-  return { store, isTiflash, peers, current, future, low, high, history };
+  return { store, isTiflash, peers, current, low, high, history };
 }
 
 /** A store that is closed for leaders in either direction takes no part where leaders move. */
 function takesPart(store: Store, isTiflash: boolean, resource: HotResource): boolean {
-  if (!movesLeader(resource)) return true;
+  if (resource === 'write-peer') return true;
   return !isTiflash && !store.pauseLeaderIn && !store.pauseLeaderOut;
 }
 
-/** Where leaders write, the store's own figure counts all peers: the hot leaders stand for it, but for queries. */
-function currentLoads(flows: StoreFlows, ofPeers: Loads, isTiflash: boolean, resource: HotResource): Loads {
-  if (flowOf(resource) === 'read') return isTiflash ? noLoads : flows.read;
-  if (resource === 'write-leader')
-    return { byte: ofPeers.byte, key: ofPeers.key, query: flows.write.query, cpu: 0 };
-  const { byte, key } = isTiflash ? (flows.regionsWrite ?? ofPeers) : flows.write;
-  return { byte, key, query: 0, cpu: 0 };
+/**
+ * Returns the load by which a store is levelled. Its own figure counts all peers, so for leaders the hot ones stand in,
+ * except for queries. For TiFlash PD always takes the sum of the peers.
+ */
+function currentLoads(flows: Loads, ofPeers: Loads, isTiflash: boolean, resource: HotResource): Loads {
+  if (resource === 'write-leader') return { byte: ofPeers.byte, key: ofPeers.key, query: flows.query };
+  const { byte, key } = isTiflash ? ofPeers : flows;
+  return { byte, key, query: 0 };
 }
 
-function withPending(
-  current: StoreLoad,
-  { pendings, pendingWeight }: LoadInput,
-  resource: HotResource,
-  storeId: number,
-): StoreLoad {
-  const kind = flowOf(resource);
-  const shares = pendingOf(pendings, storeId);
+function withPending(current: StoreLoad, shares: readonly PendingShare[]): StoreLoad {
   if (shares.length === 0) return current;
   const { loads, hotPeers } = current;
-  const sum = (of: (share: (typeof shares)[number]) => number) =>
-    shares.reduce((total, share) => total + share.sign * of(share) * pendingWeight, 0);
+  const sum = (of: (share: PendingShare) => number) =>
+    shares.reduce((total, share) => total + share.sign * of(share), 0);
   return {
-    loads: mapLoads((dimension) => loads[dimension] + sum((share) => share.loads[kind][dimension])),
+    loads: mapLoads((dimension) => loads[dimension] + sum((share) => share.loads[dimension])),
     hotPeers: hotPeers + sum(() => 1),
   };
 }
@@ -154,17 +131,19 @@ function withExpectation(parts: readonly Part[]): readonly LoadDetail[] {
     mean(mapped(parts, ({ history }) => history[at] ?? noLoads)),
   );
   const hasHotPeer = parts.some(({ peers }) => peers.length > 0);
-  const variance = mean(mapped(loads, (own) => squaredDistance(own, expected)));
+  const square = (difference: number) => difference * difference;
+  const variance = mean(
+    mapped(loads, (own) => mapLoads((dimension) => square(own[dimension] - expected[dimension]))),
+  );
   const deviation = mapLoads((dimension) =>
     !hasHotPeer || expected[dimension] === 0 ? 0 : Math.sqrt(variance[dimension]) / expected[dimension],
   );
-  return mapped(parts, ({ store, isTiflash, peers, current, future, low, high, history }) => {
+  return mapped(parts, ({ store, isTiflash, peers, current, low, high, history }) => {
     return {
       store,
       isTiflash,
       peers,
       current,
-      future,
       low,
       high,
       history,
@@ -173,14 +152,4 @@ function withExpectation(parts: readonly Part[]): readonly LoadDetail[] {
       expectedHistory,
     };
   });
-}
-
-function squaredDistance(a: Loads, b: Loads): Loads {
-  const square = (difference: number) => difference * difference;
-  return {
-    byte: square(a.byte - b.byte),
-    key: square(a.key - b.key),
-    query: square(a.query - b.query),
-    cpu: square(a.cpu - b.cpu),
-  };
 }

@@ -3,14 +3,13 @@
  * stores' figures do not show yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
  */
 import { mapped } from '../../../../base/collections/mapped';
-import type { FlowKind, Loads } from './dimension';
+import type { Loads } from './dimension';
 
 export interface PendingMove {
   readonly regionId: number;
-  readonly fromStores: readonly number[];
-  /** 0 for a split, which takes load off its stores and brings it to none. */
+  readonly fromStore: number;
   readonly toStore: number;
-  readonly loads: Readonly<Record<FlowKind, Loads>>;
+  readonly loads: Loads;
   readonly zombieMs: number;
   readonly end: { readonly atMs: number; readonly isSuccess: boolean } | null;
 }
@@ -35,16 +34,16 @@ export function withEnd(
 }
 
 export interface PendingShare {
-  readonly loads: Readonly<Record<FlowKind, Loads>>;
+  readonly loads: Loads;
   readonly sign: 1 | -1;
 }
 
 /** What is pending for a store; a move that came to nothing has no weight. */
 export function pendingOf(pendings: readonly PendingMove[], storeId: number): readonly PendingShare[] {
   const shares: PendingShare[] = [];
-  for (const { end, fromStores, toStore, loads } of pendings) {
+  for (const { end, fromStore, toStore, loads } of pendings) {
     if (end?.isSuccess === false) continue;
-    if (fromStores.includes(storeId)) shares.push({ loads, sign: -1 });
+    if (fromStore === storeId) shares.push({ loads, sign: -1 });
     if (toStore === storeId) shares.push({ loads, sign: 1 });
   }
   return shares;

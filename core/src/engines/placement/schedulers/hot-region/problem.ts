@@ -1,29 +1,19 @@
 /** All that a search for the best move looks at, computed once. Source: hot_region_solver.go, init and filterHotPeers. */
+
 import type { Choose } from '../../choice';
 import type { ClusterView } from '../../model/cluster-view';
-import type { Key } from '../../model/key';
 import type { Region } from '../../model/region';
-import { type Dimension, flowOf, type HotResource, type Loads, mapLoads, reportSeconds } from './dimension';
+import { type Dimension, type HotResource, type Loads, mapLoads, reportSeconds } from './dimension';
 import type { HotPeer } from './hot-peer';
 import type { LoadDetail } from './load';
-import type { HotRegionSettings, Priorities } from './settings';
-
-/** A part of a Region with what flows through it, as TiKV reports where buckets are on. */
-export interface Bucket {
-  readonly startKey: Key;
-  readonly endKey: Key;
-  readonly loads: Loads;
-}
+import { hotSettings, type Priorities } from './settings';
 
 export interface Problem {
   readonly view: ClusterView;
   readonly choose: Choose;
-  readonly settings: HotRegionSettings;
   readonly resource: HotResource;
   readonly priorities: Priorities;
   readonly regionOf: (id: number) => Region | undefined;
-  /** Nothing where buckets are off. */
-  readonly bucketsOf?: (regionId: number) => readonly Bucket[];
   readonly details: ReadonlyMap<number, LoadDetail>;
   /** By store, those that may be moved. */
   readonly movable: ReadonlyMap<number, readonly HotPeer[]>;
@@ -44,12 +34,13 @@ export type ProblemParts = Omit<Problem, 'movable' | 'tenth' | 'step'> & {
 const tenthPlace = 10;
 
 export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Problem {
-  const { details, settings, priorities } = parts;
+  const { details, priorities } = parts;
   const list = [...details.values()];
   const hot = list.filter(({ peers }) => peers.length > 0);
   const highest = (of: (detail: LoadDetail) => number) => Math.max(0, ...list.map(of));
-  const hottest = ({ peers }: LoadDetail) => mostLoaded(peers, priorities, settings.maxPeerNumber);
-  const mayMove = (peer: HotPeer) => !pendingRegions.has(peer.regionId) && !isCoolingDown(parts, peer, nowMs);
+  const hottest = ({ peers }: LoadDetail) => mostLoaded(peers, priorities, hotSettings.maxPeerNumber);
+  const mayMove = (peer: HotPeer) =>
+    !pendingRegions.has(peer.regionId) && !isCoolingDown(parts.view, peer, nowMs);
   return {
     ...parts,
     movable: new Map(hot.map((detail) => [detail.store.id, hottest(detail).filter(mayMove)])),
@@ -60,21 +51,17 @@ export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Pr
     ),
     step: {
       loads: mapLoads(
-        (dimension) => highest(({ current }) => current.loads[dimension]) * settings.rankStepRatio[dimension],
+        (dimension) => highest(({ current }) => current.loads[dimension]) * hotSettings.rankStepRatio,
       ),
-      hotPeers: highest(({ current }) => current.hotPeers) * settings.countRankStepRatio,
+      hotPeers: highest(({ current }) => current.hotPeers) * hotSettings.countRankStepRatio,
     },
   };
 }
 
 /** The leader has moved lately: its figures are not settled yet. */
-function isCoolingDown(
-  { view, resource }: Pick<Problem, 'view' | 'resource'>,
-  { leaderTransferMs }: HotPeer,
-  nowMs = view.nowMs,
-): boolean {
+function isCoolingDown(view: ClusterView, { leaderTransferMs }: HotPeer, nowMs = view.nowMs): boolean {
   if (leaderTransferMs === null) return false;
-  const seconds = view.config.schedule.hotRegionCacheHitsThreshold * reportSeconds[flowOf(resource)];
+  const seconds = view.config.schedule.hotRegionCacheHitsThreshold * reportSeconds;
   return nowMs - leaderTransferMs < seconds * 1000;
 }
 

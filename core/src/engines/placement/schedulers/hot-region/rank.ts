@@ -2,8 +2,10 @@
  * How much a move is worth: its score in each of the two dimensions, and the rank of both together, by PD's formula v2.
  * Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
  */
+
 import type { Dimension } from './dimension';
 import type { Problem } from './problem';
+import { hotSettings } from './settings';
 import { cautiousLoads, movedRate, pendingLoad, type Solution } from './solution';
 
 /**
@@ -13,10 +15,10 @@ import { cautiousLoads, movedRate, pendingLoad, type Solution } from './solution
 export type Score = 3 | 2 | 1 | 0 | -1 | -2;
 
 /**
- * 5: a Region has to be split first; 4: better in both; 3: the second no worse; 2: the second worse; 1: the second alone;
+ * 4: better in both; 3: the second no worse; 2: the second worse; 1: the second alone;
  * 0: good for a swap; −1: useless.
  */
-export type Rank = 5 | 4 | 3 | 2 | 1 | 0 | -1;
+export type Rank = 4 | 3 | 2 | 1 | 0 | -1;
 
 export interface Ranked {
   readonly rank: Rank;
@@ -52,13 +54,13 @@ function ratiosOf(wanted: number, perceived: number, minHot: number): Ratios {
 const useless: Ranked = { rank: -1, first: -2, second: -2 };
 
 export function rankOf(problem: Problem, solution: Solution): Ranked {
-  const { settings, priorities } = problem;
+  const { priorities } = problem;
   const isTooSmall = priorities.every(
-    (dimension) => movedRate(solution, dimension) < settings.minRate[dimension],
+    (dimension) => movedRate(solution, dimension) < hotSettings.minRate[dimension],
   );
   if (isTooSmall) return useless;
   const [one, two] = priorities;
-  const ofFirst = ratiosOf(settings.greatDecRatio, 0.2, 0.02);
+  const ofFirst = ratiosOf(hotSettings.greatDecRatio, 0.2, 0.02);
   // The second is less demanding: nearly level for the first is level for it.
   const ofSecond = ratiosOf(ofFirst.after.nearlyLevel, 0.3, 0.03);
   const first = scoreOf(problem, solution, one, ofFirst);
@@ -87,7 +89,7 @@ function scoreOf(problem: Problem, solution: Solution, dimension: Dimension, rat
   const high = Math.max(source, target);
   const low = Math.min(source, target);
   const moved = movedRate(solution, dimension) * (isReverse ? -1 : 1);
-  const minRate = problem.settings.minRate[dimension];
+  const minRate = hotSettings.minRate[dimension];
   const [fromLevel, toLevel] = levelRange(high, low, ratios.after.level);
   if (high * ratios.before.level <= low) {
     return moved >= Math.min(fromLevel, -minRate) && moved <= toLevel ? 0 : -2;

@@ -4,22 +4,18 @@ import type { Operator } from '../../model/operator';
 import { peerOnStore, type Region } from '../../model/region';
 import { sourcesOf, targetsOf } from './candidates';
 import { isBetter, type RankedSolution } from './compare';
-import { type Dimension, movesLeader } from './dimension';
+import type { Dimension } from './dimension';
 import type { HotPeer } from './hot-peer';
 import type { LoadDetail } from './load';
-import { operatorsOf, splitOfTooHot } from './operators';
+import { operatorsOf } from './operators';
 import type { Problem } from './problem';
 import { rankOf } from './rank';
 import type { HotMove, Solution } from './solution';
 
-export type Found =
-  | {
-      readonly what: 'split';
-      readonly peer: HotPeer;
-      readonly region: Region;
-      readonly operators: readonly Operator[];
-    }
-  | { readonly what: 'move'; readonly solution: RankedSolution; readonly operators: readonly Operator[] };
+export interface Found {
+  readonly solution: RankedSolution;
+  readonly operators: readonly Operator[];
+}
 
 /** Nothing where no move makes the stores more level. */
 export function solve(problem: Problem): Found | undefined {
@@ -27,26 +23,16 @@ export function solve(problem: Problem): Found | undefined {
   for (const source of sourcesOf(problem)) {
     for (const peer of problem.movable.get(source.store.id) ?? []) {
       const region = movableRegion(problem, peer, source.store.id);
-      if (region === undefined || !canSendSnapshot(problem, region)) continue;
-      const operator = splitOfTooHot(problem, source, peer, region);
-      if (operator !== undefined) return { what: 'split', peer, region, operators: [operator] };
-      search.from(source, { peer, region });
+      if (region !== undefined && canSendSnapshot(problem, region)) search.from(source, { peer, region });
     }
   }
-  const { best } = search;
   // Of equals PD keeps the one that its hash map gave first.
-  const chosen = problem.choose(best);
-  return chosen === undefined ? undefined : { what: 'move', ...chosen };
-}
-
-interface Built {
-  readonly solution: RankedSolution;
-  readonly operators: readonly Operator[];
+  return problem.choose(search.best);
 }
 
 class Search {
   /** Equally good. */
-  best: readonly Built[] = [];
+  best: readonly Found[] = [];
 
   constructor(private readonly problem: Problem) {}
 
@@ -58,7 +44,7 @@ class Search {
         const region = movableRegion(this.problem, peer, target.store.id);
         if (region === undefined || region.id === main.region.id) continue;
         const isThere = peerOnStore(region, source.store.id) !== undefined;
-        if (isThere === movesLeader(this.problem.resource)) {
+        if (isThere === (this.problem.resource === 'write-leader')) {
           this.look({ source, target, main, revert: { peer, region } });
         }
       }
@@ -84,9 +70,7 @@ class Search {
     if (!isNew && isBetter(this.problem, best, next)) return;
     const operators = operatorsOf(this.problem, next);
     if (operators.length === 0) return;
-    const isSplit = operators.some(({ kinds }) => kinds.includes('split'));
-    const ranked = isSplit ? { ...next.ranked, rank: 5 as const } : next.ranked;
-    const built = { solution: { ...next, ranked }, operators };
+    const built = { solution: next, operators };
     this.best = isNew ? [built] : [...this.best, built];
   }
 }
@@ -99,8 +83,7 @@ function isAvailable({ ranked, revert }: RankedSolution): boolean {
 const levelDeviation = 0.1;
 
 /** Where the stores are level in a dimension nothing is moved for its sake. */
-function isLevel({ settings, priorities }: Problem, { source, ranked }: RankedSolution): boolean {
-  if (settings.srcToleranceRatio <= 0 || settings.dstToleranceRatio <= 0) return false;
+function isLevel({ priorities }: Problem, { source, ranked }: RankedSolution): boolean {
   const [one, two] = priorities;
   const isBelow = (dimension: Dimension, most: number) => source.deviation[dimension] < most;
   const first = isBelow(one, levelDeviation / 2);
@@ -115,12 +98,13 @@ function movableRegion(problem: Problem, { regionId }: HotPeer, storeId: number)
   if (region === undefined || region.downPeers.length > 0 || !isReplicated(problem.view, region)) {
     return undefined;
   }
-  const isThere = movesLeader(problem.resource)
-    ? region.leader?.storeId === storeId
-    : peerOnStore(region, storeId) !== undefined;
+  const isThere =
+    problem.resource === 'write-leader'
+      ? region.leader?.storeId === storeId
+      : peerOnStore(region, storeId) !== undefined;
   return isThere ? region : undefined;
 }
 
 function canSendSnapshot({ view, resource }: Problem, region: Region): boolean {
-  return movesLeader(resource) || snapshotSenderFilter.select(view, region) === undefined;
+  return resource === 'write-leader' || snapshotSenderFilter.select(view, region) === undefined;
 }
