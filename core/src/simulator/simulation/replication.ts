@@ -1,6 +1,5 @@
 /** DR auto-sync: PD switches its state, the stores learn of it by their heartbeats, and Regions commit by it. */
 
-import type { RegionInSync } from '../../engines/placement/dr-auto-sync/recovery';
 import {
   type DrAutoSyncConfig,
   type DrState,
@@ -133,7 +132,7 @@ export class Replication {
     // In a simulation PD's clock stands still, so what it remembers moves back.
     const asyncStartMs = status.asyncStartMs === null ? null : nowMs - (world.nowMs - this.asyncSinceMs);
     return stepDrAutoSync(
-      { ...status, asyncStartMs, recovery: firstDrStatus.recovery },
+      { ...status, asyncStartMs },
       {
         config,
         profile,
@@ -142,9 +141,9 @@ export class Replication {
         stores: stores.map((store, storeIndex) => ({ ...store, regionCount: world.peersOn(storeIndex) })),
         rules: cluster.rules?.rules ?? [],
         confirmed: new Map(stores.flatMap(({ id }) => (world.isUp(id) ? [[id, inStores] as const] : []))),
-        regions: status.state === 'sync_recover' ? this.reports() : [],
+        areRegionsInSync: status.state === 'sync_recover' && this.areRegionsInSync(),
       },
-    ).status;
+    );
   }
 
   private get asyncSinceMs(): number {
@@ -168,20 +167,16 @@ export class Replication {
     return world.isUp(storeId) && (this.absences?.behindUntilMs(world.place(storeId)) ?? 0) <= world.nowMs;
   }
 
-  /** PD only needs the Regions in some order without gaps, and simulated ones have no keys of their own. */
-  private reports(): RegionInSync[] {
+  /** Returns whether PD has heard from every Region, under its present state, that both sites have caught up. */
+  private areRegionsInSync(): boolean {
     const { regions, nowMs } = this.pd.world;
-    const keyAt = (index: number) => (index % regions.length === 0 ? '' : String(index).padStart(8, '0'));
-    return regions.map(({ leader, peers }, index) => {
+    const isInSync = ({ leader, peers }: Region) => {
       const up = peers.filter((peer) => !isLearner(peer) && this.hasCaughtUp(peer.storeId));
-      const isKnown = leader !== null && nowMs >= this.reportedMs;
-      return {
-        startKey: keyAt(index),
-        endKey: keyAt(index + 1),
-        stateId: this.inStores.stateId,
-        isInSync: isKnown && this.groupsOf(up.map(({ storeId }) => storeId)) >= 2,
-      };
-    });
+      return leader !== null && this.groupsOf(up.map(({ storeId }) => storeId)) >= 2;
+    };
+    const hasReports =
+      regions.length > 0 && nowMs >= this.reportedMs && this.inStores.stateId === this.status.stateId;
+    return hasReports && regions.every(isInSync);
   }
 
   /** The next moment at which PD or the stores may switch although nothing else happens. */

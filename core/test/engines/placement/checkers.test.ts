@@ -234,7 +234,6 @@ describe('the rule checker', () => {
         choose: takeFirst,
         memory: {
           offlineLeaders: new Map([1, 3, 5].map((id, at) => [id, counts[at] ?? 0])),
-          recentlyNonWitness: new Set(),
         },
       });
     assert.deepEqual(

@@ -1,12 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { type RegionInSync, recovered } from '#core/engines/placement/dr-auto-sync/recovery';
+import { sitesOf, votersOf } from '#core/engines/placement/dr-auto-sync/sites';
 import {
   type DrAutoSyncConfig,
   type DrStatus,
   defaultDrAutoSync,
   firstDrStatus,
-  turnedOn,
 } from '#core/engines/placement/dr-auto-sync/status';
 import { type DrInput, stepDrAutoSync } from '#core/engines/placement/dr-auto-sync/step';
 import type { Rule } from '#core/engines/placement/model/rule';
@@ -37,7 +36,7 @@ function input(stores: readonly Store[], more: Partial<DrInput> = {}): DrInput {
     profile: newestProfile,
     stores,
     confirmed: new Map(),
-    regions: [],
+    areRegionsInSync: false,
     ...more,
   };
 }
@@ -47,9 +46,9 @@ const confirmedBy = ({ state, stateId }: DrStatus, ...ids: readonly number[]) =>
 
 describe('DR auto-sync leaves `sync`', () => {
   const rows: readonly (readonly [string, string, readonly Rule[], string])[] = [
-    ['not while every site is up', 'e e e w w', threeAndTwo, 'sync both-sites-up'],
-    ['not where a voter of the DR site is left', 'e e e w w!', threeAndTwo, 'sync both-sites-up'],
-    ['where no voter of the DR site is left', 'e e e w! w!', threeAndTwo, 'async_wait site-down'],
+    ['not while every site is up', 'e e e w w', threeAndTwo, 'sync'],
+    ['not where a voter of the DR site is left', 'e e e w w!', threeAndTwo, 'sync'],
+    ['where no voter of the DR site is left', 'e e e w! w!', threeAndTwo, 'async_wait'],
     [
       'with one DR voter as soon as one of the DR stores is down',
       'e e e e w w!',
@@ -57,39 +56,34 @@ describe('DR auto-sync leaves `sync`', () => {
         rule('east', { count: 3, labelConstraints: within('east') }),
         rule('west', { count: 1, labelConstraints: within('west') }),
       ],
-      'async_wait site-down',
+      'async_wait',
     ],
-    ['not where the majority is gone with the primary', 'e! e! e! w w', threeAndTwo, 'sync no-majority'],
-    [
-      'under one rule for both sites, too',
-      'e e e w! w!',
-      [rule('all', { count: 5 })],
-      'async_wait site-down',
-    ],
+    ['not where the majority is gone with the primary', 'e! e! e! w w', threeAndTwo, 'sync'],
+    ['under one rule for both sites, too', 'e e e w! w!', [rule('all', { count: 5 })], 'async_wait'],
     [
       'not for rules over a part of the keys',
       'e e e w! w!',
       threeAndTwo.map((one) => ({ ...one, startKey: '70' })),
-      'sync no-majority',
+      'sync',
     ],
     [
       'whatever learners the DR site has',
       'e e e w! w!',
       [...threeAndTwo, rule('more', { role: 'learner', count: 2 })],
-      'async_wait site-down',
+      'async_wait',
     ],
   ];
   for (const [name, stores, rules, expected] of rows) {
     it(name, () => {
       const step = stepDrAutoSync(firstDrStatus, input(sites(stores), { rules }));
-      assert.equal(`${step.status.state} ${step.reason}`, expected);
+      assert.equal(step.state, expected);
     });
   }
 
   it('not where the value of the label differs by case: neither site has a store', () => {
     const stores = sites('e e e w! w!');
     const step = stepDrAutoSync(firstDrStatus, input(stores, { config: { ...config, primary: 'East' } }));
-    assert.deepEqual([step.status, step.reason], [firstDrStatus, 'no-majority']);
+    assert.equal(step, firstDrStatus);
   });
 
   it('by the counts of the configuration before it looked at rules', () => {
@@ -99,7 +93,7 @@ describe('DR auto-sync leaves `sync`', () => {
         ...input(sites(stores)),
         config: counted,
         profile: profileOf(version),
-      }).status.state;
+      }).state;
     // Three DR stores for two voters: one may be down either way, two may be both voters of a Region.
     assert.deepEqual(
       ['v6.5.5', 'v6.5.6', 'v7.1.6', 'v7.5.0'].map((version) => found(version, 'e e e w w! w!')),
@@ -117,7 +111,7 @@ describe('DR auto-sync leaves `sync`', () => {
           ...input(sites('e e e w w!'), { rules: one }),
           config: counted,
           profile: profileOf(version),
-        }).status.state,
+        }).state,
     );
     assert.deepEqual(states, ['sync', 'async_wait']);
   });
@@ -128,58 +122,34 @@ describe('DR auto-sync goes round', () => {
   const all = sites('e e e w w');
 
   it('waits for each store of the primary to confirm, and starts anew where one goes', () => {
-    const waiting = stepDrAutoSync(firstDrStatus, input(lost)).status;
+    const waiting = stepDrAutoSync(firstDrStatus, input(lost));
     assert.deepEqual([waiting.state, waiting.availableStores, waiting.stateId], ['async_wait', [1, 2, 3], 2]);
     const two = stepDrAutoSync(waiting, input(lost, { confirmed: confirmedBy(waiting, 1, 2) }));
-    assert.deepEqual([two.status, two.reason], [waiting, 'stores-unconfirmed']);
+    assert.equal(two, waiting);
     const fewer = stepDrAutoSync(waiting, input(sites('e e e! w! w!')));
-    assert.deepEqual(
-      [fewer.status.state, fewer.reason, fewer.status.availableStores],
-      ['async_wait', 'stores-changed', [1, 2]],
-    );
+    assert.deepEqual([fewer.state, fewer.stateId, fewer.availableStores], ['async_wait', 3, [1, 2]]);
     const three = stepDrAutoSync(waiting, input(lost, { confirmed: confirmedBy(waiting, 1, 2, 3) }));
-    assert.deepEqual([three.status.state, three.status.asyncStartMs], ['async', nowMs]);
+    assert.deepEqual([three.state, three.asyncStartMs], ['async', nowMs]);
     const old = stepDrAutoSync(
-      fewer.status,
+      fewer,
       input(sites('e e e! w! w!'), { confirmed: confirmedBy(waiting, 1, 2) }),
     );
-    assert.equal(old.reason, 'stores-unconfirmed');
+    assert.equal(old, fewer);
   });
 
   it('comes back at once while it waits, and by way of the Regions afterwards', () => {
-    const waiting = stepDrAutoSync(firstDrStatus, input(lost)).status;
-    assert.equal(stepDrAutoSync(waiting, input(all)).status.state, 'sync');
-    const async = stepDrAutoSync(waiting, input(lost, { confirmed: confirmedBy(waiting, 1, 2, 3) })).status;
+    const waiting = stepDrAutoSync(firstDrStatus, input(lost));
+    assert.equal(stepDrAutoSync(waiting, input(all)).state, 'sync');
+    const async = stepDrAutoSync(waiting, input(lost, { confirmed: confirmedBy(waiting, 1, 2, 3) }));
     const slow = { ...config, waitRecoverTimeoutMs: 10_000 };
     const early = stepDrAutoSync(async, input(all, { config: slow, nowMs: nowMs + 10_000 }));
-    assert.deepEqual([early.status.state, early.reason], ['async', 'wait-recover-timeout']);
-    const back = stepDrAutoSync(async, input(all, { nowMs: nowMs + 1 })).status;
+    assert.equal(early, async);
+    const back = stepDrAutoSync(async, input(all, { nowMs: nowMs + 1 }));
     assert.equal(back.state, 'sync_recover');
-    const region = (startKey: string, endKey: string, isInSync: boolean): RegionInSync => ({
-      startKey,
-      endKey,
-      stateId: back.stateId,
-      isInSync,
-    });
-    const half = stepDrAutoSync(
-      back,
-      input(all, { regions: [region('', 'm', true), region('m', '', false)] }),
-    );
-    assert.deepEqual(
-      [half.status.state, half.recoveredShare, half.status.recovery.key],
-      ['sync_recover', 0.5, 'm'],
-    );
-    const whole = [region('', 'm', true), region('m', '', true)];
-    assert.equal(stepDrAutoSync(half.status, input(all, { regions: whole })).status.state, 'sync');
-    const again = stepDrAutoSync(half.status, input(lost, { regions: whole }));
-    assert.deepEqual([again.status.state, again.status.availableStores], ['async', [1, 2, 3]]);
-  });
-
-  it('starts with the Regions where the mode is switched on later, and stays there without one', () => {
-    const on = turnedOn(7);
-    assert.deepEqual([on.state, on.stateId], ['sync_recover', 8]);
-    const none = stepDrAutoSync(on, input(all));
-    assert.deepEqual([none.status.state, none.recoveredShare], ['sync_recover', 0]);
+    assert.equal(stepDrAutoSync(back, input(all)), back);
+    assert.equal(stepDrAutoSync(back, input(all, { areRegionsInSync: true })).state, 'sync');
+    const again = stepDrAutoSync(back, input(lost, { areRegionsInSync: true }));
+    assert.deepEqual([again.state, again.availableStores], ['async', [1, 2, 3]]);
   });
 
   it('keeps its state where nothing changes, whatever the stores', () => {
@@ -191,67 +161,14 @@ describe('DR auto-sync goes round', () => {
         const looks = input(stores, { nowMs: nowMs - 1 });
         for (let look = 0; look < 8; look++) {
           const confirmed = confirmedBy(status, ...stores.map(({ id }) => id));
-          const regions = [{ startKey: '', endKey: '', stateId: status.stateId, isInSync: true }];
-          status = stepDrAutoSync(status, { ...looks, confirmed, regions }).status;
+          status = stepDrAutoSync(status, { ...looks, confirmed, areRegionsInSync: true });
         }
         const confirmed = confirmedBy(status, ...stores.map(({ id }) => id));
-        const { status: next, canSync } = stepDrAutoSync(status, { ...looks, confirmed });
+        const next = stepDrAutoSync(status, { ...looks, confirmed });
+        const { canSync } = votersOf(sitesOf(stores, config, looks.nowMs), looks);
         assert.equal(next, status);
         // `async` ends only after some time: none has passed.
         assert.ok(!canSync || next.state === 'sync' || next.state === 'async', next.state);
-      }),
-    );
-  });
-});
-
-describe('the recovery of DR auto-sync', () => {
-  const key = (n: number) => n.toString(16).padStart(6, '0');
-  const regions = (count: number, isInSync: (at: number) => boolean): readonly RegionInSync[] =>
-    Array.from({ length: count }, (_, at) => ({
-      startKey: at === 0 ? '' : key(at),
-      endKey: at === count - 1 ? '' : key(at + 1),
-      stateId: 1,
-      isInSync: isInSync(at),
-    }));
-  const start = { key: '', regions: 0 };
-
-  it('is estimated by those after the first that is not in sync', () => {
-    const rows = [
-      [10, (at: number) => at < 4, 4, 0.4],
-      [10, (at: number) => at !== 4, 4, 0.9],
-      [4000, (at: number) => at < 1000, 1000, 0.25],
-      // 24 of the batch are left, and 512 more are looked at: all but one are in sync.
-      [4000, (at: number) => at !== 1000, 1000, (1000 + (3000 * 535) / 536) / 4000],
-    ] as const;
-    for (const [count, isInSync, reached, share] of rows) {
-      const found = recovered(start, regions(count, isInSync), 1);
-      assert.deepEqual([found.recovery.regions, found.share], [reached, share]);
-    }
-  });
-
-  it('does not pass a hole', () => {
-    const [first, , third] = regions(3, () => true);
-    assert.ok(first !== undefined && third !== undefined);
-    assert.equal(recovered(start, [first, third], 1).recovery.regions, 1);
-  });
-
-  it('is 1 only where all are, and never goes back', () => {
-    fc.assert(
-      fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 60 }), fc.nat(60), (flags, more) => {
-        const before = recovered(
-          start,
-          regions(flags.length, (at) => flags[at] === true),
-          1,
-        );
-        assert.equal(before.share === 1, flags.every(Boolean));
-        if (before.share === 1) return;
-        const later = recovered(
-          before.recovery,
-          regions(flags.length, (at) => flags[at] === true || at < more),
-          1,
-        );
-        assert.ok(later.share === 1 || later.recovery.regions >= before.recovery.regions);
-        assert.ok(before.share >= 0 && before.share < 1);
       }),
     );
   });

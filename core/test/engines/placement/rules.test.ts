@@ -2,11 +2,10 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { decodeKey } from '#core/engines/placement/encoded-key';
 import type { Rule, RuleGroup } from '#core/engines/placement/model/rule';
-import { newestProfile } from '#core/engines/placement/profile';
 import { changeRules, type RuleChange } from '#core/engines/placement/rules/change';
 import { defaultRules, tiflashGroup, tiflashRule } from '#core/engines/placement/rules/default-rules';
 import { compareText, rulesThatApply } from '#core/engines/placement/rules/order';
-import { changeReplication, refusesDisablingRules } from '#core/engines/placement/rules/replication-change';
+import { changeReplication } from '#core/engines/placement/rules/replication-change';
 import type { RuleErrorCode } from '#core/engines/placement/rules/rule-error';
 import { ruleList, ruleView } from '#core/engines/placement/rules/rule-list';
 import { type RuleSet, ruleSet } from '#core/engines/placement/rules/rule-set';
@@ -267,11 +266,6 @@ describe('the replication settings with rules on', () => {
         ['witness', 2, true],
       ],
     );
-  });
-  it('cannot be left to themselves while TiFlash is there', () => {
-    const stores = [store(1), store(2, 'engine=tiflash', { nodeState: 'Removing' })];
-    assert.equal(refusesDisablingRules(stores, newestProfile), 'other-engines');
-    assert.equal(refusesDisablingRules(stores.slice(0, 1), newestProfile), undefined);
   });
 });
 

@@ -66,7 +66,7 @@ export const ruleChecker = judged((view, region, choose, testCase) => {
     view,
     region,
     choose,
-    memory: { offlineLeaders, recentlyNonWitness: new Set() },
+    memory: { offlineLeaders },
   });
 });
 

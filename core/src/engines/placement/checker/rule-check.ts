@@ -15,14 +15,9 @@ import type { Selection, Strategy } from './strategy';
 export interface RuleCheckerMemory {
   /** How many leaders each store was given off stores that are going. */
   readonly offlineLeaders: ReadonlyMap<number, number>;
-  /** Regions whose witness became a full copy a moment ago, and is not to become a witness again so soon. */
-  readonly recentlyNonWitness: ReadonlySet<number>;
 }
 
-export const noMemory: RuleCheckerMemory = {
-  offlineLeaders: new Map(),
-  recentlyNonWitness: new Set(),
-};
+export const noMemory: RuleCheckerMemory = { offlineLeaders: new Map() };
 
 export interface RuleCheck {
   readonly view: ClusterView;

@@ -143,10 +143,10 @@ function moveLeaderAway(check: RuleCheck): Attempt {
 }
 
 function switchWitness(check: RuleCheck, rule: Rule, peer: Peer): Attempt {
-  const { region, memory, isWitnessEnabled } = check;
+  const { region, isWitnessEnabled } = check;
   const wantsWitness = rule.isWitness && isWitnessEnabled;
   if (wantsWitness && !peer.isWitness) {
-    if (memory.recentlyNonWitness.has(region.id) || region.pendingPeers.length > 0) return undefined;
+    if (region.pendingPeers.length > 0) return undefined;
     return attemptOf(createWitnessPeer(orderFor(check, 'fix-witness-peer', ['witness']), peer));
   }
   if (!wantsWitness && peer.isWitness) {

@@ -1,12 +1,6 @@
 /** Why a Region's peers are where they are, what PD would do about it, and why a store does not get one. */
 
-import {
-  noMemory,
-  type RuleCheck,
-  type RuleCheckerMemory,
-  storesOf,
-  strategyFor,
-} from '../checker/rule-check';
+import { noMemory, type RuleCheck, storesOf, strategyFor } from '../checker/rule-check';
 import { dropped, judgeTargets, type Strategy, type TargetVerdict } from '../checker/strategy';
 import { type Choose, everyOutcome, takeFirst } from '../choice';
 import { checkRegion, type RegionCheckResult } from '../controller/check-region';
@@ -40,40 +34,29 @@ export interface RuleTargets {
 }
 
 /** What the patrol would do with the Region now, no operator running and its neighbours out of sight. */
-export function patrolRegion(
-  view: ClusterView,
-  region: Region,
-  choose: Choose,
-  memory: RuleCheckerMemory = noMemory,
-): RegionCheckResult {
+export function patrolRegion(view: ClusterView, region: Region, choose: Choose): RegionCheckResult {
   return checkRegion({
     view,
     region,
     choose,
     neighbours: { previous: undefined, next: undefined },
     running: () => 0,
-    memory: { merge: { recentlySplit: new Set(), runningMs: 0 }, rules: memory },
+    memory: { merge: { recentlySplit: new Set(), runningMs: 0 } },
   });
 }
 
 /** The same with the reasons for it. */
-export function explainRegion(
-  view: ClusterView,
-  region: Region,
-  memory: RuleCheckerMemory = noMemory,
-): RegionExplanation {
+export function explainRegion(view: ClusterView, region: Region): RegionExplanation {
   const trace: TraceEntry[] = [];
   const heard = tracedView(view, (entry) => trace.push(entry));
-  const { waiting } = patrolRegion(heard, region, takeFirst, memory);
+  const { waiting } = patrolRegion(heard, region, takeFirst);
   const fit = view.config.replication.enablePlacementRules ? fitRegion(view, region) : undefined;
   return {
     fit,
-    operators: distinct(
-      everyOutcome((choose) => patrolRegion(view, region, choose, memory).operators).flat(),
-    ),
+    operators: distinct(everyOutcome((choose) => patrolRegion(view, region, choose).operators).flat()),
     waiting,
     trace,
-    targets: fit === undefined ? [withoutRule(view, region)] : byRule(view, region, fit, memory),
+    targets: fit === undefined ? [withoutRule(view, region)] : byRule(view, region, fit),
   };
 }
 
@@ -81,18 +64,13 @@ function distinct(operators: readonly Operator[]): readonly Operator[] {
   return [...new Map(operators.map((operator) => [JSON.stringify(operator), operator])).values()];
 }
 
-function byRule(
-  view: ClusterView,
-  region: Region,
-  fit: RegionFit,
-  memory: RuleCheckerMemory,
-): readonly RuleTargets[] {
+function byRule(view: ClusterView, region: Region, fit: RegionFit): readonly RuleTargets[] {
   const check: RuleCheck = {
     view,
     region,
     fit,
     choose: takeFirst,
-    memory,
+    memory: noMemory,
     isWitnessEnabled: false,
     left: {},
   };

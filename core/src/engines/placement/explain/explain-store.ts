@@ -6,15 +6,9 @@ import type { ClusterView } from '../model/cluster-view';
 import type { Store } from '../model/store';
 import { leaderScore } from '../score/leader';
 import { regionScore } from '../score/region';
-import { isDisconnected, isLowSpace, isSlow, legacyState } from '../store/state';
 
 /** Empty lists where nothing is in the way. */
 export interface StoreExplanation {
-  readonly storeId: number;
-  readonly state: 'Up' | 'Offline' | 'Tombstone';
-  readonly isDisconnected: boolean;
-  readonly isLowSpace: boolean;
-  readonly isSlow: boolean;
   readonly leaderScore: number;
   readonly regionScore: number;
   readonly givesLeaders: readonly StoreRefusal[];
@@ -38,11 +32,6 @@ export function explainStore(view: ClusterView, store: Store): StoreExplanation 
   const asked = (filters: readonly StoreFilter[], direction: 'source' | 'target') =>
     refusals(view, filters, direction, store);
   return {
-    storeId: store.id,
-    state: legacyState(store.nodeState),
-    isDisconnected: isDisconnected(store, view.nowMs),
-    isLowSpace: isLowSpace(store, schedule.lowSpaceRatio),
-    isSlow: isSlow(store),
     leaderScore: leaderScore(store, schedule.leaderSchedulePolicy, 0),
     regionScore: regionScore(store, view.config, 0),
     givesLeaders: asked(leaderFilters, 'source'),

@@ -1,4 +1,5 @@
 /** PD's operator: the steps that bring one Region from a state to a better one. */
+import type { Region } from './region';
 import type { Step } from './step';
 
 /** In PD's order, in which the first that an operator has decides which limit counts it. */
@@ -30,11 +31,19 @@ export interface Operator {
   readonly steps: readonly Step[];
 }
 
-const bits = new Map(operatorKinds.map((kind, at) => [kind, 1 << at]));
-
-/** The kinds of both, each once, in PD's order. */
-export function joinKinds(...lists: readonly (readonly OperatorKind[])[]): readonly OperatorKind[] {
-  let joined = 0;
-  for (const list of lists) for (const kind of list) joined |= bits.get(kind) ?? 0;
-  return operatorKinds.filter((_, at) => (joined & (1 << at)) !== 0);
+/** Returns an operator for a Region. What an administrator asks for is urgent. */
+export function operatorOf(
+  { id }: Region,
+  description: string,
+  kinds: readonly OperatorKind[],
+  steps: readonly Step[],
+): Operator {
+  const all = operatorKinds.filter((kind) => kinds.includes(kind));
+  return {
+    description,
+    regionId: id,
+    kinds: all,
+    priority: all.includes('admin') ? 'urgent' : 'medium',
+    steps,
+  };
 }

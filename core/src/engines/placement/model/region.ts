@@ -1,4 +1,5 @@
 /** A Region as its leader last reported it. */
+import { mapped } from '../../../base/collections/mapped';
 import type { Key } from './key';
 
 /** Raft's roles; an incoming and a demoting voter exist only in joint consensus. */
@@ -84,4 +85,14 @@ export function peerById(region: Region, peerId: number): Peer | undefined {
 
 export function isLeader(region: Region, peer: Peer): boolean {
   return region.leader?.id === peer.id;
+}
+
+const noStores: ReadonlySet<number> = new Set();
+
+/** Returns the stores whose peer is pending or down. */
+export function unhealthyStores({ peers, pendingPeers, downPeers }: Region): ReadonlySet<number> {
+  if (pendingPeers.length === 0 && downPeers.length === 0) return noStores;
+  const down = mapped(downPeers, ({ peerId }) => peerId);
+  const ids = new Set([...pendingPeers, ...down]);
+  return new Set(peers.filter(({ id }) => ids.has(id)).map(({ storeId }) => storeId));
 }

@@ -2,10 +2,10 @@
  * From an intent to an operator: what the Region is to become, the difference to what it is, and the steps between.
  * Source: tikv/pd pkg/schedule/operator/builder.go.
  */
+
 import type { ClusterView } from '../model/cluster-view';
-import { joinKinds, type Operator, type OperatorKind } from '../model/operator';
+import { operatorOf } from '../model/operator';
 import { isInJointState, isLearner, type Region } from '../model/region';
-import type { Step } from '../model/step';
 import type { BuildError, BuildResult } from './build-result';
 import { byStore, draftOf, refused } from './draft';
 import type { Intent } from './intent';
@@ -28,7 +28,10 @@ export function buildOperator(view: ClusterView, region: Region, intent: Intent)
     settleLeader(work, forces) ??
     (canJoin && needsJoint(work) ? buildJointly(work, forces) : buildOneByOne(work, forces));
   if (error !== undefined) return { ok: false, error };
-  return { ok: true, operator: operatorOf(region, intent.description, intent.kinds, work) };
+  return {
+    ok: true,
+    operator: operatorOf(region, intent.description, [...intent.kinds, ...work.kinds], work.steps),
+  };
 }
 
 /** A leader that will not be there, or will be a learner, is none. */
@@ -46,17 +49,6 @@ function needsJoint({ todo, target }: Work): boolean {
   return changesLeft(todo) > 1 || todo.demote.size > 0 || (todo.remove.size === 1 && target.size === 1);
 }
 
-function operatorOf(
-  region: Region,
-  description: string,
-  kinds: readonly OperatorKind[],
-  { kinds: ofSteps, steps }: { readonly kinds: Iterable<OperatorKind>; readonly steps: readonly Step[] },
-): Operator {
-  const all = joinKinds(kinds, [...ofSteps]);
-  const priority = all.includes('admin') ? 'urgent' : 'medium';
-  return { description, regionId: region.id, kinds: all, priority, steps };
-}
-
 /** The way out of joint consensus: the roles as they will be, led by one that will still be a voter. */
 export function buildLeaveJointState(view: ClusterView, region: Region, description: string): BuildResult {
   const intent = { description, kinds: [], changes: [], allowsJointState: true, ignoresRules: true };
@@ -72,7 +64,7 @@ export function buildLeaveJointState(view: ClusterView, region: Region, descript
   // TiKV refuses to demote its leader: where nobody may lead, somebody has to.
   work.targetLeader = mayStay ? work.currentLeader : chosenLeader(work, false) || chosenLeader(work, true);
   leaveJointState(work);
-  return { ok: true, operator: operatorOf(region, description, [], work) };
+  return { ok: true, operator: operatorOf(region, description, [...work.kinds], work.steps) };
 }
 
 /**

@@ -2,9 +2,9 @@
  * What a Region is to become: its peers and its leader after every change of an intent, before it is known in which
  * steps. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the calls that record changes.
  */
-import { mapped } from '../../../base/collections/mapped';
+
 import type { ClusterView } from '../model/cluster-view';
-import { isInJointState, isLearner, type Peer, type Region } from '../model/region';
+import { isInJointState, isLearner, type Peer, type Region, unhealthyStores } from '../model/region';
 import type { Rule, RuleRole } from '../model/rule';
 import type { BuildErrorCode } from '../trace';
 import type { BuildError } from './build-result';
@@ -79,15 +79,6 @@ function startOf(view: ClusterView, region: Region, intent: Intent, origin: Peer
   if (asksRules && rules.length === 0) return refused('no-rule');
   if (intent.allowsJointState !== true && isInJointState(region)) return refused('in-joint-state');
   return { ok: true, rules };
-}
-
-const noStores: ReadonlySet<number> = new Set();
-
-function unhealthyStores({ peers, pendingPeers, downPeers }: Region): ReadonlySet<number> {
-  if (pendingPeers.length === 0 && downPeers.length === 0) return noStores;
-  const down = mapped(downPeers, ({ peerId }) => peerId);
-  const ids = new Set([...pendingPeers, ...down]);
-  return new Set(peers.filter(({ id }) => ids.has(id)).map(({ storeId }) => storeId));
 }
 
 /** The peers and the leader while changes are taken. */

@@ -1,5 +1,5 @@
 /** Two operators that belong together. Source: tikv/pd pkg/schedule/operator/create_operator.go, CreateMergeRegionOperator. */
-import { joinKinds, type Operator } from '../model/operator';
+import { type Operator, operatorOf } from '../model/operator';
 import { isInJointState, isLearner, peerOnStore, type Region } from '../model/region';
 import type { Step } from '../model/step';
 import type { Order } from './build';
@@ -29,15 +29,10 @@ export function createMergeRegion(order: Order, target: Region): MergeResult {
     steps = moved.operator.steps;
     all = moved.operator.kinds;
   }
-  const operator = (regionId: number, ownSteps: readonly Step[]): Operator => {
-    const joined = joinKinds(all, ['merge']);
-    const priority = joined.includes('admin') ? 'urgent' : 'medium';
-    return { description, regionId, kinds: joined, priority, steps: ownSteps };
-  };
   return {
     ok: true,
-    source: operator(region.id, [...steps, { ...merge, isPassive: false }]),
-    target: operator(target.id, [{ ...merge, isPassive: true }]),
+    source: operatorOf(region, description, [...all, 'merge'], [...steps, { ...merge, isPassive: false }]),
+    target: operatorOf(target, description, [...all, 'merge'], [{ ...merge, isPassive: true }]),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Key } from '../model/key';
-import { joinKinds } from '../model/operator';
+import { operatorOf } from '../model/operator';
 import { isInJointState } from '../model/region';
 import type { SplitPolicy } from '../model/step';
 import type { Order } from './build';
@@ -10,15 +10,6 @@ import { refused } from './draft';
 export function createSplitRegion(order: Order, policy: SplitPolicy, splitKeys: readonly Key[]): BuildResult {
   const { region, description, kinds = [] } = order;
   if (isInJointState(region)) return refused('in-joint-state');
-  const all = joinKinds(kinds, ['split']);
-  return {
-    ok: true,
-    operator: {
-      description,
-      regionId: region.id,
-      kinds: all,
-      priority: all.includes('admin') ? 'urgent' : 'medium',
-      steps: [{ type: 'SplitRegion', policy, splitKeys }],
-    },
-  };
+  const steps = [{ type: 'SplitRegion', policy, splitKeys }] as const;
+  return { ok: true, operator: operatorOf(region, description, [...kinds, 'split'], steps) };
 }

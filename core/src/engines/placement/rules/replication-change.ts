@@ -4,16 +4,12 @@
  */
 import type { ReplicationConfig } from '../model/config';
 import type { Rule } from '../model/rule';
-import type { Store } from '../model/store';
-import type { Profile } from '../profile';
-import { engineOf } from '../store/label';
 
 export type ReplicationRefusal =
   | 'isolation-level-unknown'
   | 'default-rule-missing'
   | 'default-rule-narrowed'
-  | 'default-rule-differs'
-  | 'other-engines';
+  | 'default-rule-differs';
 
 export type ReplicationChange =
   | { readonly ok: true; readonly rules: readonly Rule[] }
@@ -46,13 +42,4 @@ function isSame(a: ReplicationConfig, b: ReplicationConfig): boolean {
     a.locationLabels.length === b.locationLabels.length &&
     a.locationLabels.every((label, at) => label === b.locationLabels[at])
   );
-}
-
-/** Placement rules cannot be switched off while a store that is not removed runs something else than TiKV. */
-export function refusesDisablingRules(
-  stores: readonly Store[],
-  profile: Profile,
-): ReplicationRefusal | undefined {
-  const other = stores.some((store) => store.nodeState !== 'Removed' && engineOf(store, profile) !== 'tikv');
-  return other ? 'other-engines' : undefined;
 }

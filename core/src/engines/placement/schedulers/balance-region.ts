@@ -109,8 +109,7 @@ function moveFrom(round: Round, source: Store): Operator | undefined {
     regionDownFilter,
     regionReplicatedFilter,
     snapshotSenderFilter,
-    // What is scattered has just been split, and may be empty.
-    ...(scheduling.regions.isOfRange ? [] : [regionEmptyFilter(scheduling.regions.count)]),
+    regionEmptyFilter(scheduling.regions.count),
     regionWitnessFilter(source.id),
   ];
   const { view, regions, ranges } = scheduling;

@@ -19,11 +19,7 @@ export class RegionIndex {
   private mostPeers: number | undefined;
   private sizeMib = 0;
 
-  /** `whole`: all Regions of the cluster, where these are those of a range. */
-  constructor(
-    private readonly given: readonly Region[],
-    private readonly whole?: RegionIndex,
-  ) {
+  constructor(private readonly given: readonly Region[]) {
     for (const [place, region] of given.entries()) {
       this.sizeMib += region.approximateSizeMib;
       for (const list of this.listsOf(region, 1)) list.push(place);
@@ -35,16 +31,12 @@ export class RegionIndex {
   }
 
   get count(): number {
-    return this.whole?.count ?? this.regions.length;
+    return this.regions.length;
   }
 
   /** MiB, truncated as PD does; 0 without a Region. */
   get averageSizeMib(): number {
     return this.regions.length === 0 ? 0 : Math.trunc(this.sizeMib / this.regions.length);
-  }
-
-  get isOfRange(): boolean {
-    return this.whole !== undefined;
   }
 
   region(id: number): Region | undefined {
@@ -90,15 +82,9 @@ export class RegionIndex {
     for (const list of this.listsOf(region, 1)) list.push(this.list.length - 1);
   }
 
-  /** PD looks for pending peers and learners in the whole cluster. */
-  indexFor(peerClass: PeerClass): RegionIndex {
-    return peerClass === 'pending' || peerClass === 'learner' ? (this.whole ?? this) : this;
-  }
-
   /** Those that lie within one of the ranges. */
   on(storeId: number, peerClass: PeerClass, ranges: readonly KeyRange[]): readonly Region[] {
-    const index = this.indexFor(peerClass);
-    return index.regionsAt(index.placesOn(storeId, peerClass, ranges));
+    return this.regionsAt(this.placesOn(storeId, peerClass, ranges));
   }
 
   /** The same as positions in `regions`. */

@@ -1,20 +1,18 @@
-/** How many peers and leaders of a group each store has been given; PD forgets a group after three minutes. */
+/** How many peers and leaders of a group each store has been given. */
+
 import { noSpecialEngine } from '../filter/simple';
 import { matchesConstraint } from '../label-constraint';
 import type { ClusterView } from '../model/cluster-view';
+import type { Store } from '../model/store';
 import { engineKey, labelValue } from '../store/label';
-
-export const scatterGroupTtlMs = 3 * 60_000;
 
 export interface GroupCounts {
   /** By engine, empty for TiKV; then by store. */
   readonly peers: ReadonlyMap<string, ReadonlyMap<number, number>>;
   readonly leaders: ReadonlyMap<number, number>;
-  /** When it was last added to. */
-  readonly updatedMs: number;
 }
 
-export const noCounts: GroupCounts = { peers: new Map(), leaders: new Map(), updatedMs: 0 };
+export const noCounts: GroupCounts = { peers: new Map(), leaders: new Map() };
 
 /** The counts with one more Region. */
 export function withRegion(
@@ -27,15 +25,15 @@ export function withRegion(
   for (const storeId of stores) {
     const store = view.store(storeId);
     if (store === undefined) continue;
-    const engine = matchesConstraint(store, noSpecialEngine) ? '' : labelValue(store, engineKey);
+    const engine = engineGroupOf(store);
     peers.set(engine, oneMore(peers.get(engine), storeId));
   }
-  return { peers, leaders: oneMore(counts.leaders, leader), updatedMs: view.nowMs };
+  return { peers, leaders: oneMore(counts.leaders, leader) };
 }
 
-/** Empty again once the group is forgotten. */
-export function currentCounts(counts: GroupCounts, nowMs: number): GroupCounts {
-  return nowMs - counts.updatedMs > scatterGroupTtlMs ? noCounts : counts;
+/** Returns the engine among whose stores a peer is scattered. It is empty for TiKV. */
+export function engineGroupOf(store: Store | undefined): string {
+  return store === undefined || matchesConstraint(store, noSpecialEngine) ? '' : labelValue(store, engineKey);
 }
 
 function oneMore(counts: ReadonlyMap<number, number> | undefined, key: number): ReadonlyMap<number, number> {

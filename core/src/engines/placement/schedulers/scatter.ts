@@ -2,6 +2,7 @@
  * Scatters Regions of one group over the stores, so that each store gets as many: for freshly split ones, before data is
  * loaded. Source: tikv/pd pkg/schedule/scatter/region_scatterer.go.
  */
+
 import type { Choose } from '../choice';
 import { isReplicated } from '../filter/region-filter';
 import { placementSafeguard } from '../filter/rule-fit';
@@ -10,31 +11,19 @@ import { passes, type StoreFilter } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
 import { fitRegion } from '../fit/fit-region';
 import { type RegionFit, ruleFitOfPeer } from '../fit/region-fit';
-import { matchesConstraint } from '../label-constraint';
 import type { ClusterView } from '../model/cluster-view';
 import type { Operator } from '../model/operator';
 import type { Peer, Region } from '../model/region';
 import type { Store } from '../model/store';
 import { createScatterRegion } from '../operator/build';
-import { engineKey, labelValue } from '../store/label';
-import { type GroupCounts, withRegion } from './scatter-counts';
+import { engineKey } from '../store/label';
+import { engineGroupOf, type GroupCounts, withRegion } from './scatter-counts';
 
 const name = 'region-scatter';
 const state = storeStateFilter({ moveRegion: true, scatterRegion: true });
 
-const retryMax = 30;
-const firstRetryMs = 100;
-const longestRetryMs = 60_000;
-
-/** How long PD waits before it tries those again that failed; nothing once it has tried often enough. */
-export function scatterRetryMs(retry: number, retryLimit: number): number | undefined {
-  if (retry >= Math.min(retryLimit, retryMax)) return undefined;
-  return Math.min(longestRetryMs, firstRetryMs * 2 ** retry);
-}
-
 export type ScatterFailure =
   | 'not-replicated'
-  | 'has-operator'
   | 'no-leader'
   | 'hot'
   | 'unknown-store'
@@ -50,20 +39,13 @@ export interface ScatterInput {
   readonly choose: Choose;
   /** What the group's Regions have been given so far. */
   readonly counts: GroupCounts;
-  /** The operator that runs on the Region, as far as it is of high or urgent priority. */
-  readonly running?: { readonly isOfThisGroup: boolean };
-  /** Peers are removed without regard to store limits, as where a restore asks for it. */
-  readonly skipsStoreLimit?: boolean;
 }
 
 /** No operator where the Region stands well already; the counts know of it all the same. */
 export function scatterRegion(region: Region, input: ScatterInput): Scattered {
-  const { view, counts, running } = input;
+  const { view, counts } = input;
   const fail = (code: ScatterFailure): Scattered => ({ ok: false, code, counts });
   if (!isReplicated(view, region)) return fail('not-replicated');
-  if (running !== undefined) {
-    return running.isOfThisGroup ? { ok: true, operator: undefined, counts } : fail('has-operator');
-  }
   if (region.leader === null) return fail('no-leader');
   if (view.isHot(region)) return fail('hot');
   if (region.peers.some(({ storeId }) => view.store(storeId) === undefined)) return fail('unknown-store');
@@ -77,7 +59,7 @@ export function scatterRegion(region: Region, input: ScatterInput): Scattered {
   if (isSame)
     return { ok: true, operator: undefined, counts: withRegion(counts, view, [...targets.keys()], leader) };
   const order = { view, region, description: 'scatter-region', kinds: ['admin'] } as const;
-  const result = createScatterRegion(order, [...targets.values()], leader, input.skipsStoreLimit);
+  const result = createScatterRegion(order, [...targets.values()], leader);
   if (!result.ok) {
     // PD counts both what it wanted and what there is.
     const stores = new Set([...targets.keys(), ...region.peers.map(({ storeId }) => storeId)]);
@@ -117,7 +99,9 @@ class Plan {
 
   /** Peers on TiFlash are scattered among its stores alone. */
   others(): void {
-    const engines = new Set(this.region.peers.map(({ storeId }) => this.engineOf(storeId)));
+    const engines = new Set(
+      this.region.peers.map(({ storeId }) => engineGroupOf(this.input.view.store(storeId))),
+    );
     for (const engine of engines) {
       if (engine === '') continue;
       this.scatter(
@@ -128,15 +112,10 @@ class Plan {
     }
   }
 
-  private engineOf(storeId: number): string {
-    const store = this.input.view.store(storeId);
-    return store === undefined || matchesConstraint(store, noSpecialEngine)
-      ? ''
-      : labelValue(store, engineKey);
-  }
-
   private peersOf(engine: string): readonly Peer[] {
-    return this.region.peers.filter(({ storeId }) => this.engineOf(storeId) === engine);
+    return this.region.peers.filter(
+      ({ storeId }) => engineGroupOf(this.input.view.store(storeId)) === engine,
+    );
   }
 
   private scatter(peers: readonly Peer[], engine: StoreFilter, group: string): void {

@@ -70,9 +70,8 @@ export function searchOn(
   peerClass: PeerClass,
   attempt: (region: Region) => readonly Operator[],
 ): Operator | undefined {
-  const index = regions.indexFor(peerClass);
-  return search(index.placesOn(storeId, peerClass, ranges), choose, (place) => {
-    const region = index.regions[place];
+  return search(regions.placesOn(storeId, peerClass, ranges), choose, (place) => {
+    const region = regions.regions[place];
     return region === undefined ? [] : attempt(region);
   });
 }
@@ -81,12 +80,6 @@ export function searchOn(
 export function followerStores(view: ClusterView, region: Region): readonly Store[] {
   const followers = region.peers.filter((peer) => !isLearner(peer) && peer.id !== region.leader?.id);
   return storesOfPeers(view, followers);
-}
-
-/** The stores whose peer is pending or down. */
-export function unhealthyStores({ peers, pendingPeers, downPeers }: Region): ReadonlySet<number> {
-  const ids = new Set([...pendingPeers, ...downPeers.map(({ peerId }) => peerId)]);
-  return new Set(peers.filter(({ id }) => ids.has(id)).map(({ storeId }) => storeId));
 }
 
 /** In groups of equal score, since PD leaves to chance in which order equals come. */

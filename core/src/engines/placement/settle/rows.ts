@@ -1,10 +1,12 @@
 /** Regions under one list of rules in packed rows: a slot for each copy that a rule asks for, and the store it is on. */
+
+import { cached } from '../../../base/collections/maps';
+import { matchesConstraints } from '../label-constraint';
 import { isolationKey } from '../location';
 import type { Rule } from '../model/rule';
 import type { Store } from '../model/store';
-import { ruleTable } from '../packed/rule-table';
-import { type PairMatrix, StoreTable } from '../packed/store-table';
 import { engineKey, labelValue, locationOf } from '../store/label';
+import { type PairMatrix, pairMatrix } from './pair-matrix';
 
 /** Where a slot has no store. */
 export const noStore = -1;
@@ -45,18 +47,27 @@ export class Rows {
     stores: readonly Store[],
     allowed: Uint8Array,
   ) {
-    const table = new StoreTable(stores);
-    const packed = ruleTable(rules, table).rules;
+    const matches = (rule: Rule, store: Store) => matchesConstraints(store, rule.labelConstraints);
+    const matrices = new Map<string, PairMatrix>();
     let first = 0;
-    this.rules = packed.map((own): SlotRule => {
-      const { rule, matching, matchingRole: compared, pairs } = own;
-      const usable = matching.map((matches, storeIndex) => matches & (allowed[storeIndex] ?? 0));
-      const candidates = Int32Array.from(usable.keys()).filter((storeIndex) => usable[storeIndex] === 1);
-      const meetsOthers = packed.some(
-        (other) =>
-          other !== own &&
-          other.matching.some((matches, storeIndex) => matches === 1 && compared[storeIndex] === 1),
+    this.rules = rules.map((rule, at): SlotRule => {
+      const { role, locationLabels } = rule;
+      const usable = Uint8Array.from(
+        stores,
+        (store, index) => Number(matches(rule, store)) & (allowed[index] ?? 0),
       );
+      const candidates = Int32Array.from(usable.keys()).filter((storeIndex) => usable[storeIndex] === 1);
+      const compared = Uint8Array.from(stores, (store) =>
+        Number(rules.some((other) => other.role === role && matches(other, store))),
+      );
+      const meetsOthers = rules.some(
+        (other, otherAt) =>
+          otherAt !== at && stores.some((store, index) => compared[index] === 1 && matches(other, store)),
+      );
+      const pairs =
+        locationLabels.length === 0
+          ? undefined
+          : cached(matrices, JSON.stringify(locationLabels), () => pairMatrix(stores, locationLabels));
       const slots = { first, count: rule.count, candidates, matching: usable, compared, meetsOthers, pairs };
       first += rule.count;
       return { rule, ...slots, isolation: isolationOf(rule, stores) };

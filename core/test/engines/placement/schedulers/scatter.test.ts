@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { everyOutcome, takeFirst } from '#core/engines/placement/choice';
 import type { Region } from '#core/engines/placement/model/region';
 import { applyOperator } from '#core/engines/placement/operator/apply';
-import { type ScatterInput, scatterRegion, scatterRetryMs } from '#core/engines/placement/schedulers/scatter';
-import { currentCounts, type GroupCounts, noCounts } from '#core/engines/placement/schedulers/scatter-counts';
+import { type ScatterInput, scatterRegion } from '#core/engines/placement/schedulers/scatter';
+import { type GroupCounts, noCounts } from '#core/engines/placement/schedulers/scatter-counts';
 import { runs } from '../../../../../tools/mocha/runs';
 import { seeded } from '../settle/pd-result';
 import { region, steps, store, view, voterRule } from '../sketch';
@@ -35,7 +35,7 @@ function counts(peers: string, leaders = ''): GroupCounts {
           return [id, count];
         }),
     );
-  return { peers: new Map([['', parse(peers)]]), leaders: parse(leaders), updatedMs: 0 };
+  return { peers: new Map([['', parse(peers)]]), leaders: parse(leaders) };
 }
 
 function outcomes(one: Region, more: Partial<ScatterInput> = {}): readonly string[] {
@@ -54,8 +54,6 @@ describe('scattering a Region', () => {
     ['fails without a leader', region('1 2 3'), {}, ['!no-leader']],
     ['fails where the rules are not met', region('1* 2'), {}, ['!not-replicated']],
     ['fails where it is hot', one, { view: view(six, { hotRegions: new Set([1]) }) }, ['!hot']],
-    ['fails beside another urgent operator', one, { running: { isOfThisGroup: false } }, ['!has-operator']],
-    ['is done where its own operator runs', one, { running: { isOfThisGroup: true } }, ['stays']],
     ['fails on a store that PD does not know', one, { view: view(six.slice(1)) }, ['!not-replicated']],
   ];
   for (const [name, asked, more, expected] of rows) {
@@ -76,17 +74,6 @@ describe('scattering a Region', () => {
     const full = { ...counts('', '1:0 2:1 3:1'), peers: new Map([['tiflash', new Map([[7, 1]])]]) };
     const found = outcomes(region('1* 2 3 7l'), { view: asked, counts: full });
     assert.deepEqual(found, ['AddLearner 8, RemovePeer 7']);
-  });
-
-  it('waits longer and longer, thirty times at most', () => {
-    const waits = [0, 1, 9, 10, 29].map((retry) => scatterRetryMs(retry, 100));
-    assert.deepEqual(waits, [100, 200, 51_200, 60_000, 60_000]);
-    assert.deepEqual([scatterRetryMs(30, 100), scatterRetryMs(3, 3)], [undefined, undefined]);
-  });
-
-  it('is counted for three minutes after the last of the group', () => {
-    const some = { ...counts('1:1'), updatedMs: 1000 };
-    assert.deepEqual([currentCounts(some, 181_000), currentCounts(some, 181_001)], [some, noCounts]);
   });
 
   it('gives each store as many of a group, and as many leaders', () => {
