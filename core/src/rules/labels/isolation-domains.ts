@@ -7,7 +7,7 @@ import { isolationIndex, placedByLabels } from './levels';
 export const isolationDomains: Rule = {
   code: 'labels/isolation-domains',
   severity: 'error',
-  title: tr('Fewer places at the isolation level than replicas'),
+  title: tr('Fewer failure domains at the isolation level than replicas'),
   check: function* (cluster, context) {
     const level = isolationIndex(cluster, context);
     if (level === undefined || !placedByLabels(cluster, context)) return;

@@ -5,7 +5,7 @@ import { isolationIndex, placedByLabels } from './levels';
 export const isolationNoSpare: Rule = {
   code: 'labels/isolation-no-spare',
   severity: 'information',
-  title: tr('As many places at the isolation level as replicas: the cluster cannot repair itself'),
+  title: tr('No spare failure domain at the isolation level: the cluster cannot repair itself'),
   check: function* (cluster, context) {
     const level = isolationIndex(cluster, context);
     if (level === undefined || !placedByLabels(cluster, context)) return;

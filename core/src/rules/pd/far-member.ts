@@ -12,7 +12,7 @@ import type { Rule } from '../rule';
 export const farMember: Rule = {
   code: 'pd/far-member',
   severity: 'information',
-  title: tr('A PD in the distant place may become leader'),
+  title: tr('A PD at the remote site may become leader'),
   check: function* (cluster, context) {
     const top = placingLevel(cluster, context);
     if (top === undefined) return;

@@ -8,7 +8,7 @@ import type { Rule } from '../rule';
 export const ruleTwoPlaces: Rule = {
   code: 'placement-rules/two-places',
   severity: 'warning',
-  title: tr('Voters without constraints in two places'),
+  title: tr('Voters without constraints across two sites'),
   check: function* (cluster, { locations }) {
     const top = topLevel(locations);
     if (top?.domains.length !== 2 || !locations.complete) return;

@@ -8,7 +8,7 @@ import type { Rule } from '../rule';
 export const moreThanDomains: Rule = {
   code: 'replicas/more-than-domains',
   severity: 'information',
-  title: tr('More replicas than places at the top level'),
+  title: tr('More replicas than top-level failure domains'),
   check: function* (cluster, context) {
     const level = survivedLevel(cluster, context);
     const { at, value: replicas } = cluster.replication.maxReplicas;

@@ -7,7 +7,7 @@ import type { Rule } from '../rule';
 export const tooFewDomains: Rule = {
   code: 'replicas/too-few-domains',
   severity: 'error',
-  title: tr('Too few places at the top level to lose one of them'),
+  title: tr('Too few top-level failure domains to lose one'),
   check: function* (cluster, context) {
     const { locations, tikv } = context;
     const { maxReplicas } = cluster.replication;

@@ -12,7 +12,7 @@ const minReportedRatio = 1.2;
 export const unequalDomains: Rule = {
   code: 'replicas/unequal-domains',
   severity: 'information',
-  title: tr('Places of unequal size, each with a copy of everything'),
+  title: tr('Failure domains of unequal size, each with a copy of everything'),
   check: function* (cluster, context) {
     const { locations } = context;
     const domains = placingLevel(cluster, context)?.domains;

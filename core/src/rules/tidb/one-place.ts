@@ -10,7 +10,7 @@ import { isTiUP } from '../settings';
 export const onePlace: Rule = {
   code: 'tidb/one-place',
   severity: 'error',
-  title: tr('All TiDB servers in one place'),
+  title: tr('All TiDB servers on one machine or in one zone'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     if (machineCount(context.tikv) < 3 || cluster.replication.maxReplicas.value < 3) return;
