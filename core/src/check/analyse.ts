@@ -14,7 +14,7 @@ import type { Rule } from '../rules/rule';
 import { runRulesOn } from '../rules/run';
 import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
-import { leftToBase } from '../workspace/patches';
+import { leftToBase } from '../workspace/overlays';
 import { silencedBySettings } from '../workspace/settings';
 import { type Clock, Stopwatch } from '../workspace/stopwatch';
 import { readSuppressions } from '../workspace/suppress';

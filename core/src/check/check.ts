@@ -1,5 +1,5 @@
 import { anchorOf } from '../base/findings/anchor';
-import type { Edit, Finding, Fix, Related } from '../base/findings/finding';
+import type { Finding, Fix, Related } from '../base/findings/finding';
 import { fingerprint } from '../base/findings/fingerprint';
 import { writesSecret } from '../base/findings/without-secrets';
 import { render } from '../base/messages/message';
@@ -46,12 +46,7 @@ export function toCheckResult(analysis: Analysis, offered = offeredIn(analysis))
   return {
     schema: 'regionwise/check/1',
     files,
-    summary: {
-      files: files.length,
-      ...countBySeverity(files),
-      silenced: analysis.silenced,
-      ms: 0,
-    },
+    summary: { files: files.length, ...countBySeverity(files), silenced: analysis.silenced, ms: 0 },
   };
 }
 
@@ -98,12 +93,8 @@ export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): Fi
   return {
     title: render(title, analysis.language),
     safe,
-    edits: edits.map((edit) => editResult(edit, analysis)),
+    edits: edits.map(({ at, newText }) => ({ path: at.block.path, range: rangeOf(at, analysis), newText })),
   };
-}
-
-function editResult(edit: Edit, analysis: Analysis) {
-  return { path: edit.at.block.path, range: rangeOf(edit.at, analysis), newText: edit.newText };
 }
 
 /** The range of a place in its file, as the file stands now. */

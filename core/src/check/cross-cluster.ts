@@ -18,7 +18,7 @@ export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
       kind === 'tiup-scale-out' || ((kind === 'tiup' || kind === 'tiup-meta') && !fragment),
   );
   if (whole.length < 2) return [];
-  const known = whole.map(knownOf);
+  const known = whole.map((cluster) => knownOf(cluster));
   const onMachine = new Map<string, Known[]>();
   const findings: Finding[] = [];
   for (const one of known) {

@@ -1,9 +1,11 @@
 /** Scenarios, and the topologies that they name. */
 
 import type { Finding } from '../base/findings/finding';
+import { newFinding } from '../base/findings/finding';
 import { syntaxFinding } from '../base/findings/syntax';
-import { message, tr } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import type { Result } from '../base/result';
+import { refused } from '../base/result';
 import { LineIndex } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
@@ -58,19 +60,15 @@ export function runnableScenario(
   cluster?: Cluster,
   writes = false,
 ): Result<RunnableScenario> {
-  const none = { ok: false, problem: message(messages.noScenario, { path }) } as const;
+  const none = refused(messages.noScenario, { path });
   const file = workspace.files.find((each) => each.path === path);
   if (file === undefined) return none;
   const { value, findings } = opened(file, workspace, cluster, writes);
   const error = [...file.parsed.problems.map(syntaxFinding), ...file.read.findings, ...findings].find(
     ({ severity, code }) => severity === 'error' || code === scriptCodes.noFile.code,
   );
-  if (error !== undefined) {
-    return {
-      ok: false,
-      problem: message(messages.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message }),
-    };
-  }
+  if (error !== undefined)
+    return refused(messages.atLine, { path, line: linesOf(file)(error.at) + 1, problem: error.message });
   if (value === undefined || (value.script.steps.length === 0 && !value.script.writing?.isPlanned))
     return none;
   const problem = unanswerable(value.cluster, workspace);
@@ -90,16 +88,9 @@ function opened(
 ): { readonly value?: RunnableScenario; readonly findings: readonly Finding[] } {
   const { scenario } = file.read;
   if (scenario?.topology === undefined) return { findings: [] };
+  const { code, severity } = scriptCodes.noFile;
   const missing = ({ value, at = scenario.place }: Sourced<string>) => ({
-    findings: [
-      {
-        ...scriptCodes.noFile,
-        message: message(messages.noFile, { file: value }),
-        at,
-        related: [],
-        fixes: [],
-      },
-    ],
+    findings: [newFinding(code, severity, at, messages.noFile, { args: { file: value } })],
   });
   const cluster = given ?? clusterIn(workspace, resolvePath(file.path, scenario.topology.value));
   if (cluster === undefined) return missing(scenario.topology);

@@ -1,8 +1,9 @@
 /** Findings on a `.regionwise.yaml` that need the date or the list of rules. */
 
 import type { Finding } from '../base/findings/finding';
+import { newFinding } from '../base/findings/finding';
 import { nearest } from '../base/findings/nearest';
-import { message, tr } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import { messages, schemaError } from '../input/formats/schema/messages';
 import { settingsCodes } from '../input/formats/settings/read';
 import type { Ignore } from '../input/formats/settings/settings';
@@ -24,8 +25,7 @@ function endedFinding(entry: Ignore, today: string | undefined): Finding[] {
   const { until, code } = entry;
   if (until === undefined || !hasEnded(entry, today)) return [];
   const { at, date } = until;
-  const note = message(expired, { date, code });
-  return [{ code: 'settings/expired', severity: 'information', message: note, at, related: [], fixes: [] }];
+  return [newFinding('settings/expired', 'information', at, expired, { args: { date, code } })];
 }
 
 function codeFinding({ code, codeAt }: Ignore): Finding[] {

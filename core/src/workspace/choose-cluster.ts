@@ -1,6 +1,7 @@
 import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
-import { type Message, message, tr } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import type { Result } from '../base/result';
+import { refused } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { insteadOf } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
@@ -35,25 +36,24 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
   if (clusters.length === 0 && part !== undefined) {
     const args = { path: part.path, missing: part.missing.join(', ') };
     const own = workspace.files.filter(({ path }) => path === part.path);
-    return refuse(unanswerable(part, workspace) ?? syntaxRefusal(own) ?? message(messages.fragment, args));
+    const problem = unanswerable(part, workspace) ?? syntaxRefusal(own);
+    return problem === undefined ? refused(messages.fragment, args) : { ok: false, problem };
   }
   if (clusters.length === 0) {
     const [instead] = workspace.files.flatMap(({ path, parsed }) => insteadOf(path, parsed.text) ?? []);
     const given = workspace.files.filter(({ companion }) => !companion);
-    return refuse(
-      unread(workspace) ?? instead ?? syntaxRefusal(given) ?? emptyRefusal(given) ?? message(messages.none),
-    );
+    const problem = unread(workspace) ?? instead ?? syntaxRefusal(given) ?? emptyRefusal(given);
+    return problem === undefined ? refused(messages.none) : { ok: false, problem };
   }
   const fitting = withoutLaterStates(
     clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),
     workspace,
   );
   const [first, second] = fitting;
-  if (first === undefined)
-    return refuse(message(messages.unknown, { name: name ?? '', names: listed(clusters) }));
-  if (second !== undefined) return refuse(message(messages.several, { names: listed(fitting) }));
+  if (first === undefined) return refused(messages.unknown, { name: name ?? '', names: listed(clusters) });
+  if (second !== undefined) return refused(messages.several, { names: listed(fitting) });
   const problem = unanswerable(first, workspace);
-  return problem === undefined ? { ok: true, result: first } : refuse(problem);
+  return problem === undefined ? { ok: true, result: first } : { ok: false, problem };
 }
 
 /** Where only a plan, rules or a part was given, those are asked about whose files were found beside it. */
@@ -61,10 +61,6 @@ function askedFor({ files, clusters }: Workspace): readonly Cluster[] {
   const companions = new Set(files.filter(({ companion }) => companion).map(({ path }) => path));
   const given = clusters.filter(({ path }) => !companions.has(path));
   return given.length > 0 ? given : clusters;
-}
-
-function refuse(problem: Message): Result<Cluster> {
-  return { ok: false, problem };
 }
 
 /** Names, with the path where a name alone does not tell. */

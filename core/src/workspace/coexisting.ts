@@ -1,6 +1,7 @@
 /** TiUP clusters that share machines. */
 
-import { cached } from '../base/collections/maps';
+import { append } from '../base/collections/maps';
+import { remembered } from '../base/collections/remembered';
 import type { Cluster } from '../input/cluster/cluster';
 import { type EffectiveTopology, hostOf, idOf, machineOf } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
@@ -13,21 +14,15 @@ export interface Known {
   readonly ids: ReadonlySet<string>;
 }
 
-const topologies = new WeakMap<Cluster, Known>();
-
-export function knownOf(cluster: Cluster): Known {
-  const before = topologies.get(cluster);
-  if (before !== undefined) return before;
+export const knownOf = remembered((cluster: Cluster): Known => {
   const topology = topologyOf(cluster);
-  const found = {
+  return {
     cluster,
     topology,
     machines: new Set(topology.instances.filter((instance) => hostOf(instance) !== '').map(machineOf)),
     ids: new Set(topology.instances.map((instance) => `${instance.section.name} ${idOf(instance)}`)),
   };
-  topologies.set(cluster, found);
-  return found;
-}
+});
 
 /** The clusters before it that share a machine with it and are no other state of the same cluster. */
 export function neighbours(one: Known, onMachine: ReadonlyMap<string, readonly Known[]>): Set<Known> {
@@ -49,9 +44,9 @@ export function coexisting(clusters: readonly Cluster[]): ReadonlyMap<Cluster, r
     ({ kind, fragment }) => (kind === 'tiup' || kind === 'tiup-meta') && !fragment,
   );
   if (whole.length < 2) return new Map();
-  const known = whole.map(knownOf);
+  const known = whole.map((cluster) => knownOf(cluster));
   const onMachine = new Map<string, Known[]>();
-  for (const one of known) for (const machine of one.machines) cached(onMachine, machine, () => []).push(one);
+  for (const one of known) for (const machine of one.machines) append(onMachine, machine, one);
   const clash = (one: Known, other: Known) => [...one.ids].some((id) => other.ids.has(id));
   return new Map(
     known.flatMap((one) => {

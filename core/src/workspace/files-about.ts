@@ -1,5 +1,6 @@
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
+import { baseDirective } from './files';
 import { folderOf, resolvePath } from './paths';
 import { clusterFor } from './placement';
 import type { AnalysedFile, Workspace } from './workspace';
@@ -13,8 +14,7 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
   const belongs = ({ path, parsed, read, dump }: AnalysedFile) => {
     if (dump !== undefined) return folderOf(path) === state;
     if (read.rules === undefined && read.sql === undefined) return own.includes(path);
-    const base = parsed.directives.find(({ name }) => name === 'base');
-    return clusterFor(clusters, path, base?.value) === cluster;
+    return clusterFor(clusters, path, baseDirective(parsed)?.value) === cluster;
   };
   return files.filter(belongs).map(({ path }) => path);
 }

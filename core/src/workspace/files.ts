@@ -1,6 +1,8 @@
-import type { Message } from '../base/messages/message';
+import { type Finding, newFinding } from '../base/findings/finding';
+import type { Message, Template } from '../base/messages/message';
 import type { FileChange } from '../base/text/edit/checked-edits';
 import type { LongText } from '../base/text/tree/long-text';
+import type { Directive, ParsedFile } from '../base/text/tree/node';
 import type { ImportedNode } from '../input/import/inventory';
 
 /** A file as the caller read it; the core does no I/O. */
@@ -42,4 +44,16 @@ export function changedFiles(files: readonly InputFile[], changes: readonly File
     ...files.map((file) => (texts.has(file.path) ? { ...file, text: texts.get(file.path) ?? '' } : file)),
     ...created.map(({ path, after }) => ({ path, text: after })),
   ];
+}
+
+/** Returns the comment `# regionwise: base=FILE` of a file. */
+export function baseDirective({ directives }: ParsedFile): Directive | undefined {
+  return directives.find(({ name }) => name === 'base');
+}
+
+/** Returns the finding on such a comment whose file is not there. The template names it as `{base}`. */
+export function baseNotFound(directive: Directive, template: Template): Finding {
+  return newFinding('regionwise/base-not-found', 'warning', directive, template, {
+    args: { base: directive.value },
+  });
 }

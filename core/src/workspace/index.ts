@@ -16,6 +16,7 @@ export {
   neighboursOf,
   topologiesOf,
   toReadWith,
+  withNeighbours,
 } from './neighbours';
 export { resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
@@ -23,5 +24,4 @@ export { type SettingsByPath, settingsAmong, settled } from './settings';
 export { unanswerable } from './unanswerable';
 export { unfilled } from './unfilled';
 export { refusingFile, unreadFiles, unreadHeadline } from './unread-files';
-export { withNeighbours } from './with-neighbours';
 export { type AnalysedFile, analyseFile } from './workspace';

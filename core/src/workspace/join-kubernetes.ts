@@ -1,6 +1,6 @@
 /** Clusters on Kubernetes that several documents make together. */
 
-import { append } from '../base/collections/maps';
+import { groupBy } from '../base/collections/maps';
 import type { Cluster } from '../input/cluster/cluster';
 import { withDomains } from '../input/formats/operator/domains';
 import { joinGroups } from '../input/formats/operator/groups/cluster';
@@ -19,12 +19,10 @@ export function joinKubernetes(clusters: readonly Cluster[], before: ReadonlySet
 
 /** Groups of one cluster, from however many files. Files that describe the same group are alternatives: not joined. */
 function joinOperatorV2(clusters: readonly Cluster[]): Cluster[] {
-  const byName = new Map<string, [Cluster, ...Cluster[]]>();
-  for (const cluster of clusters) {
-    if (cluster.kind !== 'operator-v2') continue;
-    const key = `${cluster.kubernetes?.namespace ?? ''}/${cluster.name}`;
-    append(byName, key, cluster);
-  }
+  const byName = groupBy(
+    clusters.filter(({ kind }) => kind === 'operator-v2'),
+    ({ kubernetes, name }) => `${kubernetes?.namespace ?? ''}/${name}`,
+  );
   const joined = new Map<Cluster, Cluster | undefined>();
   for (const parts of byName.values()) {
     if (parts.length < 2 || describeSame(parts)) continue;
@@ -46,18 +44,9 @@ function describeSame(parts: readonly Cluster[]): boolean {
 }
 
 function joinTidbClusters(clusters: readonly Cluster[]): Cluster[] {
-  const partsOf = new Map<Cluster, Cluster[]>();
-  const joined = new Set<Cluster>();
-  for (const cluster of clusters) {
-    const base = baseOf(cluster, clusters);
-    if (base === undefined) continue;
-    joined.add(cluster);
-    partsOf.set(base, [...(partsOf.get(base) ?? []), cluster]);
-  }
-  return clusters
-    .filter((cluster) => !joined.has(cluster))
-    .map((cluster) => {
-      const parts = partsOf.get(cluster);
-      return parts === undefined ? cluster : joinParts(cluster, parts);
-    });
+  const partsOf = groupBy(clusters, (cluster) => baseOf(cluster, clusters));
+  return (partsOf.get(undefined) ?? []).map((cluster) => {
+    const parts = partsOf.get(cluster);
+    return parts === undefined ? cluster : joinParts(cluster, parts);
+  });
 }

@@ -1,11 +1,12 @@
 /** Clusters that several documents make together. */
 
 import type { Finding } from '../base/findings/finding';
-import { message, tr } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import type { Directive, ParsedFile } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import type { ReadResult } from '../input/formats/read';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
+import { baseDirective, baseNotFound } from './files';
 import { joinKubernetes } from './join-kubernetes';
 import { withPatches } from './overlays';
 import { resolvePath, sameFolder } from './paths';
@@ -20,7 +21,7 @@ export interface Joined {
   readonly findings: readonly Finding[];
 }
 
-const baseNotFound = tr(
+const noBase = tr(
   'The base “{base}” of this scale-out file was not found, or is not a complete topology. Rules that need the whole cluster are skipped. Correct the path, which is relative to this file.',
 );
 
@@ -34,9 +35,9 @@ export function joinClusters(files: readonly ReadFile[]): Joined {
         clusters.push(cluster);
         continue;
       }
-      const directive = file.parsed.directives.find(({ name }) => name === 'base');
+      const directive = baseDirective(file.parsed);
       const base = findBase(file, files, directive);
-      if (base === undefined && directive !== undefined) findings.push(missingBase(directive));
+      if (base === undefined && directive !== undefined) findings.push(baseNotFound(directive, noBase));
       clusters.push(base === undefined ? cluster : joinScaleOut(cluster, base));
     }
   }
@@ -67,15 +68,4 @@ function findBase(
   const complete = whole.filter(({ missing }) => missing.length === 0);
   const best = complete.length > 0 ? complete : whole;
   return best.length === 1 ? best[0] : undefined;
-}
-
-function missingBase(directive: Directive): Finding {
-  return {
-    code: 'regionwise/base-not-found',
-    severity: 'warning',
-    message: message(baseNotFound, { base: directive.value }),
-    at: directive,
-    related: [],
-    fixes: [],
-  };
 }

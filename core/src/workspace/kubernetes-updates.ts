@@ -7,6 +7,7 @@ import { find, mapAt, textAt } from '../base/text/tree/walk';
 import { detectTidbClusters } from '../input/formats/operator/detect';
 import { groupObjects } from '../input/formats/operator/groups/objects';
 import { judgeUpdate } from '../input/formats/operator/judge';
+import { baseNotFound } from './files';
 import type { ReadFile } from './join';
 import { resolvePath } from './paths';
 
@@ -26,7 +27,7 @@ export function kubernetesUpdates(files: readonly ReadFile[]): Finding[] {
       const wanted = resolvePath(parsed.path, directive.value);
       const base = files.find((file) => file.parsed.path === wanted);
       const pairs = base === undefined ? [] : pairsOf(parsed, base.parsed);
-      if (pairs.length === 0) findings.push(noBase(directive.value, directive));
+      if (pairs.length === 0) findings.push(baseNotFound(directive, messages.noBase));
       for (const [root, old] of pairs) {
         findings.push(...judgeUpdate(root, old).map((finding) => inPresent(finding, root)));
       }
@@ -60,15 +61,4 @@ function inPresent(finding: Finding, root: MapNode): Finding {
   if (at.block.path === root.block.path || spec === undefined) return finding;
   const { block, from, to } = spec;
   return { ...finding, at: { block, from, to }, related: [{ at, message: message(messages.before) }] };
-}
-
-function noBase(base: string, at: Finding['at']): Finding {
-  return {
-    ...{
-      code: 'regionwise/base-not-found',
-      severity: 'warning',
-      message: message(messages.noBase, { base }),
-    },
-    ...{ at, related: [], fixes: [] },
-  };
 }

@@ -6,9 +6,11 @@ import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
+import { baseDirective, type InputFile } from './files';
 import type { ReadFile } from './join';
 import { resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
+import { analyseFile } from './workspace';
 
 /** A file that belongs to another one by its name. */
 export interface Neighbour {
@@ -143,7 +145,7 @@ function hostsOf({ read }: ReadFile): string[] {
 /** The files that describe the same cluster, or the one that a file without a cluster is about. */
 function clustersFor<F extends ReadFile>(own: ReadFile, beside: readonly F[]): readonly F[] {
   const { kind, clusters } = own.read;
-  if (directiveOf(own) !== undefined) return [];
+  if (baseDirective(own.parsed) !== undefined) return [];
   if (kind === 'tiup-scale-out' || isPlacement(own)) return beside.filter(describesCluster);
   const seeds =
     kind === 'plan' ? beside.filter((file) => planOf(file) === own.parsed.path.toLowerCase()) : [];
@@ -170,7 +172,7 @@ function placementFor<F extends ReadFile>(
   const about = new Set([own, ...joined].map(({ parsed }) => parsed.path));
   return beside.filter((file) => {
     if (!isPlacement(file)) return false;
-    const base = directiveOf(file);
+    const base = baseDirective(file.parsed);
     return base === undefined
       ? isAlone || isPlacement(own)
       : about.has(resolvePath(file.parsed.path, base.value));
@@ -188,10 +190,6 @@ function isPlacement({ read }: ReadFile): boolean {
 
 function planOf({ parsed }: ReadFile): string {
   return planPath(parsed.path).toLowerCase();
-}
-
-function directiveOf({ parsed }: ReadFile): Directive | undefined {
-  return parsed.directives.find(({ name }) => name === 'base');
 }
 
 /** Of the files in the folder of `path`, those to read with it: in a large folder only itself and its plan. */
@@ -215,4 +213,23 @@ function clusterNames(clusters: readonly Cluster[]): ReadonlySet<string> {
       return joins === undefined ? [own] : [own, `${kind} ${joins.namespace}/${joins.name.value}`];
     }),
   );
+}
+
+/** Of the files of a folder, the one at `path` and those that belong to it. Empty where it is not among them. */
+export function withNeighbours(path: string, folder: readonly InputFile[]): InputFile[] {
+  const file = folder.find((one) => one.path === path);
+  if (file === undefined) return [];
+  const own = analyseFile(path, file.text);
+  const others = folder.filter((one) => one !== file && isWorthReading(one.path, one.text));
+  const paths = new Set([
+    ...neighboursOf(path, own.parsed.directives).map(({ name }) => resolvePath(path, name)),
+    ...belonging(
+      own,
+      others.map((one) => analyseFile(one.path, one.text)),
+    ).map((one) => one.path),
+  ]);
+  return [
+    file,
+    ...others.flatMap((one) => (paths.has(one.path) ? [{ ...one, companion: true as const }] : [])),
+  ];
 }

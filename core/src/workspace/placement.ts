@@ -1,18 +1,21 @@
 /** Placement rules and policies, and the cluster that they are for. */
 
 import type { Finding } from '../base/findings/finding';
-import { message, tr } from '../base/messages/message';
+import { tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Placement } from '../input/cluster/placement';
 import type { TiflashStatement } from '../input/cluster/tiflash-statements';
 import { bareKeyFindings } from '../input/formats/pd/rules/read';
 import { pdSetting } from '../model/description/settings/pd-config';
+import { baseDirective, baseNotFound } from './files';
 import type { ReadFile } from './join';
 import { resolvePath, sameFolder } from './paths';
 
-const baseNotFound = tr(
+const noBase = tr(
   'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels are not compared. Correct the path, which is relative to this file.',
 );
+
+const noPlacement: Placement = { ruleFiles: [], policies: [], attachments: [], words: [] };
 
 export interface PlacedClusters {
   readonly clusters: readonly Cluster[];
@@ -27,27 +30,18 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
   for (const { parsed, read } of files) {
     const { rules, sql } = read;
     if (rules === undefined && sql === undefined) continue;
-    const base = parsed.directives.find(({ name }) => name === 'base');
+    const base = baseDirective(parsed);
     const cluster = clusterFor(clusters, parsed.path, base?.value);
     const isRaw = cluster !== undefined && pdSetting(cluster, 'pd-server.key-type') === 'raw';
     // PD has taken what a dump holds.
     if (rules !== undefined && rules.isDump !== true && !isRaw) findings.push(...bareKeyFindings(rules));
     if (cluster === undefined) {
-      if (base !== undefined) {
-        const note = message(baseNotFound, { base: base.value });
-        const code = 'regionwise/base-not-found';
-        findings.push({ code, severity: 'warning', message: note, at: base, related: [], fixes: [] });
-      }
+      if (base !== undefined) findings.push(baseNotFound(base, noBase));
       continue;
     }
     if (sql?.tiflash.length) tiflash.set(cluster, [...(tiflash.get(cluster) ?? []), ...sql.tiflash]);
     if (sql?.hasPolicies === false) continue;
-    const { ruleFiles, policies, attachments, words } = found.get(cluster) ?? {
-      ruleFiles: [],
-      policies: [],
-      attachments: [],
-      words: [],
-    };
+    const { ruleFiles, policies, attachments, words } = found.get(cluster) ?? noPlacement;
     found.set(cluster, {
       ruleFiles: rules === undefined ? ruleFiles : [...ruleFiles, rules],
       policies: sql === undefined ? policies : [...policies, ...sql.policies],

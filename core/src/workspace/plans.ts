@@ -1,6 +1,7 @@
 /** Plans and the clusters that they are for. */
 
 import type { Finding } from '../base/findings/finding';
+import { newFinding } from '../base/findings/finding';
 import { nearest } from '../base/findings/nearest';
 import { message, tr, withParts } from '../base/messages/message';
 import { find } from '../base/text/tree/walk';
@@ -124,21 +125,9 @@ function idleSites({ root, path }: Plan, users: readonly Cluster[]): Finding[] {
   // A manifest may name the zones, but only the plan knows their regions.
   const isFromSite = ({ key, where, valueAt }: Label) =>
     where === 'scheduling' && (valueAt.block.path === path || isRegionKey(key));
-  if (
-    at === undefined ||
-    users.some(({ instances }) => instances.some(({ labels }) => labels.some(isFromSite)))
-  )
-    return [];
-  return [
-    {
-      code: 'plan/idle-key',
-      severity: 'information',
-      message: message(messages.idleSites),
-      at,
-      related: [],
-      fixes: [],
-    },
-  ];
+  const isUsed = users.some(({ instances }) => instances.some(({ labels }) => labels.some(isFromSite)));
+  if (at === undefined || isUsed) return [];
+  return [newFinding('plan/idle-key', 'information', at, messages.idleSites)];
 }
 
 function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
@@ -153,15 +142,12 @@ function unknownHosts(plan: Plan, users: readonly Cluster[]): Finding[] {
       safe: false,
       edits: [{ at: key, newText: near ?? '' }],
     };
+    const args = { topology, host, near: near ?? '' };
     return [
-      {
-        code: 'plan/unknown-host',
-        severity: 'error',
-        message: message(template, { topology, host, near: near ?? '' }),
-        at: key,
-        related: [],
+      newFinding('plan/unknown-host', 'error', key, template, {
+        args,
         fixes: near === undefined ? [] : [fix],
-      },
+      }),
     ];
   });
 }

@@ -1,6 +1,6 @@
 /** The dumps of a run, and the clusters that they are of. */
 
-import type { Finding } from '../base/findings/finding';
+import { groupBy } from '../base/collections/maps';
 import { newFinding } from '../base/findings/finding';
 import type { Cluster } from '../input/cluster/cluster';
 import type { RunningState } from '../input/cluster/running';
@@ -14,11 +14,7 @@ import type { PlannedClusters } from './plans';
 
 /** Gives the clusters that the dumps are of what those say. The dumps of one folder are of one cluster. */
 export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): PlannedClusters {
-  const folders = new Map<string, Dump[]>();
-  for (const dump of dumps) {
-    const folder = folderOf(dump.path);
-    folders.set(folder, [...(folders.get(folder) ?? []), dump]);
-  }
+  const folders = groupBy(dumps, ({ path }) => folderOf(path));
   return [...folders].reduce((before, [folder, theirs]) => applyOne(before, folder, theirs), planned);
 }
 
@@ -47,14 +43,9 @@ function applyOne(planned: PlannedClusters, folder: string, dumps: readonly Dump
     if (plan !== undefined) plans.set(running, plan);
     return running;
   });
-  const others: Finding[] =
-    theirs.size > 0 || whole.length === 0
-      ? []
-      : [
-          newFinding(dumpCode.noCluster, 'warning', state.place, messages.noCluster, {
-            args: { count: whole.length },
-          }),
-        ];
+  const args = { count: whole.length };
+  const stray = newFinding(dumpCode.noCluster, 'warning', state.place, messages.noCluster, { args });
+  const others = theirs.size > 0 || whole.length === 0 ? [] : [stray];
   return { clusters, plans, findings: [...planned.findings, ...findings, ...others] };
 }
 

@@ -23,27 +23,25 @@ export function withTenants(planned: PlannedClusters): PlannedClusters {
     const taken = others.flatMap((other) =>
       takenBy(planned.plans.has(other) ? other : plannedBy(other, plan), planned.plans.get(other)),
     );
-    const tenants = new Map(
-      [...groupBy(taken, ({ host }) => host)].map(([host, own]): [string, Tenants] => {
-        const total = (what: keyof Tenants) => sum(own.map((one) => one[what]));
-        return [
-          host,
-          {
-            busyCores: total('busyCores'),
-            memoryBytes: total('memoryBytes'),
-            memoryLimitBytes: total('memoryLimitBytes'),
-            stores: total('stores'),
-            cacheBytes: total('cacheBytes'),
-          },
-        ];
-      }),
-    );
+    const byHost = groupBy(taken, ({ host }) => host);
+    const tenants = new Map([...byHost].map(([host, own]) => [host, totalOf(own)]));
     const shared = { ...cluster, tenants };
     plans.delete(cluster);
     plans.set(shared, plan);
     return shared;
   });
   return { ...planned, clusters, plans };
+}
+
+function totalOf(all: readonly Tenants[]): Tenants {
+  const total = (what: keyof Tenants) => sum(all.map((one) => one[what]));
+  return {
+    busyCores: total('busyCores'),
+    memoryBytes: total('memoryBytes'),
+    memoryLimitBytes: total('memoryLimitBytes'),
+    stores: total('stores'),
+    cacheBytes: total('cacheBytes'),
+  };
 }
 
 /** For each process. Its cores are an equal part of its component's. */

@@ -83,17 +83,9 @@ function errorsOf(file: AnalysedFile, others: readonly Finding[]): Message[] {
   if (first === undefined) return [];
   // The other errors may only follow from one of syntax.
   const syntax = firstSyntaxError([file]);
+  const count = errors.length;
   if (syntax !== undefined)
-    return [
-      message(errors.length === 1 ? messages.syntax : messages.syntaxFirst, {
-        ...syntax,
-        count: errors.length,
-      }),
-    ];
-  const args = {
-    path,
-    count: errors.length,
-    line: lines().position(first).line + 1,
-  };
-  return [message(errors.length === 1 ? messages.one : messages.several, args)];
+    return [message(count === 1 ? messages.syntax : messages.syntaxFirst, { ...syntax, count })];
+  const args = { path, count, line: lines().position(first).line + 1 };
+  return [message(count === 1 ? messages.one : messages.several, args)];
 }

@@ -119,7 +119,7 @@ export function openWorkspace(
       unreadable: file.unreadable,
     };
   });
-  const joined = joinClusters(analysed.map(({ parsed, read }) => ({ parsed, read })));
+  const joined = joinClusters(analysed);
   const atHand = analysed.flatMap(({ path, read }) =>
     read.plan === undefined ? [] : [{ path, plan: read.plan }],
   );

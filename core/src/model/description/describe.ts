@@ -307,14 +307,11 @@ function stateAssumptions(
   ];
 }
 
-function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
+/** Returns whether the files switch on TLS between the components. */
+export function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
   const maps = [root, ...parts.map((part) => part.root)].flatMap((node) => asMap(node) ?? []);
-  return (
-    booleanOf(
-      settingOf(maps, kubernetes ? 'spec.tlsCluster.enabled' : 'global.enable_tls'),
-      kubernetes ? 'kubernetes' : 'tiup',
-    ) === true
-  );
+  const path = kubernetes ? 'spec.tlsCluster.enabled' : 'global.enable_tls';
+  return booleanOf(settingOf(maps, path), kubernetes ? 'kubernetes' : 'tiup') === true;
 }
 
 /**

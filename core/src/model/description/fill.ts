@@ -10,15 +10,11 @@ export function fillOf(
   // Write Nodes keep their data in S3.
   const known = stores.filter(({ node, store }) => node.tiflashMode !== 'write' && store.capacityBytes > 0);
   const disks = new Map(known.map(({ disk, store }) => [disk, store.capacityBytes]));
-  return shareOf(
-    known.reduce((sum, store) => sum + usedBytes(store), 0),
-    sum([...disks.values()]),
-  );
-}
-
-/** Rounded, so that twice 50 % is not more than all. */
-function shareOf(amount: number, capacity: number): number | undefined {
-  return capacity > 0 ? Number((amount / capacity).toPrecision(12)) : undefined;
+  const capacity = sum([...disks.values()]);
+  // Rounded, so that twice 50 % is not more than all.
+  return capacity > 0
+    ? Number((sum(known.map((store) => usedBytes(store))) / capacity).toPrecision(12))
+    : undefined;
 }
 
 /** Whether the files say how much data there is, and how large the disks are. */

@@ -1,5 +1,6 @@
 /** The processes of a cluster and where they stand, as plain data: by their labels, else by their neighbours' on one machine. */
 
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import type { StoreLabel } from '../../engines/placement/model/store';
@@ -36,13 +37,9 @@ export interface Node {
 
 export function nodesOf(cluster: Cluster): readonly Node[] {
   const machines = new Map(cluster.instances.map((instance) => [instance, machineOf(instance, cluster)]));
-  const neighbours = new Map<string, Instance[]>();
-  for (const instance of cluster.instances) {
-    if (instance.role !== 'tikv' && instance.role !== 'tiflash') continue;
-    const machine = machines.get(instance) ?? '';
-    neighbours.set(machine, [...(neighbours.get(machine) ?? []), instance]);
-  }
-  const shared = new Map([...neighbours].map(([machine, stores]) => [machine, sharedDomains(stores)]));
+  const stores = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
+  const neighbours = groupBy(stores, (instance) => machines.get(instance) ?? '');
+  const shared = new Map([...neighbours].map(([machine, own]) => [machine, sharedDomains(own)]));
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels, namespace } = instance;
     const machine = machines.get(instance) ?? '';

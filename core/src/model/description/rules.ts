@@ -1,5 +1,6 @@
 /** The placement rules that PD holds: its own, those of files or of a dump, those of policies and of TiFlash's replicas. */
 
+import { groupBy } from '../../base/collections/maps';
 import { type Arguments, type Message, message, type Template } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
 import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
@@ -61,19 +62,13 @@ export function rulesOf(
   if (global !== undefined)
     builder.load([{ do: 'setBundles', bundles: [globalBundle(global)], override: false }], global.name);
   builder.loadTiflash(tables.filter(({ tiflash }) => tiflash > 0));
-  const policed = new Map<PlacementPolicy, TableAtHand[]>();
-  for (const table of tables) {
-    if (table.policy === undefined) continue;
-    policed.set(table.policy, [...(policed.get(table.policy) ?? []), table]);
-  }
-  const assumed = [...policed].filter(([policy, own]) => {
+  const assumed = [...groupBy(tables, ({ policy }) => policy)].flatMap(([policy, own]) => {
+    if (policy === undefined) return [];
     const bundle = policyBundle(policy, own);
     const isTaken = builder.load([{ do: 'setBundles', bundles: [bundle], override: false }], bundle.id);
-    return isTaken && own.some(({ isAssumed }) => isAssumed);
+    return isTaken && own.some(({ isAssumed }) => isAssumed) ? policy.name : [];
   });
-  if (assumed.length > 0) {
-    builder.assume(messages.policies, { names: assumed.map(([{ name }]) => name).join(', ') });
-  }
+  if (assumed.length > 0) builder.assume(messages.policies, { names: assumed.join(', ') });
   for (const name of undefinedPolicies(cluster)) builder.assume(messages.undefinedPolicy, { name });
   return builder.answer([message(messages.rulesDefault)]);
 }

@@ -14,7 +14,7 @@ import type { Data } from './data';
 import { messages } from './messages';
 import type { Node } from './nodes';
 import type { RunningScheduler } from './settings/schedulers';
-import { evictedAsSlow } from './settings/slow-stores';
+import { evictedAsSlow } from './settings/schedulers';
 
 export interface DescribedStore {
   readonly node: Node;

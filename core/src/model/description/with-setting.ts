@@ -1,8 +1,9 @@
 /** A cluster after `pd-ctl config set` or `pd-ctl store limit all`. */
 
 import { nearestWords } from '../../base/collections/nearest-words';
-import { type Message, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { refused } from '../../base/result';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
@@ -11,10 +12,9 @@ import { defaultRules } from '../../engines/placement/rules/default-rules';
 import { changeReplication } from '../../engines/placement/rules/replication-change';
 import { ruleView } from '../../engines/placement/rules/rule-list';
 import { ruleSet } from '../../engines/placement/rules/rule-set';
-import { configKey, configKeys } from '../../input/schemas/config/catalogue';
-import { knowsHaltScheduling } from '../facts/pd-versions';
+import { configKeys } from '../../input/schemas/config/catalogue';
 import type { Description } from './describe';
-import { scheduleRows } from './settings/pd-config';
+import { hasPdSetting, scheduleRows } from './settings/pd-config';
 import { snapshotKeys } from './settings/snapshots';
 
 const messages = {
@@ -49,7 +49,7 @@ const replicationRows = new Map<string, (text: string) => Partial<ReplicationCon
 /** `key` is a path, or its last part as pd-ctl takes it. Refuses what the cluster's PD refuses. */
 export function withSetting(cluster: Description, key: string, text: string): Result<Description> {
   const { view, version } = cluster;
-  const badValue: Result<Description> = { ok: false, problem: message(messages.value, { key, text }) };
+  const badValue = refused(messages.value, { key, text });
   const changed = (part: Partial<Description>): Result<Description> => ({
     ok: true,
     result: { ...cluster, ...part },
@@ -58,9 +58,7 @@ export function withSetting(cluster: Description, key: string, text: string): Re
     return Number(text) > 0 ? changed({ storeLimits: () => Number(text) }) : badValue;
   if (key === gcLifeKey) {
     const gcLifeMs = parseGoDuration(text.replaceAll(' ', '').replace(/min$/, 'm')) ?? 0;
-    return gcLifeMs >= 10 * 60_000
-      ? changed({ gcLifeMs })
-      : { ok: false, problem: message(messages.gcLife, { text }) };
+    return gcLifeMs >= 10 * 60_000 ? changed({ gcLifeMs }) : refused(messages.gcLife, { text });
   }
   if (snapshotKeys.includes(key)) {
     const bytes = parseReadableSize(text);
@@ -68,8 +66,8 @@ export function withSetting(cluster: Description, key: string, text: string): Re
       ? badValue
       : changed({ snapshotBytesPerSecond: bytes || Number.POSITIVE_INFINITY });
   }
-  const path = [key, `schedule.${key}`, `replication.${key}`].find((each) => isKnown(each, version));
-  if (path === undefined) return { ok: false, problem: unknownSetting(key, version) };
+  const path = [key, `schedule.${key}`, `replication.${key}`].find((each) => hasPdSetting(version, each));
+  if (path === undefined) return unknownSetting(key, version);
   if (
     path === 'replication.enable-placement-rules' &&
     booleanOf(text) === true &&
@@ -91,24 +89,18 @@ export function withSetting(cluster: Description, key: string, text: string): Re
   const value = parse(text);
   const schedule = { ...view.config.schedule, [field]: value };
   if (schedule.lowSpaceRatio <= schedule.highSpaceRatio && path.endsWith('-space-ratio'))
-    return { ok: false, problem: message(messages.ratios) };
+    return refused(messages.ratios);
   return value === undefined
     ? badValue
     : changed({ view: { ...view, config: { ...view.config, schedule } } });
 }
 
-function isKnown(path: string, version: string): boolean {
-  return path === 'schedule.halt-scheduling'
-    ? knowsHaltScheduling(version)
-    : configKey('pd', path)?.presence(version) === 'present';
-}
-
-function unknownSetting(key: string, version: string): Message {
+function unknownSetting(key: string, version: string): Result<never> {
   const known = [...configKeys('pd').keys(), 'store-limit', gcLifeKey].filter((other) => other !== key);
   const [near] = nearestWords(key, known);
   return near === undefined
-    ? message(messages.unknown, { key, version })
-    : message(messages.near, { key, version, near });
+    ? refused(messages.unknown, { key, version })
+    : refused(messages.near, { key, version, near });
 }
 
 function withReplication(
@@ -119,14 +111,8 @@ function withReplication(
   const { view, rules } = cluster;
   const replication = { ...view.config.replication, ...part };
   const change = changeReplication(rules?.rules ?? [], view.config.replication, replication);
-  if (!change.ok) {
-    return {
-      ok: false,
-      problem: message(change.refusal === 'isolation-level-unknown' ? messages.level : messages.rule, {
-        key,
-      }),
-    };
-  }
+  if (!change.ok)
+    return refused(change.refusal === 'isolation-level-unknown' ? messages.level : messages.rule, { key });
   const set = rules && ruleSet(change.rules, rules.groups);
   const after = set?.ok ? set.value : rules;
   const config = { ...view.config, replication };

@@ -3,8 +3,7 @@
 import { once, remembered } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
-import { booleanOf } from '../../base/text/tree/scalar';
-import { asMap, asScalar, resolve } from '../../base/text/tree/walk';
+import { asMap, resolve } from '../../base/text/tree/walk';
 import type { Cluster, Resources } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
 import { type ConfigMap, judgedBy } from '../../input/config/maps';
@@ -21,8 +20,9 @@ import {
   validationOf,
 } from '../../input/config/validation/validate';
 import { resolved } from '../../input/config/value';
-import { type ConfigEntry, configEntries, findPath } from '../../input/formats/keys';
+import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { configKey } from '../../input/schemas/config/catalogue';
+import { hasTls } from '../../model/description/describe';
 import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';
 import { related } from '../messages';
@@ -120,7 +120,8 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
   const shared = linesIn(sharedConfig(cluster, component));
   const judge = judgedBy(cluster, component);
   if (isBeforeCatalogue({ component, ...judge })) return [];
-  const hasTls = hasTlsOn(cluster);
+  // A fragment and a group do not show the cluster's switch.
+  const mayHaveTls = cluster.fragment || cluster.kind === 'operator-v2' || hasTls(cluster);
   const ofShared = new Map<string, readonly Refused[]>();
   const judged = new Map<string, readonly Refused[]>();
   const found = new Map<ConfigEntry, Found>();
@@ -133,13 +134,13 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
     if (lines === undefined) continue;
     if (machine === undefined || !isSameMachine(machine, member)) {
       machine = member;
-      given = `${judge.version} ${judge.guessed} ${judge.deployer} ${hasTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
+      given = `${judge.version} ${judge.guessed} ${judge.deployer} ${mayHaveTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
     } else if (lines === before) continue;
     before = lines;
     const valuesOf = (ownEntries = own?.entries ?? []) => {
       // With TLS the deployer sets the three paths. Without it, TiUP takes them out of an instance's own settings.
       const isReplaced = ({ key, map }: ConfigEntry) =>
-        tlsKeys.includes(key) && (hasTls || (judge.deployer === 'tiup' && map === own?.map));
+        tlsKeys.includes(key) && (mayHaveTls || (judge.deployer === 'tiup' && map === own?.map));
       const entries = [...(shared?.entries ?? []), ...ownEntries].filter((entry) => !isReplaced(entry));
       return inForce({ ...judge, component, map: lines.map }, machineOf(member), entries);
     };
@@ -172,16 +173,6 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
     for (const one of last.placed.found) if (!found.has(one.entry)) found.set(one.entry, one);
   }
   return [...found.values()];
-}
-
-/** A fragment and a group do not show the cluster's switch. */
-function hasTlsOn({ root, fragment, kind }: Cluster): boolean {
-  const path = kind.startsWith('tiup') ? 'global.enable_tls' : 'spec.tlsCluster.enabled';
-  return (
-    fragment ||
-    kind === 'operator-v2' ||
-    booleanOf(asScalar(findPath(asMap(root), path)?.value)?.text) === true
-  );
 }
 
 function isSameMachine(a: Member, b: Member): boolean {

@@ -32,7 +32,7 @@ export const idleKey: Rule = {
       ...idleHardware(cluster, context.plan),
     ];
     for (const { path, reason, other = '', unless = '' } of idle) {
-      const map = mapAt(context.plan.root, path.slice(0, -1));
+      const map = mapBelow(context.plan.root, path.slice(0, -1));
       const key = String(path.at(-1));
       const pair = find(map, key);
       if (map === undefined || pair === undefined || stated.has(pair) || find(map, unless) !== undefined)
@@ -92,7 +92,7 @@ function idleZone(cluster: Cluster, plan: Plan): IdleKey[] {
   return isIdle ? [{ path: ['workload', 'zone'], reason: reasons.noServer }] : [];
 }
 
-function mapAt(root: YamlNode | undefined, path: IdleKey['path']): MapNode | undefined {
+function mapBelow(root: YamlNode | undefined, path: IdleKey['path']): MapNode | undefined {
   let node = root;
   for (const step of path)
     node = typeof step === 'number' ? asSequence(node)?.items[step] : find(asMap(node), step)?.value;

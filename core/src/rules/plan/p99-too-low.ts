@@ -1,7 +1,7 @@
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
-import type { Network, Plan, Planned, Workload } from '../../input/formats/plan/plan';
+import type { Network, Plan, Planned } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { describeCluster } from '../../model/description/describe';
 import { related } from '../messages';
@@ -14,8 +14,9 @@ export const p99TooLow: Rule = {
   title: tr('A latency that no write can have'),
   check: function* (cluster, { plan }) {
     const p99 = plan?.objectives.p99;
-    if (plan === undefined || p99?.at === undefined || writesOf(plan.workload) <= 0.01) return;
-    const least = roundTrip(describeCluster(cluster, plan), plan);
+    if (plan === undefined || p99?.at === undefined) return;
+    const described = describeCluster(cluster, plan);
+    const least = described.requests.writeShare <= 0.01 ? undefined : roundTrip(described, plan);
     if (least === undefined || p99.value.high >= least.time.value.low) return;
     const { time, level } = least;
     yield {
@@ -28,12 +29,6 @@ export const p99TooLow: Rule = {
     };
   },
 };
-
-/** Of all queries; a fifth where the plan says nothing. */
-function writesOf({ statements, reads }: Workload): number {
-  if (statements !== undefined) return statements.write?.value.mid ?? 0;
-  return 1 - (reads?.value.mid ?? 0.8);
-}
 
 interface RoundTrip {
   readonly level: keyof Network;

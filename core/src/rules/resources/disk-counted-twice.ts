@@ -1,5 +1,6 @@
 import { tr } from '../../base/messages/message';
 import { asMap, scalarAt } from '../../base/text/tree/walk';
+import { isUnder } from '../../input/cluster/apply-plan';
 import type { Instance } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import { byMachine } from '../locations';
@@ -44,6 +45,6 @@ export const diskCountedTwice: Rule = {
 function mountOf({ node }: Instance, mounts: readonly string[]): string | undefined {
   const dir = dataDirOf({ node });
   if (dir === undefined) return undefined;
-  const under = mounts.filter((mount) => dir === mount || dir.startsWith(`${mount.replace(/\/$/, '')}/`));
+  const under = mounts.filter((mount) => isUnder(dir, mount));
   return under.sort((a, b) => b.length - a.length)[0];
 }

@@ -1,8 +1,9 @@
 /** What a user means to fail: `zone=z1/host=h2,pd=pd-3`, read against the nodes of a cluster. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { type Message, message, tr } from '../../../base/messages/message';
+import { tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
+import { refused } from '../../../base/result';
 import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
 import { bucketPath, hasBucket } from '../../results/bucket';
@@ -51,7 +52,7 @@ export function resolveFailure(layout: Layout, expression: string): Result<reado
     .split(',')
     .map((part) => part.trim())
     .filter((part) => part !== '');
-  if (parts.length === 0) return refuse(message(messages.empty, { example: exampleOf(layout) }));
+  if (parts.length === 0) return refused(messages.empty, { example: exampleOf(layout) });
   const domains: FailedDomain[] = [];
   for (const part of parts) {
     const found = resolveOne(layout, part);
@@ -59,10 +60,6 @@ export function resolveFailure(layout: Layout, expression: string): Result<reado
     domains.push(...found.result);
   }
   return { ok: true, result: domains };
-}
-
-function refuse(problem: Message): Result<readonly FailedDomain[]> {
-  return { ok: false, problem };
 }
 
 function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[]> {
@@ -73,11 +70,11 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
   if (path.toLowerCase() === bucketPath && (named === undefined || hasBucket(nodes))) {
     return hasBucket(nodes)
       ? { ok: true, result: [bucketDomain] }
-      : refuse(message(messages.noBucket, { example: exampleOf(layout) }));
+      : refused(messages.noBucket, { example: exampleOf(layout) });
   }
   if (named !== undefined) {
     if (namesakes.length === 0) return resolveOne(layout, named);
-    return refuse(message(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) }));
+    return refused(messages.ambiguous, { value: path, known: listed([named, ...namesakes]) });
   }
   const written = splitPath(path, kinds);
   const steps = written.map(({ kind, value }) =>
@@ -93,17 +90,17 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
     const [example, ...others] = alone === undefined ? [] : valuesOf(nodes, alone);
     if (alone !== undefined && example !== undefined) {
       const args = { kind: alone, example, known: listed([example, ...others]) };
-      return refuse(message(messages.noValue, args));
+      return refused(messages.noValue, args);
     }
-    return refuse(message(messages.noKind, { kind, known: [...new Set(kinds)].join(', ') }));
+    return refused(messages.noKind, { kind, known: [...new Set(kinds)].join(', ') });
   }
   const inside = nodes.filter((node) => steps.every((step) => isIn(node, step)));
   if (inside.length === 0) {
     const values = valuesOf(nodes, last.kind);
     const arePods = nodes.every(({ address }) => address === undefined);
-    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refuse(message(messages.noZones));
+    if (values.length === 0 && arePods && isZoneKey(last.kind)) return refused(messages.noZones);
     const known = listed(values);
-    return refuse(message(messages.noDomain, { kind: last.kind, value: last.value, known }));
+    return refused(messages.noDomain, { kind: last.kind, value: last.value, known });
   }
   const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
   const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
@@ -141,7 +138,7 @@ function isIn(node: Node, { kind, value }: Step): boolean {
 }
 
 /** Nothing that is known of the node speaks against it. A machine of another address is none of the hosts that a label names. */
-export function mayStandIn(node: Node, steps: readonly Step[]): boolean {
+function mayStandIn(node: Node, steps: readonly Step[]): boolean {
   const finest = steps.at(-1)?.kind ?? '';
   if (steps.some(({ kind }) => isFixed(kind)) || (isMachineLevel(finest) && node.address !== undefined)) {
     return false;

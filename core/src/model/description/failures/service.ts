@@ -1,7 +1,9 @@
 import { majority } from '../../../base/facts/majority';
 import type { Service } from '../../results/service';
 import type { Description } from '../describe';
+import type { FailedDomain } from './failure-domain';
 import type { Members } from './levels';
+import { membersAmong } from './levels';
 import type { Whereabouts } from './whereabouts';
 import { whereabouts } from './whereabouts';
 
@@ -58,4 +60,14 @@ function countsOf(kind: keyof Members, where: Whereabouts, failed: readonly Fall
   for (const [index, node] of where[kind].entries()) if (node.isDown) gone.add(index);
   const perhaps = new Set(failed.flatMap(({ perhaps }) => perhaps[kind]).filter((index) => !gone.has(index)));
   return { all, left: all - gone.size - perhaps.size, unknown: perhaps.size };
+}
+
+/** What is left of PD, TiDB and TiFlash without these domains. */
+export function serviceWithout(cluster: Description, domains: readonly FailedDomain[]): Service {
+  const where = whereabouts(cluster.nodes);
+  const failed = domains.map((domain) => ({
+    ...membersAmong(where, domain.nodes),
+    perhaps: membersAmong(where, domain.perhaps),
+  }));
+  return serviceAfter(cluster, failed, true);
 }

@@ -6,11 +6,10 @@
 import { atLeast } from '../../../base/facts/versions';
 import type { MapNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, entries, textAt } from '../../../base/text/tree/walk';
+import { asMap, asScalar, entries, itemsAt, textAt } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { parseGoDuration } from '../../../base/units/duration';
 import { type Config, defaultConfig, type RegionLimits } from '../../../engines/placement/model/config';
-import type { StoreLabel } from '../../../engines/placement/model/store';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
 import { regionSplitBytes } from '../../../input/config/region-size';
@@ -100,20 +99,20 @@ export function pdConfigOf(cluster: Cluster): Config {
   };
 }
 
+/** Returns whether that version of PD has a setting, or undefined if the catalogue lacks the key. */
+export function hasPdSetting(version: string, path: string): boolean | undefined {
+  // Patch releases brought halt-scheduling; the catalogue of keys goes by minor ones.
+  if (path === 'schedule.halt-scheduling') return knowsHaltScheduling(version);
+  const known = configKey('pd', path);
+  return known && known.presence(version) === 'present';
+}
+
 /** A key that the version does not know does nothing in a file; what the running PD prints is in force. */
 function scheduleOf(cluster: Cluster): Schedule {
   const version = cluster.version.value;
   const running = cluster.running?.state.config;
-  const written = componentMaps(cluster, 'pd');
-  // Patch releases brought halt-scheduling; the catalogue of keys goes by minor ones.
-  const isKnown = (path: string) =>
-    path === 'schedule.halt-scheduling'
-      ? knowsHaltScheduling(version)
-      : (configKey('pd', path)?.presence(version) ?? 'present') === 'present';
-  const mapsFor = (path: string) => [
-    ...(running === undefined ? [] : [running]),
-    ...(isKnown(path) ? written : []),
-  ];
+  const [all, dumped] = [pdMaps(cluster), running === undefined ? [] : [running]];
+  const mapsFor = (path: string) => (hasPdSetting(version, path) === false ? dumped : all);
   const values = Object.entries(scheduleRows).flatMap(([field, [key, parse]]) => {
     const path = `schedule.${key}`;
     const fallback = configKey('pd', path)?.fallback(version);
@@ -141,13 +140,12 @@ function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
     .map((map) => asMap(findPath(map, 'label-property')?.value))
     .find((map) => map !== undefined);
   if (found === undefined) return {};
-  const labelsOf = (items: ReturnType<typeof asSequence>): StoreLabel[] =>
-    (items?.items ?? []).map(asMap).map((item) => ({
-      key: textAt(item, 'key') ?? '',
-      value: textAt(item, 'value') ?? '',
-    }));
+  const labelOf = (item: MapNode | undefined) => ({
+    key: textAt(item, 'key') ?? '',
+    value: textAt(item, 'value') ?? '',
+  });
   return Object.fromEntries(
-    [...entries(found)].map(({ key, value }) => [key.text, labelsOf(asSequence(value))]),
+    entries(found).map(({ key }) => [key.text, itemsAt(found, key.text).map(asMap).map(labelOf)]),
   );
 }
 

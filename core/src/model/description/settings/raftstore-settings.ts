@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/collections/maps';
 import type { MapNode } from '../../../base/text/tree/node';
 import { asMap } from '../../../base/text/tree/walk';
 import {
@@ -94,15 +95,8 @@ export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   return areValidSettings(settings) ? settings : raftstoreDefaults(judge.version);
 }
 
+/** Returns what most stores state. Of as many, the first counts. */
 function mostCommon(all: readonly Stated[]): Stated {
-  const counts = new Map<string, { readonly stated: Stated; count: number }>();
-  for (const stated of all) {
-    const name = JSON.stringify(stated);
-    const known = counts.get(name);
-    if (known === undefined) counts.set(name, { stated, count: 1 });
-    else known.count++;
-  }
-  let best = { stated: {}, count: 0 };
-  for (const one of counts.values()) if (one.count > best.count) best = one;
-  return best.stated;
+  const groups = [...groupBy(all, (stated) => JSON.stringify(stated)).values()];
+  return groups.sort((a, b) => b.length - a.length)[0]?.[0] ?? {};
 }

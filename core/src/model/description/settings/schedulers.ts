@@ -1,9 +1,14 @@
 /** Which schedulers PD runs, as its configuration says. */
 
-import type { MapNode, SequenceNode, YamlNode } from '../../../base/text/tree/node';
+import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { booleanOf } from '../../../base/text/tree/scalar';
-import { asMap, asScalar, asSequence, find, mapAt, textAt } from '../../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find, itemsAt, mapAt, textAt } from '../../../base/text/tree/walk';
+import type { Store } from '../../../engines/placement/model/store';
 import { defaultSchedulersOf, schedulerOf } from '../../../engines/placement/schedulers/catalogue';
+import {
+  captureSlowStore,
+  firstEvictSlowStore,
+} from '../../../engines/placement/schedulers/evict-slow-store';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
 
@@ -66,15 +71,25 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
 function storesNow(payload: MapNode | undefined): readonly number[] | undefined {
   const ranges = mapAt(payload, 'store-id-ranges');
   if (ranges !== undefined) return ranges.pairs.flatMap(({ key }) => idOf(key));
-  const evicted = find(payload, 'evict-stores');
-  return evicted === undefined ? undefined : idsIn(asSequence(evicted.value));
-}
-
-function idsIn(list: SequenceNode | undefined): readonly number[] {
-  return (list?.items ?? []).flatMap(idOf);
+  return find(payload, 'evict-stores') === undefined
+    ? undefined
+    : itemsAt(payload, 'evict-stores').flatMap(idOf);
 }
 
 function idOf(node: YamlNode | undefined): readonly number[] {
   const id = asScalar(node)?.text ?? '';
   return /^\d+$/.test(id) ? [Number(id)] : [];
+}
+
+/** Returns the stores that evict-slow-store keeps free of leaders: those in its dump, else the one that it would choose now. */
+export function evictedAsSlow(
+  stores: readonly Store[],
+  nowMs: number,
+  schedulers: readonly RunningScheduler[],
+): ReadonlySet<number> {
+  const scheduler = schedulers.find(({ type }) => type === 'evict-slow-store');
+  if (scheduler === undefined) return new Set();
+  if (scheduler.storeIds.length > 0) return new Set(scheduler.storeIds);
+  const { evicted } = captureSlowStore(firstEvictSlowStore, { stores, nowMs }).state;
+  return new Set(evicted === null ? [] : [evicted]);
 }
