@@ -1,7 +1,6 @@
 /** `change` of the command line and of the editor: two sets of files to a plan. */
 
 import { type ChangeRequest, planning } from '../answers/change/plan';
-import type { TopologyReader } from '../answers/change/proof';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
 import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift';
 import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
@@ -29,7 +28,7 @@ import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';
 import { unreadParts } from '../workspace/unread';
-import { analyseFile, openWorkspace, type Workspace } from '../workspace/workspace';
+import { openWorkspace, type Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
 import { checkerOf } from './change-checker';
 
@@ -119,12 +118,12 @@ export function* changing(
   };
 }
 
-/** What `writeRunbook` needs of the readers and the rules. */
+/** What `writingRunbook` needs of the readers and the rules. */
 export function runbookRequest(
   { today, wanted, sides }: Both,
   language: Language,
 ): Omit<ChangeRequest, 'lineOf'> {
-  return { language, check: newErrors(today, wanted, sides), read: readTopology, checker: checkerOf(sides) };
+  return { language, check: newErrors(today, wanted, sides), checker: checkerOf(sides) };
 }
 
 /** The two states of one cluster, or why the files are not that. Nothing is played. */
@@ -282,8 +281,3 @@ function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
     }
   };
 }
-
-const readTopology: TopologyReader = (text, version) => {
-  const [cluster] = analyseFile('topology.yaml', text).read.clusters;
-  return cluster && { ...cluster, version };
-};

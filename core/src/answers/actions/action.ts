@@ -97,6 +97,11 @@ export function commandLines(commands: readonly Command[], access: Access): stri
   return commands.flatMap((command) => (typeof command === 'string' ? command : command.commands(access)));
 }
 
+/** Returns the state in which these nodes answer again. */
+export function withRevived(state: ClusterState, ids: readonly string[]): ClusterState {
+  return { ...state, dead: new Set([...state.dead].filter((id) => !ids.includes(id))) };
+}
+
 /** A copy of a map with one value set, or taken out if it is undefined. */
 export function withEntry<Value>(
   map: ReadonlyMap<string, Value>,

@@ -2,6 +2,7 @@
 
 import { tr } from '../../base/messages/message';
 import type { Action } from './action';
+import { withRevived } from './action';
 import { kubectl, podCommands, scaleCommand, workloadOf } from './kubectl';
 import { byNamespace, podName } from './pods';
 import { destroys, idsOf, type NodeName, withRecovery } from './processes';
@@ -28,13 +29,10 @@ export function drainStores(stores: readonly NodeName[]): Action {
 export function emptyPods(pods: readonly NodeName[]): Action {
   const ids = idsOf(pods);
   const claimsOf = (own: readonly NodeName[]) =>
-    own.flatMap(({ id, role }) =>
-      role === 'pd' || role === 'tikv'
-        ? `${role}-${podName(id)}`
-        : role === 'tiflash'
-          ? `data0-${podName(id)}`
-          : [],
-    );
+    own.flatMap(({ id, role }) => {
+      if (role === 'tiflash') return `data0-${podName(id)}`;
+      return role === 'pd' || role === 'tikv' ? `${role}-${podName(id)}` : [];
+    });
   return {
     commands: (access) => [
       ...byNamespace(access, pods, (own, some) => {
@@ -45,9 +43,8 @@ export function emptyPods(pods: readonly NodeName[]): Action {
       ...podCommands(access, 'delete pod', ids, '--force --ignore-not-found'),
     ],
     apply: (state) => {
-      const dead = new Set([...state.dead].filter((id) => !ids.includes(id)));
       const stopped = state.recovery?.stopped?.filter((id) => !ids.includes(id)) ?? [];
-      return { state: withRecovery({ ...state, dead }, { stopped }) };
+      return { state: withRecovery(withRevived(state, ids), { stopped }) };
     },
     undo: destroys(deleted),
   };

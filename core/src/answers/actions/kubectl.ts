@@ -75,16 +75,15 @@ function pathsWithPods({ kind }: ObjectName, value: Json | undefined): string[][
   return paths.filter((path) => Number(valueAt(value, ['spec', ...path, 'replicas'])) > 0);
 }
 
-/** A merge patch. `restarted`: Pods that read it only at their start. A rollback restarts them again. */
-export function patchObject(object: ObjectName, patch: Json, restarted: readonly Workload[] = []): Action {
-  return patching(object, patch, restarted, undefined);
-}
-
-function patching(
+/**
+ * Applies a merge patch. `restarted`: Pods that read it only at their start. A rollback restarts them again, and
+ * passes `newer` as for `SecretVariables`.
+ */
+export function patchObject(
   object: ObjectName,
   patch: Json,
-  restarted: readonly Workload[],
-  newer: Secrets | undefined,
+  restarted: readonly Workload[] = [],
+  newer?: Secrets,
 ): Action {
   const variables = new SecretVariables(newer);
   const json = variables.json(ownerOf(object), patch);
@@ -99,13 +98,9 @@ function patching(
       const patched = asObject(mergePatch(old, patch));
       // The operator stops looking after a component that is taken out, and its Pods run on.
       const orphans = pathsWithPods(object, old).some((path) => !valueAt(patched, ['spec', ...path]));
-      return orphans
-        ? refusal(messages.hasPods, object)
-        : started(
-            state,
-            { ...state, objects: withEntry(state.objects, objectKey(object), patched) },
-            () => true,
-          );
+      if (orphans) return refusal(messages.hasPods, object);
+      const objects = withEntry(state.objects, objectKey(object), patched);
+      return started(state, { ...state, objects }, () => true);
     },
     undo: (before) => {
       const applied = action.apply(before);
@@ -116,7 +111,7 @@ function patching(
         { metadata: { labels: {}, annotations: {} } },
         objects.get(objectKey(object)) ?? {},
       );
-      return [patching(object, inversePatch(old, patch), restarted, variables.secrets)];
+      return [patchObject(object, inversePatch(old, patch), restarted, variables.secrets)];
     },
   };
   return action;
@@ -136,12 +131,8 @@ export function workloadOf({ cluster, operator }: Access, role: string): Workloa
 
 /** The same as a command, with the number in `${REPLICAS}`. */
 export function scaleCommand(access: Access, { object, path }: Workload): string {
-  return about(
-    access,
-    'patch',
-    object,
-    ` --type merge -p ${flowPatch([...path, 'replicas'], `\${REPLICAS}`)}`,
-  );
+  const patch = flowPatch([...path, 'replicas'], `\${REPLICAS}`);
+  return about(access, 'patch', object, ` --type merge -p ${patch}`);
 }
 
 /** A patch in YAML, whose value the shell fills in. */
@@ -149,12 +140,8 @@ function flowPatch(path: readonly string[], value: string): string {
   return `"spec: ${path.reduceRight((inner, key) => `{${key}: ${inner}}`, value)}"`;
 }
 
-/** Creates an object from its whole manifest. */
-export function createObject(object: ObjectName, manifest: JsonObject): Action {
-  return creating(object, manifest, undefined);
-}
-
-function creating(object: ObjectName, manifest: JsonObject, newer: Secrets | undefined): Action {
+/** Creates an object from its whole manifest. A rollback passes `newer`, as for `SecretVariables`. */
+export function createObject(object: ObjectName, manifest: JsonObject, newer?: Secrets): Action {
   const variables = new SecretVariables(newer);
   const json = variables.json(ownerOf(object), manifest);
   return {
@@ -180,7 +167,7 @@ export function deleteObject(object: ObjectName): Action {
     },
     undo: ({ objects }) => {
       const old = objects.get(objectKey(object));
-      return old === undefined ? [] : [creating(object, old, new Map())];
+      return old === undefined ? [] : [createObject(object, old, new Map())];
     },
   };
 }

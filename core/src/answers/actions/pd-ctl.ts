@@ -3,7 +3,7 @@
 import { atLeast } from '../../base/facts/versions';
 import type { Access } from './action';
 import { atPod, podAddress, podName } from './pods';
-import { checked, hostPort, shellWord, withInput, wordOr } from './shell';
+import { hostPort, shellWord, withInput, wordOr } from './shell';
 
 /** The files of a client certificate. Sources: TiUP's `pkg/cluster/spec`, and TiDB Operator's mounts for PD. */
 export function tlsFlags({ platform, cluster, hasTls }: Access): string {
@@ -23,7 +23,7 @@ export function inPod(access: Access, flags = ''): string {
   return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', podName(pdAddress))} --`;
 }
 
-/** The bare command. pd-ctl reads a piped input as more arguments, so a script needs `pdRead` or `pdChange`. */
+/** The bare command. pd-ctl reads a piped input as more arguments, so a script needs `pdCommand`. */
 export function pdCtlOf(access: Access): (command: string) => string {
   const address = ` -u ${pdUrl(access)}${tlsFlags(access)}`;
   const program =
@@ -33,14 +33,9 @@ export function pdCtlOf(access: Access): (command: string) => string {
   return (command) => `${program} ${command}`;
 }
 
-/** A call of the shell function `pd`, which `setup.ts` defines for the access. It fails when PD refuses or is not there. */
-export function pdRead(_: Access, command: string): string {
+/** Returns a call of the shell function `pd`, which `setup.ts` defines. It fails when PD refuses or is not there. */
+export function pdCommand(command: string): string {
   return `pd ${command}`;
-}
-
-/** The same for a change. `success`: what the reply must show besides. */
-export function pdChange(access: Access, command: string, success?: string): string {
-  return success === undefined ? pdRead(access, command) : checked(pdRead(access, command), success);
 }
 
 /** A change that reads a JSON list from a file. The file is written where pd-ctl runs. */
@@ -54,7 +49,7 @@ export function pdChangeFrom(access: Access, command: string, items: readonly ob
       ...lines,
       ']',
     ]),
-    pdChange(access, `${command} --in=${file}`),
+    pdCommand(`${command} --in=${file}`),
   ];
 }
 
@@ -72,18 +67,14 @@ export function storeIds({ platform }: Access, stores: readonly StoreName[]): st
     : `"$(store_id ${stores.map(({ address }) => shellWord(addressOf(address))).join(' ')})"`;
 }
 
-/** A command about a store. */
-export function withStoreId(access: Access, store: StoreName, command: (id: string) => string): string[] {
-  return [command(storeIds(access, [store]))];
-}
-
 /** Keeps a store that is still Offline. pd-ctl has `cancel-delete` since v6.1.0. */
 export function cancelRemoval(access: Access, store: StoreName): string[] {
   const isRecent = access.version === '' || atLeast(access.version, 'v6.1.0');
   const curl = `${access.platform === 'kubernetes' ? `${inPod(access)} ` : ''}curl -fgsS -X POST${tlsFlags(access)}`;
-  return withStoreId(access, store, (id) =>
+  const id = storeIds(access, [store]);
+  return [
     isRecent
-      ? pdChange(access, `store cancel-delete ${id}`)
+      ? pdCommand(`store cancel-delete ${id}`)
       : `${curl} ${pdUrl(access)}"/pd/api/v1/store/${id.replaceAll('"', '')}/state?state=Up"`,
-  );
+  ];
 }

@@ -3,8 +3,8 @@
 import { atLeast } from '../../base/facts/versions';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { withFigures } from '../../model/description/with-stores';
-import type { Action, ClusterState } from './action';
-import { pdChange, type StoreName, withStoreId } from './pd-ctl';
+import type { Access, Action, ClusterState } from './action';
+import { pdCommand, type StoreName, storeIds } from './pd-ctl';
 import { shellWord } from './shell';
 
 /** A store with the id of its node, which need not be the address that PD has. */
@@ -30,12 +30,13 @@ export function withReportedLabels(
   return { ...state, cluster };
 }
 
+function labelCommand(access: Access, store: StoreName, words: readonly string[]): string {
+  return pdCommand(`store label ${storeIds(access, [store])} ${words.map(shellWord).join(' ')}`);
+}
+
 function setLabel(store: NodeStore, label: StoreLabel): Action {
   return {
-    commands: (access) =>
-      withStoreId(access, store, (id) =>
-        pdChange(access, `store label ${id} ${shellWord(label.key)} ${shellWord(label.value)}`),
-      ),
+    commands: (access) => [labelCommand(access, store, [label.key, label.value])],
     apply: (state) => ({ state: withReportedLabels(state, new Map([[store.node, [label]]])) }),
     undo: (before) => [deleteLabel(store, label.key, labelsOf(before, store.node))],
   };
@@ -49,18 +50,12 @@ export function deleteLabel(store: NodeStore, key: string, rest: readonly StoreL
       const words = isRecent
         ? [key, '--delete']
         : [...rest.flatMap((label) => [label.key, label.value]), '--force'];
-      return withStoreId(access, store, (id) =>
-        pdChange(access, `store label ${id} ${words.map(shellWord).join(' ')}`),
-      );
+      return [labelCommand(access, store, words)];
     },
     apply: (state) => {
       const labels = labelsOf(state, store.node).filter((label) => label.key !== key);
-      return {
-        state: {
-          ...state,
-          cluster: withFigures(state.cluster, ({ node }) => (node.id === store.node ? { labels } : {})),
-        },
-      };
+      const cluster = withFigures(state.cluster, ({ node }) => (node.id === store.node ? { labels } : {}));
+      return { state: { ...state, cluster } };
     },
     undo: (before) =>
       labelsOf(before, store.node)

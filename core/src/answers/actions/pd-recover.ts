@@ -5,9 +5,10 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
+import { withRevived } from './action';
 import { deleteClaims, kubectl, podCommands, scalePods, workloadOf } from './kubectl';
 import { partsOf } from './mysql';
-import { inPod, pdRead, pdUrl, tlsFlags } from './pd-ctl';
+import { inPod, pdCommand, pdUrl, tlsFlags } from './pd-ctl';
 import { atPod, podName } from './pods';
 import { destroys, isRunning, withRecovery } from './processes';
 import { checked, shellWord, wordOr } from './shell';
@@ -25,9 +26,7 @@ const messages = {
 export const fromOldMemberSince = 'v5.3.0';
 
 /** `health` is answered once PD has a leader. */
-function waitForPd(access: Access): string {
-  return `until ${pdRead(access, 'health')} | grep '"health": true'; do sleep 5; done`;
-}
+const waitForPd = `until ${pdCommand('health')} | grep '"health": true'; do sleep 5; done`;
 
 /** Starts one member as the only one. The flag is in force for this start alone. */
 export function forceNewCluster(member: string): Action {
@@ -41,7 +40,7 @@ export function forceNewCluster(member: string): Action {
     return [
       edit('s|bin/pd-server|& --force-new-cluster|'),
       tiupCommand(access, 'restart', nodesFlag([member])),
-      waitForPd(access),
+      waitForPd,
       edit('s| --force-new-cluster||g'),
     ];
   };
@@ -52,7 +51,7 @@ export function forceNewCluster(member: string): Action {
     `${inPod(access)} kill -s TERM 1`,
     `until ${kubectl(atPod(access, member), 'logs', shellWord(podName(member)))} | grep 'entering debug mode'; do sleep 5; done`,
     `${inPod(access)} sh -c 'sed "s|tail -f /dev/null|:|; s|^exec /pd-server|& --force-new-cluster|" /usr/local/bin/pd_start_script.sh > /tmp/force.sh; sh /tmp/force.sh > /tmp/force.log 2>&1 &'`,
-    waitForPd(access),
+    waitForPd,
   ];
   return {
     commands: (access) => (access.platform === 'tiup' ? onTiup(access) : inDebugMode(access)),
@@ -76,12 +75,9 @@ export function startEmptyPd(members: readonly string[]): Action {
   return {
     commands: (access) => [
       ...(access.platform === 'tiup' ? [tiupCommand(access, 'restart', '-R pd')] : inPods(access)),
-      waitForPd(access),
+      waitForPd,
     ],
-    apply: (state) => {
-      const dead = new Set([...state.dead].filter((id) => !members.includes(id)));
-      return { state: withMembers({ ...state, dead }, members) };
-    },
+    apply: (state) => ({ state: withMembers(withRevived(state, members), members) }),
     undo: destroys(messages.data),
   };
 }
@@ -140,7 +136,7 @@ export function restartPd(members: readonly string[]): Action {
       ...(access.platform === 'tiup'
         ? [tiupCommand(access, 'restart', nodesFlag(members))]
         : podCommands(access, 'delete pod', members)),
-      waitForPd(access),
+      waitForPd,
     ],
     apply: (state) => ({
       state: state.recovery?.pdNeeds === 'restart' ? withRecovery(state, { pdNeeds: undefined }) : state,

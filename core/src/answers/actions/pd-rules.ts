@@ -6,7 +6,7 @@ import { type BatchStep, changeRules, type RuleChange } from '../../engines/plac
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { ruleErrors } from '../../model/description/rule-errors';
 import type { Action, Applied, ClusterState } from './action';
-import { pdChange, pdChangeFrom } from './pd-ctl';
+import { pdChangeFrom, pdCommand } from './pd-ctl';
 import { shellWord } from './shell';
 
 const messages = {
@@ -87,9 +87,8 @@ export function saveBundles(ids: readonly string[], set: RuleSet | undefined): A
 
 export function setRuleGroup(group: RuleGroup): Action {
   return {
-    commands: (access) => [
-      pdChange(
-        access,
+    commands: () => [
+      pdCommand(
         `config placement-rules rule-group set ${shellWord(group.id)} ${group.index} ${group.override}`,
       ),
     ],

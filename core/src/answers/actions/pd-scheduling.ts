@@ -2,61 +2,61 @@
 
 import { message, tr } from '../../base/messages/message';
 import { type Access, type Action, withEntry } from './action';
-import { pdChange, type StoreName, withStoreId } from './pd-ctl';
+import { pdCommand, type StoreName, storeIds } from './pd-ctl';
 import { shellWord } from './shell';
 
 const unknown = tr('The old value of {name} is unknown. Note it first.');
 
-/** Commands that set the entry `name` of PD's state. */
+/** Returns an action whose command of pd-ctl sets the entry `name` of PD's state. */
 function setting(
   name: string,
   value: string | undefined,
-  commands: (access: Access) => readonly string[],
+  command: string | ((access: Access) => string),
   inverse?: () => Action,
 ): Action {
   return {
-    commands,
+    commands: (access) => [pdCommand(typeof command === 'string' ? command : command(access))],
     apply: (state) => ({ state: { ...state, pdSettings: withEntry(state.pdSettings, name, value) } }),
     undo: () => (inverse === undefined ? { destroys: message(unknown, { name }) } : [inverse()]),
   };
 }
 
-function change(command: string): (access: Access) => string[] {
-  return (access) => [pdChange(access, command)];
-}
-
 export function addScheduler(name: string): Action {
-  return setting(name, 'running', change(`scheduler add ${shellWord(name)}`), () => removeScheduler(name));
+  return setting(name, 'running', `scheduler add ${shellWord(name)}`, () => removeScheduler(name));
 }
 
 /** `evict-leader-scheduler-4` takes store 4 out and leaves the others. */
 export function removeScheduler(name: string): Action {
-  return setting(name, undefined, change(`scheduler remove ${shellWord(name)}`));
+  return setting(name, undefined, `scheduler remove ${shellWord(name)}`);
 }
 
 export function resumeScheduler(name: string): Action {
-  return setting(name, 'running', change(`scheduler resume ${shellWord(name)}`));
+  return setting(name, 'running', `scheduler resume ${shellWord(name)}`);
 }
 
 export function evictLeaders(store: StoreName): Action {
-  return setting(`evict-leader-scheduler ${store.address}`, 'running', (access) =>
-    withStoreId(access, store, (id) => pdChange(access, `scheduler add evict-leader-scheduler ${id}`)),
+  return setting(
+    `evict-leader-scheduler ${store.address}`,
+    'running',
+    (access) => `scheduler add evict-leader-scheduler ${storeIds(access, [store])}`,
   );
 }
 
 /** `weights`: PD's id, the weight for leaders and that for Regions. */
 export function setStoreWeight(weights: string): Action {
-  return setting(`weight of store ${weights.split(' ')[0]}`, weights, change(`store weight ${weights}`));
+  return setting(`weight of store ${weights.split(' ')[0]}`, weights, `store weight ${weights}`);
 }
 
 /** In peers a minute. */
 export function setStoreLimit(limit: number): Action {
-  return setting('store-limit', `${limit}`, change(`store limit all ${limit}`));
+  return setting('store-limit', `${limit}`, `store limit all ${limit}`);
 }
 
 /** For a store that the deployer does not know. */
 export function deleteStore(store: StoreName): Action {
-  return setting(`state of ${store.address}`, 'Offline', (access) =>
-    withStoreId(access, store, (id) => pdChange(access, `store delete ${id}`)),
+  return setting(
+    `state of ${store.address}`,
+    'Offline',
+    (access) => `store delete ${storeIds(access, [store])}`,
   );
 }

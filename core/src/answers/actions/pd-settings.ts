@@ -7,7 +7,7 @@ import { parseGoDuration } from '../../base/units/duration';
 import { refusedLabelKeys } from '../../model/description/stores';
 import { withSetting } from '../../model/description/with-setting';
 import { type Action, type ClusterState, toBeNoted, withEntry } from './action';
-import { pdChange } from './pd-ctl';
+import { pdCommand } from './pd-ctl';
 import { secretVariable, shellWord } from './shell';
 
 const messages = {
@@ -26,39 +26,33 @@ const messages = {
  */
 export function setPdSetting(key: string, text: string, secretName = key): Action {
   return {
-    commands: (access) => {
+    commands: () => {
       const value = holdsSecret(key, text) ? `"${secretVariable(secretName)}"` : shellWord(text);
       const [section, ...rest] = key.split('.');
       if (section === 'controller')
-        return [
-          pdChange(access, `resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`),
-        ];
+        return [pdCommand(`resource-manager config controller set ${shellWord(rest.at(-1) ?? '')} ${value}`)];
       const name =
         section === 'replication-mode'
           ? [...new Set([section, ...rest])]
           : [key.replace(/^(?:schedule|replication)\./, '')];
-      return [pdChange(access, `config set ${name.map(shellWord).join(' ')} ${value}`)];
+      return [pdCommand(`config set ${name.map(shellWord).join(' ')} ${value}`)];
     },
     apply: (state) => {
       const refusal = refusalOf(state, key, text);
       if (refusal !== undefined) return { refusal };
       const changed = withSetting(state.cluster, key, text);
-      return changed.ok
-        ? {
-            state: { ...state, cluster: changed.result, pdSettings: withEntry(state.pdSettings, key, text) },
-          }
-        : { refusal: changed.problem };
+      if (!changed.ok) return { refusal: changed.problem };
+      return {
+        state: { ...state, cluster: changed.result, pdSettings: withEntry(state.pdSettings, key, text) },
+      };
     },
     undo: ({ pdSettings }) => {
       const old = pdSettings.get(key);
-      return old === undefined
-        ? toBeNoted(
-            key,
-            key.startsWith('controller.')
-              ? 'pd-ctl resource-manager config controller show'
-              : 'pd-ctl config show all',
-          )
-        : [setPdSetting(key, old, `old ${key}`)];
+      if (old !== undefined) return [setPdSetting(key, old, `old ${key}`)];
+      const show = key.startsWith('controller.')
+        ? 'resource-manager config controller show'
+        : 'config show all';
+      return toBeNoted(key, `pd-ctl ${show}`);
     },
   };
 }
@@ -91,7 +85,7 @@ function refusalOf({ cluster, topology }: ClusterState, key: string, text: strin
 /** Makes another member PD's leader. */
 export function transferPdLeader(name: string): Action {
   return {
-    commands: (access) => [pdChange(access, `member leader transfer ${shellWord(name)}`)],
+    commands: () => [pdCommand(`member leader transfer ${shellWord(name)}`)],
     apply: (state) => ({ state }),
     undo: () => [],
   };

@@ -4,6 +4,7 @@ import { majority } from '../../base/facts/majority';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Node } from '../../model/description/nodes';
 import type { Access, Action, Applied, ClusterState, Recovery } from './action';
+import { withRevived } from './action';
 import { podCommands, showPods } from './kubectl';
 import { partsOf } from './mysql';
 import { shellWord } from './shell';
@@ -97,9 +98,7 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
       const start = tiupCommand(access, 'start', known.length > listedMost ? '' : nodesFlag(known));
       return [...(known.length === 0 ? [] : [start]), ...ids.filter((id) => !known.includes(id)).map(byUnit)];
     },
-    apply: (state) => ({
-      state: { ...state, dead: new Set([...state.dead].filter((id) => !ids.includes(id))) },
-    }),
+    apply: (state) => ({ state: withRevived(state, ids) }),
     undo: ({ cluster }) => [stopNodes(cluster.nodes.filter(({ id }) => known.includes(id)))],
   };
 }

@@ -13,7 +13,7 @@ import type { Instance } from '../../input/cluster/cluster';
 import { storeAddressOf } from '../../input/formats/pd/match';
 import { type DescribedStore, storeLabels } from '../../model/description/stores';
 import { withFigures } from '../../model/description/with-stores';
-import { type Access, type Action, type Applied, type ClusterState, withEntry } from './action';
+import { type Access, type Action, type Applied, type ClusterState, withEntry, withRevived } from './action';
 import { noWayBack, started, withKeysKept } from './encryption/starts';
 import { cancelRemoval } from './pd-ctl';
 import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
@@ -105,6 +105,7 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
   const lines = edits.map(({ owner, key, value }) =>
     value === undefined ? `- ${owner} > ${key}` : `+ ${owner} > ${key}: ${shownValue(key, value)}`,
   );
+  const comments = lines.map((line) => `#   ${sanitizeLine(line)}`);
   const apply: Action['apply'] = (state) =>
     reload === undefined
       ? started(state, edited(state, edits), () => false)
@@ -114,13 +115,7 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
         ));
   return {
     commands: (access) => [
-      ...(lines.length === 0
-        ? []
-        : [
-            [tiupCommand(access, 'edit-config'), ...lines.map((line) => `#   ${sanitizeLine(line)}`)].join(
-              '\n',
-            ),
-          ]),
+      ...(lines.length === 0 ? [] : [[tiupCommand(access, 'edit-config'), ...comments].join('\n')]),
       ...(reload === undefined ? [] : [tiupCommand(access, 'reload', reload.flags)]),
     ],
     apply,
@@ -194,13 +189,8 @@ export function scaleOut(
       const cluster = withFigures(state.cluster, ({ node, store }) => ({
         labels: labels.get(node.id) ?? store.labels,
       }));
-      const dead = new Set([...state.dead].filter((id) => !labels.has(id)));
-      return {
-        state: edited(
-          { ...state, cluster, dead, topology: withServers(state.topology, instances) },
-          versions,
-        ),
-      };
+      const topology = withServers(state.topology, instances);
+      return { state: edited({ ...withRevived(state, [...labels.keys()]), cluster, topology }, versions) };
     },
     undo: () =>
       instances.some(({ role }) => drainedRoles.includes(role))

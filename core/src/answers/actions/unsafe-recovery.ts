@@ -7,10 +7,10 @@ import { atLeast } from '../../base/facts/versions';
 import { message, tr } from '../../base/messages/message';
 import type { Access, Action, ClusterState } from './action';
 import { kubectl } from './kubectl';
-import { pdChange, pdRead, type StoreName, storeIds, tlsFlags } from './pd-ctl';
+import { pdCommand, type StoreName, storeIds, tlsFlags } from './pd-ctl';
 import { atPod, podName } from './pods';
 import { destroys, isRunning, pdServes, withRecovery } from './processes';
-import { hostPort, shellWord, wordOr } from './shell';
+import { checked, hostPort, shellWord, wordOr } from './shell';
 
 const messages = {
   writes: tr('Writes that only the lost stores had are gone.'),
@@ -26,21 +26,15 @@ function knownIds(stores: readonly StoreName[]): string | undefined {
   return stores.every(({ id }) => id !== undefined) ? stores.map(({ id }) => id).join(',') : undefined;
 }
 
-/** PD forgets all Regions at the end of a recovery. It shows no hole while it knows no Region at all, so that is asked first. */
-function waitForRegions(access: Access): string[] {
-  return [
-    `until ${pdRead(access, 'region topsize 1')} | grep '"start_key"'; do sleep 10; done`,
-    `until ${pdRead(access, 'region range-holes')} | grep -Fx '[]'; do sleep 10; done`,
-  ];
-}
-
-function online(access: Access, target: string): string[] {
+function online(target: string): string[] {
   const show = 'unsafe remove-failed-stores show';
   return [
-    pdChange(access, `unsafe remove-failed-stores ${target}`),
-    `while ${pdRead(access, show)} | grep 'Collecting reports'; do sleep 10; done`,
-    pdChange(access, show, 'recovery [Ff]inished'),
-    ...waitForRegions(access),
+    pdCommand(`unsafe remove-failed-stores ${target}`),
+    `while ${pdCommand(show)} | grep 'Collecting reports'; do sleep 10; done`,
+    checked(pdCommand(show), 'recovery [Ff]inished'),
+    // PD forgets all Regions at the end of a recovery. It shows no hole while it knows no Region at all, so that is asked first.
+    `until ${pdCommand('region topsize 1')} | grep '"start_key"'; do sleep 10; done`,
+    `until ${pdCommand('region range-holes')} | grep -Fx '[]'; do sleep 10; done`,
   ];
 }
 
@@ -57,7 +51,7 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
 /** Names the lost stores to a PD that knows them, and waits until it knows all Regions again. PD makes them Tombstone. */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
   return {
-    commands: (access) => online(access, storeIds(access, stores)),
+    commands: (access) => online(storeIds(access, stores)),
     apply: (state) => {
       const failed = [...state.dead];
       const store = state.recovery?.unregistered?.find((id) => failed.includes(id));
@@ -72,9 +66,9 @@ export function removeFailedStores(stores: readonly StoreName[]): Action {
 /** After pd-recover: every store that PD does not know counts as lost. So all `liveStores` must have registered first. */
 export function removeUnknownStores(liveStores: number): Action {
   return {
-    commands: (access) => [
-      `until [ "$(${pdRead(access, 'store')} | grep -c '"state_name": "Up"')" -ge ${liveStores} ]; do sleep 5; done`,
-      ...online(access, '--auto-detect'),
+    commands: () => [
+      `until [ "$(${pdCommand('store')} | grep -c '"state_name": "Up"')" -ge ${liveStores} ]; do sleep 5; done`,
+      ...online('--auto-detect'),
     ],
     apply: (state) => applyOnline(state, state.recovery?.unregistered ?? []),
     undo: destroys(messages.writes),

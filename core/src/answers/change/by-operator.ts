@@ -4,8 +4,7 @@ import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { message, type Template, tr } from '../../base/messages/message';
 import { asObject } from '../../base/text/json/value';
-import type { MapNode } from '../../base/text/tree/node';
-import { asMap, asSequence, textAt } from '../../base/text/tree/walk';
+import { asMap, asSequence, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
@@ -14,7 +13,7 @@ import { judgeUpdate } from '../../input/formats/operator/judge';
 import { untypedMounts } from '../../input/formats/operator/needs-release';
 import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';
 import { celRules } from '../../input/schemas/operator/cel-rules';
-import { counterpart, type Manifest, manifestsOf } from './difference/manifests';
+import { counterpart, manifestsOf } from './difference/manifests';
 import { podsOf } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';
 
@@ -100,31 +99,26 @@ const aboutBootstrap: readonly Template[] = [
   celRules['bootstrapped-stays'].template,
 ];
 
-function specOf(manifest: Manifest | undefined): MapNode | undefined {
-  return asMap(findPath(manifest?.root, 'spec')?.value);
-}
-
 const manifests: Phase = (book) => {
   const { before, after, removed } = book.difference;
   const isDowngrade = !atLeast(after.version.value, before.version.value);
   for (const manifest of manifestsOf(after)) {
     const old = counterpart(manifest, manifestsOf(before));
-    for (const { code, message: problem, at } of old === undefined
-      ? []
-      : judgeUpdate(manifest.root, old.root)) {
+    const findings = old === undefined ? [] : judgeUpdate(manifest.root, old.root);
+    for (const { code, message: problem, at } of findings) {
       // The operator sets it when PD first runs, and no file in git has it.
-      if (aboutBootstrap.includes(problem.template) && textAt(specOf(old), 'bootstrapped') !== 'false')
+      if (
+        aboutBootstrap.includes(problem.template) &&
+        textAt(mapAt(old?.root, 'spec'), 'bootstrapped') !== 'false'
+      )
         continue;
       if (handled.test(code) || (isDowngrade && code === 'k8s/downgrade')) continue;
       if ('section' in problem.args) book.risks.push(message(risks.webhook, problem.args));
       else if (harmless.test(code)) book.risks.push(problem);
-      else
-        book.refuse(
-          code.includes('storage') ? refusals.volumes : refusals.manifest,
-          `${manifest.kind} ${manifest.name}`,
-          { problem },
-          at,
-        );
+      else {
+        const kind = code.includes('storage') ? refusals.volumes : refusals.manifest;
+        book.refuse(kind, `${manifest.kind} ${manifest.name}`, { problem }, at);
+      }
     }
     for (const role of new Set(removed.map((one) => one.role))) {
       const conditions =

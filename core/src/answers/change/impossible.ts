@@ -76,15 +76,10 @@ const fixedValues: Phase = (book) => {
   const { before, after, settings, fields } = book.difference;
   const [from, to] = [before.version.value, after.version.value];
   if (!atLeast(to, from)) book.refuse(refusals.downgrade, to, { from, to }, after.version.at);
+  const hasTiflash = before.instances.some(({ role }) => role === 'tiflash');
   const off = settings.find(({ key }) => key === 'replication.enable-placement-rules');
-  if (off?.after === 'false' && before.instances.some(({ role }) => role === 'tiflash'))
-    book.refuse(refusals.rulesOff, off.key, {}, off.at);
-  if (
-    before.kubernetes === undefined &&
-    !atLeast(from, 'v5.3.0') &&
-    atLeast(to, 'v5.3.0') &&
-    before.instances.some(({ role }) => role === 'tiflash')
-  )
+  if (off?.after === 'false' && hasTiflash) book.refuse(refusals.rulesOff, off.key, {}, off.at);
+  if (before.kubernetes === undefined && !atLeast(from, 'v5.3.0') && atLeast(to, 'v5.3.0') && hasTiflash)
     book.refuse(refusals.oldTiflash, 'TiFlash', {}, after.version.at);
   for (const field of fields) {
     const { owner, name, instance, isEditable, at } = field;
@@ -113,7 +108,8 @@ const counts: Phase = (book) => {
     [...removed, ...relabelled].some(({ role }) => role === 'tikv') ||
     settings.some(({ key }) => key.startsWith('replication.'));
   const { maxReplicas: replicas, locationLabels, isolationLevel } = book.cluster.view.config.replication;
-  const stores = book.sides.wanted.description.stores.filter(({ node }) => node.role === 'tikv');
+  const wanted = book.sides.wanted.description;
+  const stores = wanted.stores.filter(({ node }) => node.role === 'tikv');
   if (!touches || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
   // PD goes by the labels that the stores have in this state. A rollback passes through states with renamed ones.
@@ -122,13 +118,8 @@ const counts: Phase = (book) => {
   ).size;
   if (stores.length < replicas)
     book.refuse(refusals.stores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
-  else if (
-    levels.length > 0 &&
-    count < replicas &&
-    book.sides.wanted.description.unknownLabels.length === 0
-  ) {
+  else if (levels.length > 0 && count < replicas && wanted.unknownLabels.length === 0)
     book.refuse(refusals.domains, isolationLevel, { count, replicas }, sectionOf('tikv'));
-  }
 };
 
 /** During an outage this is the only refusal: others may advise a scale-in, which deletes copies that a quorum needs. */

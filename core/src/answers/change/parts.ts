@@ -53,13 +53,8 @@ export function partsOf({ today, wanted }: Sides): Part[] {
       tiflash: stays ? tiflash : (next?.tiflash ?? tiflash),
       tiflashLabels: next?.tiflashLabels ?? old?.tiflashLabels,
     };
-    return {
-      tables: [name],
-      key: '',
-      bytes,
-      now: { ...now, tiflash, tiflashLabels: old?.tiflashLabels },
-      wanted: then,
-    };
+    const first = { ...now, tiflash, tiflashLabels: old?.tiflashLabels };
+    return { tables: [name], key: '', bytes, now: first, wanted: then };
   });
   const tableKeys = new Set([...was.values(), ...is.values()].map(({ startKey }) => startKey));
   const keys = new Set(
@@ -70,17 +65,8 @@ export function partsOf({ today, wanted }: Sides): Part[] {
     .map((key) => {
       const now = placedAt(today.description, key);
       const bytes = key === '' && ofTables.length > 0 ? 0 : undefined;
-      return {
-        tables: [],
-        key,
-        bytes,
-        now,
-        wanted: {
-          ...placedAt(wanted.description, key),
-          tiflash: now.tiflash,
-          tiflashLabels: now.tiflashLabels,
-        },
-      };
+      const then = { ...now, rules: placedAt(wanted.description, key).rules };
+      return { tables: [], key, bytes, now, wanted: then };
     });
   const all = [...ofRanges, ...ofTables];
   const bytes = all.reduce((sum, part) => sum + (part.bytes ?? Number.NaN), 0);
@@ -89,13 +75,8 @@ export function partsOf({ today, wanted }: Sides): Part[] {
     const identity = JSON.stringify([one.now, one.wanted], (key, value) =>
       ['id', 'startKey', 'endKey'].includes(key) ? undefined : value,
     );
-    const part = parts.get(identity) ?? {
-      tables: [],
-      key: one.key,
-      share: 0,
-      now: one.now,
-      wanted: one.wanted,
-    };
+    const { key, now, wanted: then } = one;
+    const part = parts.get(identity) ?? { tables: [], key, share: 0, now, wanted: then };
     part.tables.push(...one.tables);
     part.share += (one.bytes ?? 0) / bytes;
     parts.set(identity, part);
@@ -138,8 +119,14 @@ export function withParts(cluster: Description, parts: readonly Part[]): Descrip
 }
 
 /** TiDB writes these rules itself, for a policy. */
-export function isOfPolicy({ rules }: Placed): boolean {
+function isOfPolicy({ rules }: Placed): boolean {
   return rules.some(({ groupId }) => groupId.startsWith('TiDB_'));
+}
+
+/** Puts the parts that have a policy, or get one, under the wanted rules. */
+export function takeWantedPolicies(parts: readonly Part[]): void {
+  for (const part of parts)
+    if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
 }
 
 /** Puts the parts without a policy under the rules that PD holds now. Isolation by labels that no file has is left out. */

@@ -4,7 +4,7 @@ import { type Language, message, tr, withoutRepeats } from '../../base/messages/
 import { joined } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
-import { type Steps, toEnd } from '../../base/steps';
+import type { Steps } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import { printDuration } from '../../base/units/print';
 import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
@@ -25,7 +25,7 @@ import { stateJudge } from './judge/state';
 import { writingSteps } from './order';
 import { changeOutcome } from './outcome';
 import { judgePlay } from './play';
-import { prove, type TopologyReader } from './proof';
+import { prove } from './proof';
 import { rollbackResult, withRollback } from './rollback/result';
 import { planRollback } from './rollback/rollback';
 import { type Phase, Runbook } from './runbook';
@@ -52,19 +52,14 @@ export interface ChangeRequest {
   readonly lineOf: (place: Place) => ChangedLine | undefined;
   /** Adds what is wrong with the wanted files by themselves. */
   readonly check: Phase;
-  readonly read: TopologyReader;
   /** For `stateJudge`. */
   readonly checker: Checker;
 }
 
-/** The steps of a change, with their actions applied and the result compared. Nothing is simulated yet. */
-export function writeRunbook(sides: Sides, request: Omit<ChangeRequest, 'lineOf'>): Runbook {
-  return toEnd(writingRunbook(sides, request));
-}
-
-function* writingRunbook(
+/** Writes the steps of a change, applies their actions and compares the result. Nothing is simulated yet. */
+export function* writingRunbook(
   sides: Sides,
-  { check, read, checker }: Omit<ChangeRequest, 'lineOf'>,
+  { check, checker }: Pick<ChangeRequest, 'check' | 'checker'>,
 ): Steps<Runbook> {
   const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster));
   yield* writingSteps(book, stateJudge(book, checker));
@@ -74,7 +69,7 @@ function* writingRunbook(
   if (book.refusals.length === 0) book.refusals.push(...ofCommands);
   check(book);
   duringOutage(book);
-  if (book.refusals.length === 0) prove(book, read);
+  if (book.refusals.length === 0) prove(book);
   const error = book.passing.find(({ harm }) => harm === 'refused');
   if (book.refusals.length === 0 && error !== undefined) book.refuse(noOrder, error.key, { why: error.why });
   if (book.refusals.length === 0) book.rollback = planRollback(book, checker);
@@ -83,7 +78,6 @@ function* writingRunbook(
 
 /** In steps of some milliseconds, most of which tell the share that is done. */
 export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Result<ChangeResult>> {
-  const { language } = request;
   const book = yield* writingRunbook(sides, request);
   if (book.refusals.length === 0) yield* judgingEnd(book);
   const { script } = book;
@@ -93,13 +87,8 @@ export function* planning(sides: Sides, request: ChangeRequest): Generator<unkno
       : undefined;
   if (played?.ok === false) return played;
   if (played !== undefined) judgePlay(book, played.result);
-  return {
-    ok: true,
-    result: rendered(
-      withOutageFirst(resultOf(book, played?.result, request), sides.today.description),
-      language,
-    ),
-  };
+  const result = withOutageFirst(resultOf(book, played?.result, request), sides.today.description);
+  return { ok: true, result: rendered(result, request.language) };
 }
 
 function resultOf(

@@ -8,6 +8,8 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { objectChanges } from '../../input/formats/operator/update/stored-object';
 import { pdConfigOf, scheduleRows } from '../../model/description/settings/pd-config';
 import { holdsRegions } from '../../model/description/stores';
+import { analyseFile } from '../../workspace/workspace';
+import type { ClusterState } from '../actions/action';
 import { objectKey } from '../actions/kubectl-objects';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { labelsKey, topologyText, type Values } from '../actions/stored-topology';
@@ -22,14 +24,11 @@ const notPlanned: RefusalKind = {
   instead: tr('Leave it out of this change, and do it by hand from TiDB’s documentation.'),
 };
 
-/** Reads a topology as TiUP would. */
-export type TopologyReader = (text: string, version: Cluster['version']) => Cluster | undefined;
-
-export function prove(book: Runbook, read: TopologyReader): void {
+export function prove(book: Runbook): void {
   const left = [
     ...pdLeftovers(book),
     ...ruleLeftovers(book),
-    ...(book.cluster.isKubernetes ? objectLeftovers(book) : topologyLeftovers(book, read)),
+    ...(book.cluster.isKubernetes ? objectLeftovers(book) : topologyLeftovers(book)),
   ];
   for (const subject of new Set(left)) book.refuse(notPlanned, subject);
 }
@@ -57,6 +56,7 @@ function pdLeftovers(book: Runbook): string[] {
   // Both by one version: PD keeps its values through an upgrade, whatever the new defaults are.
   const written = (cluster: Cluster) =>
     values(pdConfigOf({ ...(cluster.running?.written ?? cluster), version: after.version }));
+  const held = ({ cluster }: ClusterState) => values(cluster.view.config);
   const labels = new Map(state.cluster.stores.map(({ node, store }) => [node.id, store.labels]));
   const text = (own: readonly StoreLabel[] = []) =>
     own
@@ -71,12 +71,7 @@ function pdLeftovers(book: Runbook): string[] {
     (one) => one.host !== undefined && holdsRegions(one) && text(labels.get(one.id)) !== text(expected(one)),
   );
   return [
-    ...threeWay(
-      written(before),
-      written(after),
-      values(start.cluster.view.config),
-      values(state.cluster.view.config),
-    ),
+    ...threeWay(written(before), written(after), held(start), held(state)),
     ...mislabelled.map(({ id }) => `${id} > ${labelsKey}`),
   ];
 }
@@ -110,14 +105,11 @@ function ruleLeftovers({ start, state, sides, difference: { before, after, place
 }
 
 /** The topology that the commands leave is read like a file, and compared with the wanted one. */
-function topologyLeftovers(
-  { state, difference: { before, after } }: Runbook,
-  read: TopologyReader,
-): string[] {
-  const end = read(topologyText(state.topology), after.version);
+function topologyLeftovers({ state, difference: { before, after } }: Runbook): string[] {
+  const [end] = analyseFile('topology.yaml', topologyText(state.topology)).read.clusters;
   if (end === undefined) return [after.path];
   const { added, removed, redeployed, relabelled, settings, fields } = differenceOf(
-    { ...end, kind: before.kind },
+    { ...end, kind: before.kind, version: after.version },
     after,
   );
   return [

@@ -16,7 +16,6 @@ import { withNodesOf } from '../../model/description/with-stores';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
 import type { Access, Action, ClusterState, Command, Loss } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
-import { pdRead } from '../actions/pd-ctl';
 import { listed } from '../conditions/name-lists';
 import { type Subject, subjectOf } from '../diagnosis/advice/subject';
 import type { Deployer } from './deployer';
@@ -108,7 +107,7 @@ export const allHealthy = tr(
   'All nodes that stay are Up, and no Region lacks a copy (pd-ctl region check miss-peer, down-peer).',
 );
 
-export const refusedCommand: RefusalKind = {
+const refusedCommand: RefusalKind = {
   reason: tr('{problem}'),
   instead: tr('Correct that first, as a change of its own, or leave this part out.'),
 };
@@ -187,11 +186,6 @@ export class Runbook {
     };
   }
 
-  /** A command of pd-ctl that only reads. */
-  pdCtl(command: string): string {
-    return pdRead(this.subject, command);
-  }
-
   /** A statement that only reads. */
   sql(query: string): string {
     return mysqlAsWritten(this.subject.tidbAddress, query, false);
@@ -214,13 +208,10 @@ export class Runbook {
       if (draft.undoneAs === undefined) noteUndo(action);
       const applied = action.apply(this.state);
       if ('state' in applied) this.state = applied.state;
-      else
-        this.refuse(
-          { ...refusedCommand, instead: applied.instead ?? refusedCommand.instead },
-          message(draft.kind.title, draft.args),
-          { problem: applied.refusal },
-          draft.at?.[0],
-        );
+      else {
+        const kind = { ...refusedCommand, instead: applied.instead ?? refusedCommand.instead };
+        this.refuse(kind, message(draft.kind.title, draft.args), { problem: applied.refusal }, draft.at?.[0]);
+      }
     }
     const obstacle = obstacleTo(this, draft, before, this.members);
     if (obstacle !== undefined) {

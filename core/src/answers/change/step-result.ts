@@ -20,7 +20,6 @@ import type { Draft, WrittenStep } from './runbook';
 
 const templates = {
   commands: tr('the commands themselves'),
-
   serves: tr('All Regions keep serving.'),
   unavailable: tr('Up to {share} of the Regions are unavailable.'),
   stops: tr('The cluster stops while PD, TiDB or TiProxy restarts: there are too few to spare one.'),
@@ -45,11 +44,10 @@ export function stepResult(
   const played = ending?.operations.filter(({ operation }) => draft.operations?.includes(operation)) ?? [];
   const [longest] = played.toSorted((a, b) => durationMs(b) - durationMs(a));
   const limit = ending && longest && bottleneckOf(ending, longest);
-  const losses = destroys;
   return {
     title: format(kind.title),
     commands: printedCommands(commands, access),
-    before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : losses)],
+    before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : destroys)],
     waitFor: format(kind.waitFor),
     minutes: minutesOf(kind.minutes, played, ending?.cluster.data.isAssumed === true),
     bottleneck:
@@ -58,8 +56,8 @@ export function stepResult(
         : standingAlone(limit),
     effect: effectOf(draft, played, ending),
     ifSkipped: format(kind.ifSkipped),
-    undo: paragraph([format(kind.undo), ...(kind.isFinal ? [] : losses)]),
-    destroys: losses,
+    undo: paragraph([format(kind.undo), ...(kind.isFinal ? [] : destroys)]),
+    destroys,
     deletesData,
     isFinal: deletesData || kind.isFinal === true,
   };

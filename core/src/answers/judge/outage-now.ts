@@ -9,7 +9,7 @@ import { remembered } from '../../base/collections/remembered';
 import { spareMembers } from '../../base/facts/majority';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import { serviceWithout } from '../../model/description/failures/service-without';
+import { serviceWithout } from '../../model/description/failures/service';
 import { deadMembers, type Node } from '../../model/description/nodes';
 import { type RegionColumns, type RemovedStore, removedVoterStores } from '../../model/description/regions';
 import type { DescribedStore } from '../../model/description/stores';

@@ -7,7 +7,7 @@ import { schedulerOf } from '../../engines/placement/schedulers/catalogue';
 import { isDisconnected } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
-import { pdRead } from '../actions/pd-ctl';
+import { pdCommand } from '../actions/pd-ctl';
 import { resumeScheduler } from '../actions/pd-scheduling';
 import { tikvRead } from '../actions/unsafe-recovery';
 import { withOwnSetup } from '../diagnosis/advice/next-steps';
@@ -41,7 +41,7 @@ export function dumpSteps(cluster: Description, leaderless: Region | undefined):
       title: message(messages.leaderless, { id }),
       ...withOwnSetup(
         [
-          pdRead(access, `region ${id}`),
+          pdCommand(`region ${id}`),
           ...leaderless.peers.flatMap(({ storeId }) => {
             const node = cluster.storeById.get(storeId)?.node;
             return node?.role === 'tikv' ? tikvRead(access, node.id, `raft region -r ${id}`) : [];

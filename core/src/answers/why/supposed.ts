@@ -3,7 +3,7 @@ import type { Region } from '../../engines/placement/model/region';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
-import { serviceWithout } from '../../model/description/failures/service-without';
+import { serviceWithout } from '../../model/description/failures/service';
 import { deadMembers } from '../../model/description/nodes';
 import { withoutOpenPeers } from '../../model/description/open-peers';
 import { withFigures } from '../../model/description/with-stores';

@@ -1,7 +1,7 @@
 /** Keeps the leaders of TiKV and PD in the zone of the application: the files that do it, and what it gains. */
 
 import type { Access } from '../../answers/actions/action';
-import { inPod, pdChange } from '../../answers/actions/pd-ctl';
+import { inPod, pdCommand } from '../../answers/actions/pd-ctl';
 import { setupLines } from '../../answers/actions/setup';
 import { modelledLatency } from '../../answers/objectives/latency';
 import { type Message, message, render, tr } from '../../base/messages/message';
@@ -91,8 +91,8 @@ function commandsOf(access: Access): string[] {
   const file = `${isPod ? '/tmp/' : ''}${names.rules}`;
   return [
     ...(isPod ? [`${inPod(access, ' -i')} sh -c 'cat > ${file}' < ${names.rules}`] : []),
-    pdChange(access, `config placement-rules save --in=${file}`),
-    pdChange(access, `member leader_priority ${isPod ? '"$PD"' : `"pd-\${PD%:*}-\${PD##*:}"`} 5`),
+    pdCommand(`config placement-rules save --in=${file}`),
+    pdCommand(`member leader_priority ${isPod ? '"$PD"' : `"pd-\${PD%:*}-\${PD##*:}"`} 5`),
   ];
 }
 

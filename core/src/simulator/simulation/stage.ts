@@ -7,7 +7,7 @@ import type { Region } from '../../engines/placement/model/region';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
-import { serviceWithout } from '../../model/description/failures/service-without';
+import { serviceWithout } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
 import type { Service } from '../../model/results/service';
 import type { Layout } from '../pd/layout/regions';

@@ -2,9 +2,10 @@ import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
 import { type ClusterState, commandLines } from '#core/answers/actions/action';
 import { phrasesOf } from '#core/answers/change/difference/phrases';
-import { writeRunbook } from '#core/answers/change/plan';
+import { writingRunbook } from '#core/answers/change/plan';
 import type { Runbook } from '#core/answers/change/runbook';
 import { render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps';
 import type { Json } from '#core/base/text/json/value';
 import { openBoth, runbookRequest } from '#core/commands/change';
 import { runs } from '../../../../tools/mocha/runs';
@@ -13,7 +14,9 @@ import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } f
 function runbook(from: readonly Json[], to: readonly Json[]): Runbook {
   const both = openBoth({ today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) }, { language: 'en' });
   if (!both.ok) assert.fail(render(both.problem, 'en'));
-  return writeRunbook(both.result.sides, { ...runbookRequest(both.result, 'en'), check: () => undefined });
+  return toEnd(
+    writingRunbook(both.result.sides, { ...runbookRequest(both.result, 'en'), check: () => undefined }),
+  );
 }
 
 /** The commands that change something, the rollback and the risks on one line; or the refusals. */

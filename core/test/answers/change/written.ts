@@ -1,11 +1,12 @@
-/** Plans for TiUP clusters as `writeRunbook` leaves them: proved, and not simulated. */
+/** Plans for TiUP clusters as `writingRunbook` leaves them: proved, and not simulated. */
 
-import { writeRunbook } from '#core/answers/change/plan';
+import { writingRunbook } from '#core/answers/change/plan';
 import { rollbackResult } from '#core/answers/change/rollback/result';
 import type { Runbook } from '#core/answers/change/runbook';
 import { printedCommands } from '#core/answers/change/step-result';
 import { type Message, message, render } from '#core/base/messages/message';
 import { rendered, type Words } from '#core/base/messages/rendered';
+import { toEnd } from '#core/base/steps';
 import { openBoth, runbookRequest } from '#core/commands/change';
 import { withDumps } from '../../dumps';
 
@@ -21,7 +22,7 @@ export function inputFiles(files: Files) {
 export function runbookOf(today: Files, wanted: Files): Runbook {
   const both = openBoth({ today: inputFiles(today), wanted: inputFiles(wanted) }, { language: 'en' });
   if (!both.ok) throw new Error(render(both.problem, 'en'));
-  return writeRunbook(both.result.sides, runbookRequest(both.result, 'en'));
+  return toEnd(writingRunbook(both.result.sides, runbookRequest(both.result, 'en')));
 }
 
 export function commandsOf({ steps }: Runbook): string[] {

@@ -58,22 +58,20 @@ export function deployedAs(cluster: Cluster, { node }: Instance): EffectiveInsta
 export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kept[]): FieldChange[] {
   if (after.kubernetes !== undefined) return [];
   const isMeta = before.kind === 'tiup-meta' && after.kind !== 'tiup-meta';
-  const levels = [
-    [global, 'global'],
-    [monitored, 'monitored'],
-    [componentVersions, 'componentVersions'],
-  ] as const;
-  const shared = levels.flatMap(([{ name, fields }, key]) => {
+  const ofCluster = (section: MapSection, valuesOf: (cluster: Cluster) => Values) => {
     const levelOf = (cluster: Cluster) => ({
-      values: deployed(cluster)[key],
-      node: mapAt(asMap(cluster.root), name),
+      values: valuesOf(cluster),
+      node: mapAt(asMap(cluster.root), section.name),
     });
-    return changesOf({ name, fields }, levelOf(before), levelOf(after), isMeta).map((change) => ({
-      ...change,
-      owner: name,
-      instance: undefined,
-    }));
-  });
+    const changes = changesOf(section, levelOf(before), levelOf(after), isMeta);
+    return changes.map((change) => ({ ...change, owner: section.name, instance: undefined }));
+  };
+  const shared = [
+    ...ofCluster(global, (cluster) => deployed(cluster).global),
+    ...ofCluster(monitored, (cluster) => deployed(cluster).monitored),
+    ...ofCluster(componentVersions, (cluster) => deployed(cluster).componentVersions),
+    ...ofCluster(componentSources, sourcesOf),
+  ];
   const own = kept.flatMap(([old, instance]) => {
     const [was, is] = [deployedAs(before, old), deployedAs(after, instance)];
     const changes = was === undefined || is === undefined ? [] : changesOf(is.section, was, is, isMeta);
@@ -85,22 +83,15 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Kep
       instance,
     }));
   });
-  const sourcesOf = ({ root }: Cluster) => {
-    const node = mapAt(asMap(root), componentSources.name);
-    return {
-      node,
-      values: Object.fromEntries(Object.entries(plainMap(node)).map(([key, value]) => [key, String(value)])),
-    };
-  };
-  const sources = changesOf(componentSources, sourcesOf(before), sourcesOf(after), isMeta).map((change) => ({
-    ...change,
-    owner: componentSources.name,
-    instance: undefined,
-  }));
   // TiFlash has not used this port since v7.1.
   const isUsed = ({ name, instance }: FieldChange) =>
     name !== 'http_port' || instance?.role !== 'tiflash' || !atLeast(after.version.value, 'v7.1.0');
-  return [...shared, ...sources, ...own.filter(isUsed)];
+  return [...shared, ...own.filter(isUsed)];
+}
+
+function sourcesOf({ root }: Cluster): Values {
+  const sources = Object.entries(plainMap(mapAt(asMap(root), componentSources.name)));
+  return Object.fromEntries(sources.map(([key, value]) => [key, String(value)]));
 }
 
 function asWritten(cluster: Cluster, instance: EffectiveInstance | undefined): EffectiveInstance | undefined {

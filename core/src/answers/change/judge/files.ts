@@ -1,5 +1,6 @@
 /** What `check` finds in the topology or the manifests that a state has stored. */
 
+import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
 import type { Finding } from '../../../base/findings/finding';
 import { message, tr } from '../../../base/messages/message';
@@ -39,10 +40,10 @@ export function filesJudge({ sides, start }: Runbook, { read, findings }: Checke
   const known = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
   const stored = (state: ClusterState) => {
     const [text, version] = [storedText(state), state.cluster.version];
-    const cluster = once(() => read(text, version));
-    const entry = known.get(version + text) ?? { cluster, flaws: once(() => flawsIn(cluster())) };
-    known.set(version + text, entry);
-    return entry;
+    return cached(known, version + text, () => {
+      const cluster = once(() => read(text, version));
+      return { cluster, flaws: once(() => flawsIn(cluster())) };
+    });
   };
   const flawsIn = (cluster: Cluster | undefined) =>
     cluster === undefined ? [] : [...findings(cluster).map(flawOf), ...binlogFlaws(cluster)];

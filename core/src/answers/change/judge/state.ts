@@ -1,11 +1,14 @@
 /** The judge of one state between the two ends of a change: `check` with its budgets, and `survive`. */
 
 import { rememberedPair } from '../../../base/collections/remembered';
+import { message, tr } from '../../../base/messages/message';
+import { labelValueIn } from '../../../engines/placement/store/label';
+import type { Description } from '../../../model/description/describe';
 import type { ClusterState } from '../../actions/action';
 import type { Runbook } from '../runbook';
+import type { Sides } from '../sides';
 import { type Checker, filesJudge } from './files';
 import type { Flaw } from './flaw';
-import { labelFlaws } from './labels';
 import { survivalJudge } from './survival';
 
 export type StateJudge = (state: ClusterState) => readonly Flaw[];
@@ -25,3 +28,28 @@ export const stateJudge = rememberedPair((book: Runbook, checker: Checker): Stat
     ];
   };
 });
+
+const missing = tr(
+  '{store} has no label {level}, so PD cannot keep its copies apart from others on that level.',
+);
+
+/**
+ * Returns a flaw if a store lacks a location label that PD asks for in this state, which no stored file shows. `ids`: the nodes
+ * that serve. A Pod gets its labels from its Node.
+ */
+function labelFlaws({ today, wanted }: Sides, cluster: Description, ids: ReadonlySet<string>): Flaw[] {
+  const [first] = cluster.isKubernetes ? [] : gapsIn(cluster).filter(({ store }) => ids.has(store));
+  if (first === undefined || [today, wanted].some(({ description }) => gapsIn(description).length > 0))
+    return [];
+  return [{ key: 'labels/missing-level', harm: 'warning', why: message(missing, first) }];
+}
+
+function gapsIn({ stores, view }: Description): { store: string; level: string }[] {
+  return stores
+    .filter(({ node }) => node.role === 'tikv')
+    .flatMap(({ node, store }) =>
+      view.config.replication.locationLabels
+        .filter((level) => labelValueIn(store.labels, level) === '')
+        .map((level) => ({ store: node.id, level })),
+    );
+}

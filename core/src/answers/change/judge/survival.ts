@@ -1,5 +1,6 @@
 /** Whether a state survives the failures that both ends of the change survive. */
 
+import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
 import { message, tr } from '../../../base/messages/message';
 import { toEnd } from '../../../base/steps';
@@ -10,7 +11,7 @@ import { survivalClasses } from '../../judge/data-classes';
 import { safetyQuestion } from '../../survive/question';
 import { answeringSafety } from '../../survive/survive';
 import { endOf } from '../end';
-import { followRules, isOfPolicy, partsOf, withParts } from '../parts';
+import { followRules, partsOf, takeWantedPolicies, withParts } from '../parts';
 import type { Runbook } from '../runbook';
 import { sqlEntries } from '../state';
 import type { Flaw } from './flaw';
@@ -49,10 +50,7 @@ export function survivalJudge(book: Runbook): (state: ClusterState, ids: Readonl
       (end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)),
     );
     if (covered.some((end) => end.servers.length === servers.length || keepsCopiesApart(cluster))) return [];
-    const key = `${quorums} ${servers}`;
-    const flaws = known.get(key) ?? lostIn(cluster);
-    known.set(key, flaws);
-    return flaws;
+    return cached(known, `${quorums} ${servers}`, () => lostIn(cluster));
   };
 }
 
@@ -109,8 +107,7 @@ function describeState(book: Runbook, state: ClusterState, ids: ReadonlySet<stri
   const hasNewPolicies = [...sqlEntries(difference.after), ...start.sql].some(
     ([name]) => sql.get(name) !== start.sql.get(name),
   );
-  for (const part of hasNewPolicies ? parts : [])
-    if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
+  if (hasNewPolicies) takeWantedPolicies(parts);
   followRules(parts, cluster, wanted.unknownLabels);
   // The Regions move, so a dump no longer says where they are.
   const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');

@@ -5,6 +5,7 @@ import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/with-setting';
 import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
+import { listed } from '../../conditions/name-lists';
 import type { Difference } from '../difference/difference';
 import type { SettingChange } from '../difference/settings';
 import { isPersisted, notPlain, valueInForce } from '../difference/settings';
@@ -64,7 +65,7 @@ export function setInPd(
     .join(', ');
   book.add({
     kind,
-    args: { keys: book.names(changes.map(({ key }) => ({ id: key }))), old },
+    args: { keys: listed(changes.map(({ key }) => key)), old },
     commands,
     configures: 'set',
     at: changes.map(({ at }) => at),

@@ -5,12 +5,13 @@
 
 import { message, tr } from '../../../base/messages/message';
 import { withFigures } from '../../../model/description/with-stores';
+import { pdCommand } from '../../actions/pd-ctl';
 import { saveRules } from '../../actions/pd-rules';
 import { setPdSetting } from '../../actions/pd-settings';
 import { countedNodes } from '../difference/phrases';
 import { changesPlacement } from '../difference/placement';
 import { valueInForce } from '../difference/settings';
-import { isOfPolicy } from '../parts';
+import { takeWantedPolicies } from '../parts';
 import { allHealthy, type Draft, type Phase, type Runbook, type StepKind } from '../runbook';
 import { staleLabels, widenedRules } from './labels';
 import { pdSetting } from './pd-settings';
@@ -112,12 +113,8 @@ export const placement: Phase = (book) => {
   // Old stores still give room while others are redeployed.
   redeploy(book);
   leave(book, leaving);
-  for (const move of set(
-    'strictly-match-label',
-    wanted('strictly-match-label') ?? `${now.strictlyMatchLabel}`,
-    now.strictlyMatchLabel && !loosens,
-  ))
-    move(false);
+  const strict = wanted('strictly-match-label') ?? `${now.strictlyMatchLabel}`;
+  for (const move of set('strictly-match-label', strict, now.strictlyMatchLabel && !loosens)) move(false);
 };
 
 function add(book: Runbook, draft: Draft, waits: boolean): void {
@@ -144,18 +141,9 @@ function relabel(book: Runbook, waits: boolean): void {
   if (widened.length > 0) add(book, { kind: widening, args: {}, commands: [saveRules(widened)] }, false);
   const isMixed = new Set(relabelled.map(({ role }) => role)).size > 1;
   const args = { nodes: isMixed ? 'TiKV, TiFlash' : countedNodes(book.difference, relabelled) };
-  const commands = [...book.deployer.edit({ relabelled }, relabelled), book.pdCtl('store')];
-  add(
-    book,
-    {
-      kind: relabelling,
-      args,
-      commands,
-      operations: book.restart(relabelled),
-      at: relabelled.map(({ head }) => head),
-    },
-    waits,
-  );
+  const commands = [...book.deployer.edit({ relabelled }, relabelled), pdCommand('store')];
+  const at = relabelled.map(({ head }) => head);
+  add(book, { kind: relabelling, args, commands, operations: book.restart(relabelled), at }, waits);
 }
 
 /** PD writes these settings into its own rule; rules of policies stay as they are. */
@@ -177,8 +165,7 @@ function changeRules(book: Runbook, waits: boolean): void {
     if (kind === 'DATABASE') book.risks.push(message(risks.database, { name }));
     else if (kind === 'RANGE' || partition !== undefined) book.risks.push(message(risks.unsized, { name }));
   }
-  for (const part of book.parts)
-    if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
+  takeWantedPolicies(book.parts);
   const at = [
     ...policies.map(({ policy }) => policy.at),
     ...attached.map((one) => one.at),

@@ -11,6 +11,7 @@ import { withFigures } from '../../../model/description/with-stores';
 import type { Action, Command } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
+import { listed } from '../../conditions/name-lists';
 import { prerequisites } from '../classes/prerequisites';
 import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';
@@ -198,7 +199,7 @@ function add(
   if (resizes) takeWantedCapacities(book);
   book.add({
     kind: { ...kind, undo: encryptionUndo(settings) ?? apiUndo(settings) ?? kind.undo },
-    args: { keys: book.names([...keys].map((id) => ({ id }))), role: [...roles].join(', ') },
+    args: { keys: listed([...keys]), role: [...roles].join(', ') },
     before: [
       ...(settings.some(({ key, before }) => key === 'binlog.enable' && before === 'true')
         ? [message(binlogEnds)]

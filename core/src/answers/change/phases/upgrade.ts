@@ -82,12 +82,8 @@ function changedDefaults({ before, after }: Difference): Message[] {
           (key.includes('.titan.') && !isSet('rocksdb.titan.enabled')) ||
           (isRegionSize && isSet('coprocessor.region-split-size'));
         if (was === undefined || is === undefined || was === is || isIdle || isSet(key)) return [];
-        return [
-          {
-            text: `${key} ${was} → ${is}`,
-            stays: persisted || (isRegionSize && atLeast(to, keepsRegionSizeSince)),
-          },
-        ];
+        const stays = persisted || (isRegionSize && atLeast(to, keepsRegionSizeSince));
+        return { text: `${key} ${was} → ${is}`, stays };
       },
     );
     return [false, true].flatMap((stays) => {

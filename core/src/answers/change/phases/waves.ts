@@ -1,5 +1,6 @@
 /** Which nodes may leave at the same time, in a scale-in or in the rollback of a scale-out. */
 
+import { groupBy } from '../../../base/collections/maps';
 import type { Instance } from '../../../input/cluster/cluster';
 import { isForTiflash } from '../../../model/description/classes';
 import { domainOf, type Node } from '../../../model/description/nodes';
@@ -10,16 +11,14 @@ export function wavesOf(book: Runbook, instances: readonly Instance[]): (readonl
   const role = instances[0]?.role;
   if (book.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
   const placeFor = role === 'tikv' ? separatingDomain(book) : undefined;
-  const waves = new Map<string, Instance[]>();
-  for (const instance of instances) {
+  const waves = groupBy(instances, (instance) => {
     const [node] = book.nodesOf([instance]);
     // Stores that are down or leaving already hold no copy that a later wave could count on.
     const isUp =
       !book.state.dead.has(instance.id) &&
       book.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
-    const place = isUp ? ((node && placeFor?.(node)) ?? instance.id) : '';
-    waves.set(place, [...(waves.get(place) ?? []), instance]);
-  }
+    return isUp ? ((node && placeFor?.(node)) ?? instance.id) : '';
+  });
   return [...waves].sort(([a], [b]) => Number(b === '') - Number(a === '')).map(([, wave]) => wave);
 }
 

@@ -1,5 +1,5 @@
 import { message, tr } from '../../../../base/messages/message';
-import { pdRead } from '../../../actions/pd-ctl';
+import { pdCommand } from '../../../actions/pd-ctl';
 import type { Case } from '../advice';
 
 const messages = {
@@ -14,5 +14,5 @@ export const oneByOne: Case = ({ trouble, names }) => {
   const { together = [] } = trouble;
   if (together.length < 2) return [];
   const title = message(messages.apart, { stores: names(together) });
-  return [{ title, commands: [pdRead(trouble, 'store')], unless: message(messages.wait) }];
+  return [{ title, commands: [pdCommand('store')], unless: message(messages.wait) }];
 };

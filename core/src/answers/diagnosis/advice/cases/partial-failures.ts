@@ -1,6 +1,6 @@
 import { message, type Template, tr } from '../../../../base/messages/message';
 import type { Command } from '../../../actions/action';
-import { pdRead } from '../../../actions/pd-ctl';
+import { pdCommand } from '../../../actions/pd-ctl';
 import { evictLeaders } from '../../../actions/pd-scheduling';
 import type { Case } from '../advice';
 
@@ -25,8 +25,7 @@ export const partialFailures: Case = ({ trouble, names }) =>
         unless: message(unless),
       },
     ];
-    if (reason === 'line-cut')
-      return step(messages.cut, [pdRead(trouble, 'member leader show')], messages.noStop);
+    if (reason === 'line-cut') return step(messages.cut, [pdCommand('member leader show')], messages.noStop);
     if (reason === 'hanging') return step(messages.hang, [], messages.noEvict);
     return reason === 'slow-leaders'
       ? step(

@@ -1,5 +1,5 @@
 import { message, tr } from '../../../../base/messages/message';
-import { pdRead } from '../../../actions/pd-ctl';
+import { pdCommand } from '../../../actions/pd-ctl';
 import { bringBack } from '../../../actions/processes';
 import type { Case } from '../advice';
 import { forgottenStores, silentStores } from '../silent-stores';
@@ -30,8 +30,8 @@ export const quorums: Case = ({ trouble, names }) => {
   }
   if (trouble.pd === 'lost') return [];
   if (trouble.stores.some(({ isRemoved }) => isRemoved)) {
-    const commands = recoversOnline(trouble) ? [pdRead(trouble, 'unsafe remove-failed-stores show')] : [];
+    const commands = recoversOnline(trouble) ? [pdCommand('unsafe remove-failed-stores show')] : [];
     return [{ title: message(messages.removed), commands, unless }];
   }
-  return [{ title: message(messages.look), commands: [pdRead(trouble, 'region check down-peer')], unless }];
+  return [{ title: message(messages.look), commands: [pdCommand('region check down-peer')], unless }];
 };

@@ -1,7 +1,6 @@
 import { message, type Template, tr } from '../../../../base/messages/message';
-import type { Access } from '../../../actions/action';
 import { addNodes } from '../../../actions/dead-nodes';
-import { pdRead } from '../../../actions/pd-ctl';
+import { pdCommand } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
 import type { Advice, Case, Situation } from '../advice';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
@@ -46,10 +45,7 @@ export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
   return obstacles.some(({ reason }) => rows[reason] !== undefined || reason === 'removing-stuck');
 }
 
-function roomOf(
-  { trouble, names }: Situation,
-  { reason, stores, level, rule, tiflash }: TroubleObstacle,
-): Advice[] {
+function roomOf({ names }: Situation, { reason, stores, level, rule, tiflash }: TroubleObstacle): Advice[] {
   const row = rows[reason];
   // For TiFlash fewer copies may be wanted as well.
   if (row === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
@@ -63,7 +59,7 @@ function roomOf(
     {
       title: message(row.title, args),
       commands: [
-        ...(reason === 'label-constraint' ? showRule(trouble, rule) : []),
+        ...(reason === 'label-constraint' ? showRule(rule) : []),
         addNodes(tiflash === undefined ? 'tikv' : 'tiflash'),
       ],
       unless: message(row.unless, args),
@@ -72,9 +68,9 @@ function roomOf(
 }
 
 /** `pd/default`: the group, then the id, which may hold slashes itself. */
-function showRule(access: Access, rule = ''): readonly string[] {
+function showRule(rule = ''): readonly string[] {
   const cut = rule.indexOf('/');
   if (cut < 0) return [];
   const [group, id] = [rule.slice(0, cut), rule.slice(cut + 1)].map(shellWord);
-  return [pdRead(access, `config placement-rules show --group=${group} --id=${id}`)];
+  return [pdCommand(`config placement-rules show --group=${group} --id=${id}`)];
 }

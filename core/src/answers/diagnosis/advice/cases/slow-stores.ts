@@ -1,5 +1,5 @@
 import { message, tr } from '../../../../base/messages/message';
-import { pdRead } from '../../../actions/pd-ctl';
+import { pdCommand } from '../../../actions/pd-ctl';
 import type { Case } from '../advice';
 
 const messages = {
@@ -15,6 +15,6 @@ export const slowStores: Case = ({ trouble, names }) =>
     .filter(({ reason }) => reason === 'slow-store')
     .map(({ stores }) => ({
       title: message(messages.look, { stores: names(stores) }),
-      commands: [pdRead(trouble, 'store')],
+      commands: [pdCommand('store')],
       unless: message(messages.force),
     }));
