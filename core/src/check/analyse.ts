@@ -8,13 +8,14 @@ import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters } from '../input/cluster/described-in';
+import { isLeftOut } from '../input/formats/operator/judge';
 import { catalogue } from '../rules/catalogue';
 import type { Trial } from '../rules/context';
 import type { Rule } from '../rules/rule';
 import { runRulesOn } from '../rules/run';
 import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
-import { leftToBase } from '../workspace/overlays';
+import { isSameObject } from '../workspace/overlays';
 import { silencedBySettings } from '../workspace/settings';
 import { type Clock, Stopwatch } from '../workspace/stopwatch';
 import { readSuppressions } from '../workspace/suppress';
@@ -124,6 +125,17 @@ function withFixesOf(finding: Finding, { path, replication, running }: Cluster):
       (fix.isDeferred || fix.edits.every(({ at }) => !at.block.path.startsWith(dumps))),
   );
   return fixes.length === finding.fixes.length ? finding : { ...finding, fixes };
+}
+
+/** Whether a finding of a file misses what the whole manifest of the same cluster has. */
+function leftToBase({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
+  const parts = clusters.filter((cluster) => cluster.path === path && cluster.kind === 'tidbcluster');
+  const isPatch =
+    parts.length > 0 &&
+    parts.every(
+      (part) => part.fragment && clusters.some((other) => !other.fragment && isSameObject(part, other)),
+    );
+  return isPatch ? isLeftOut : () => false;
 }
 
 function linesOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex {

@@ -1,9 +1,6 @@
 /** TidbClusters of which one is laid over the other. */
 
-import type { Finding } from '../base/findings/finding';
 import type { Cluster } from '../input/cluster/cluster';
-import { isLeftOut } from '../input/formats/operator/judge';
-import type { AnalysedFile, Workspace } from './workspace';
 
 /**
  * A manifest that names no version, though a whole one of the same cluster does, is laid over that one: what it says of PD and
@@ -24,15 +21,4 @@ export function withPatches(clusters: readonly Cluster[]): readonly Cluster[] {
 export function isSameObject(part: Cluster, other: Cluster): boolean {
   const [one, two] = [part, other].map(({ kubernetes }) => kubernetes?.namespace ?? '');
   return other.kind === part.kind && other.name === part.name && (one === two || one === '' || two === '');
-}
-
-/** Whether a finding of a file misses what the whole manifest of the same cluster has. */
-export function leftToBase({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
-  const parts = clusters.filter((cluster) => cluster.path === path && cluster.kind === 'tidbcluster');
-  const isPatch =
-    parts.length > 0 &&
-    parts.every(
-      (part) => part.fragment && clusters.some((other) => !other.fragment && isSameObject(part, other)),
-    );
-  return isPatch ? isLeftOut : () => false;
 }
