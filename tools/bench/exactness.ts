@@ -1,6 +1,7 @@
 /** How far a play in which each Region stands for several is from one that has them all. */
 
-import { simulateCluster } from '#core/answers/simulate/simulate';
+import { simulating } from '#core/answers/simulate/simulate';
+import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';
 import type { SimulateResult } from '#core/model/results/results';
@@ -79,7 +80,7 @@ function play(one: Case, seed: number, most?: number): SimulateResult {
   const [cluster] = clusters;
   if (cluster === undefined) throw new Error('the topology holds one cluster');
   const request = { fail: one.fail, seed, language: 'en' } as const;
-  const played = simulateCluster(describeCluster(cluster, plans.get(cluster)), request, most);
+  const played = toEnd(simulating(describeCluster(cluster, plans.get(cluster)), request, most));
   if (!played.ok) throw new Error(`${one.fail} cannot be played`);
   return played.result;
 }

@@ -1,5 +1,6 @@
-import { simulateCluster } from '#core/answers/simulate/simulate';
+import { simulating } from '#core/answers/simulate/simulate';
 import { randomStream } from '#core/base/random';
+import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
 import { simulateScenario } from '#core/commands/simulate';
 import { RegionGroup } from '#core/engines/elections/region-group';
@@ -24,11 +25,13 @@ export function measureZoneFailure(): Figure[] {
       const [cluster] = clusters;
       if (cluster === undefined) throw new Error('the topology holds one cluster');
       const from = process.cpuUsage();
-      simulateCluster(describeCluster(cluster, plans.get(cluster)), {
-        fail: 'zone=z0',
-        seed: run + 1,
-        language: 'en',
-      });
+      toEnd(
+        simulating(describeCluster(cluster, plans.get(cluster)), {
+          fail: 'zone=z0',
+          seed: run + 1,
+          language: 'en',
+        }),
+      );
       const { user, system } = process.cpuUsage(from);
       return (user + system) / 1000;
     });
@@ -48,7 +51,7 @@ export function measureWarmFailures(): Figure[] {
     return ['zone=z0', 'host=h0-1'].map((fail): Figure => {
       const values = Array.from({ length: warmUps + measured }, (_, run) => {
         const fromMs = performance.now();
-        simulateCluster(described, { fail, seed: run + 1, language: 'en' });
+        toEnd(simulating(described, { fail, seed: run + 1, language: 'en' }));
         return performance.now() - fromMs;
       });
       return {

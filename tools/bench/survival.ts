@@ -1,4 +1,5 @@
-import { surviveCluster } from '#core/answers/survive/survive';
+import { surviving } from '#core/answers/survive/survive';
+import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';
 import type { Figure } from './figures';
@@ -14,7 +15,7 @@ export function measureMatrix(): Figure[] {
   const described = describeCluster(cluster);
   const valuesMs = Array.from({ length: runs }, () => {
     const from = performance.now();
-    surviveCluster(described, { language: 'en' });
+    toEnd(surviving(described, { language: 'en' }));
     return performance.now() - from;
   });
   return [{ name: 'the failure matrix of 1,000 stores', unit: 'ms', aim: 1000, values: valuesMs }];

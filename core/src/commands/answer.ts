@@ -22,6 +22,24 @@ export interface AnswerOptions<Early = never> extends VersionOptions {
   readonly onStep?: OnStep<Early>;
 }
 
+/** The chosen cluster of some files, with its plan. */
+export interface Opened {
+  readonly workspace: Workspace;
+  readonly cluster: Cluster;
+  readonly plan: Plan | undefined;
+}
+
+/** Reads the files, and returns their only cluster or the one that the options name. */
+export function openCluster(files: readonly InputFile[], options: AnswerOptions): Result<Opened> {
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  if (!chosen.ok) return chosen;
+  return {
+    ok: true,
+    result: { workspace, cluster: chosen.result, plan: workspace.plans.get(chosen.result) },
+  };
+}
+
 /**
  * Asks about the one cluster of the files. What the answer had to leave out of them stands in its `warnings`; a
  * dump that cannot be read refuses it, since the rest may tell the opposite.
@@ -31,9 +49,8 @@ export function answerFrom<T extends Warned>(
   options: AnswerOptions,
   ask: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
 ): Result<T> {
-  const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster);
-  return chosen.ok ? answerOn(workspace, chosen.result, options.language, ask) : chosen;
+  const opened = openCluster(files, options);
+  return opened.ok ? answerOn(opened.result.workspace, opened.result.cluster, options.language, ask) : opened;
 }
 
 /** Does the same for a cluster that is chosen already, and that `unanswerable` has accepted. */

@@ -10,6 +10,7 @@ import { firstSyntaxError } from '../base/findings/broken-text';
 import { withoutSecrets } from '../base/findings/without-secrets';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
+import { refused } from '../base/result';
 import { toEnd } from '../base/steps';
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';
@@ -24,12 +25,12 @@ import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
-import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { plannedBy } from '../workspace/plans';
 import { unreadParts } from '../workspace/unread';
-import { openWorkspace, type Workspace } from '../workspace/workspace';
+import type { Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
+import { type Opened, openCluster } from './answer';
 import { checkerOf } from './change-checker';
 
 const messages = {
@@ -66,12 +67,6 @@ export interface ChangeFiles {
   readonly wanted: readonly InputFile[];
   /** `today` is the wanted files with dumps, so the change is to make the cluster like the files. */
   readonly isFromDumps?: boolean;
-}
-
-interface Opened {
-  readonly workspace: Workspace;
-  readonly cluster: Cluster;
-  readonly plan: Plan | undefined;
 }
 
 interface Both {
@@ -148,16 +143,13 @@ export function openBoth(files: ChangeFiles, options: AnswerOptions): Result<Bot
 }
 
 function open(files: readonly InputFile[], options: AnswerOptions): Result<Opened> {
-  const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster);
-  if (!chosen.ok) return chosen;
-  const cluster = chosen.result;
+  const opened = openCluster(files, options);
+  if (!opened.ok) return opened;
+  const { workspace, cluster } = opened.result;
   const error = firstSyntaxError(
     workspace.files.filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json'),
   );
-  return error === undefined
-    ? { ok: true, result: { workspace, cluster, plan: workspace.plans.get(cluster) } }
-    : { ok: false, problem: message(messages.broken, error) };
+  return error === undefined ? opened : refused(messages.broken, error);
 }
 
 function linesOf({ files }: Workspace) {

@@ -4,10 +4,9 @@ import { translate } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { describeCluster } from '../model/description/describe';
 import type { CollectResult } from '../model/results/collect-result';
-import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
-import { openWorkspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
+import { openCluster } from './answer';
 
 export interface CollectOptions extends AnswerOptions {
   /** The folder that the dumps are to be in. */
@@ -15,16 +14,15 @@ export interface CollectOptions extends AnswerOptions {
 }
 
 /** Nothing is known: every name is left to be filled in. */
-const anyCluster: Subject = { platform: 'tiup', cluster: '', version: '', pdFailed: [], pdUnknown: [] };
+const anyCluster: Subject = { platform: 'tiup', cluster: '', version: '', pdFailed: [] };
 
 /** `collect` of the command line: how to fill a folder for `--state`; without files, for any cluster of TiUP. */
 export function collect(files: readonly InputFile[], options: CollectOptions): Result<CollectResult> {
   if (files.length === 0) return { ok: true, result: resultFor(anyCluster, options) };
-  const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster);
-  if (!chosen.ok) return chosen;
-  const cluster = chosen.result;
-  const subject = subjectOf(describeCluster(cluster, workspace.plans.get(cluster)), []);
+  const opened = openCluster(files, options);
+  if (!opened.ok) return opened;
+  const { cluster, plan } = opened.result;
+  const subject = subjectOf(describeCluster(cluster, plan), []);
   return { ok: true, result: { ...resultFor(subject, options), cluster: cluster.name, path: cluster.path } };
 }
 

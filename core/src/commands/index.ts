@@ -7,7 +7,7 @@ export { maxHorizonMonths } from './library/validate';
 export { orderFix } from './order-fix';
 export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type VerdictParts } from './overall';
 export { report, reporting } from './report';
-export { simulatingOn, withObjectives } from './simulate';
+export { simulatingOn } from './simulate';
 export { sizeDescribed } from './size';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';

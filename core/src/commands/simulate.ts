@@ -1,34 +1,26 @@
-import {
-  type FailureRequest,
-  type SimulationRequest,
-  simulating,
-  simulatingScript,
-} from '../answers/simulate/simulate';
+import { type FailureRequest, simulating, simulatingScript } from '../answers/simulate/simulate';
 import type { Language } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { mapProgress, Preview, type Steps, toEnd } from '../base/steps';
 import { runnableScenario } from '../check/scenarios';
 import type { Cluster } from '../input/cluster/cluster';
-import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import type { SimulateResult } from '../model/results/results';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import { openWorkspace, type Workspace } from '../workspace/workspace';
-import { type AnswerOptions, answerOn } from './answer';
+import { type AnswerOptions, answerOn, openCluster } from './answer';
 
 /** `simulate` of the library: one failure of one cluster, played to its end. */
 export function simulate(
   files: readonly InputFile[],
   options: FailureRequest & AnswerOptions<SimulateResult>,
 ): Result<SimulateResult> {
-  const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster);
-  if (!chosen.ok) return chosen;
-  const steps = simulatingOn(workspace, chosen.result, options.language, (plan) =>
-    simulating(describeCluster(chosen.result, plan), withObjectives(options, plan)),
-  );
-  return toEnd(steps, options.onStep);
+  const opened = openCluster(files, options);
+  if (!opened.ok) return opened;
+  const { workspace, cluster, plan } = opened.result;
+  const steps = simulating(describeCluster(cluster, plan), options);
+  return toEnd(simulatingOn(workspace, cluster, options.language, steps), options.onStep);
 }
 
 export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
@@ -62,10 +54,8 @@ export function simulateScenario(
   if (!found.ok) return found;
   const { script, cluster } = found.result;
   const { seed = script.seed, untilMs = script.untilMs } = request;
-  const steps = simulatingOn(workspace, cluster, request.language, (plan) =>
-    simulatingScript({ ...script, seed, untilMs }, withObjectives(request, plan)),
-  );
-  return toEnd(steps, request.onStep);
+  const steps = simulatingScript({ ...script, seed, untilMs }, request.language);
+  return toEnd(simulatingOn(workspace, cluster, request.language, steps), request.onStep);
 }
 
 /** Runs a simulation of a cluster. Its result and its preview both get the errors and warnings of the files. */
@@ -73,20 +63,14 @@ export function* simulatingOn(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
-  start: (plan: Plan | undefined) => Steps<Result<SimulateResult>>,
+  steps: Steps<Result<SimulateResult>>,
 ): Steps<Result<SimulateResult>> {
   const finish = (answer: Result<SimulateResult>) => answerOn(workspace, cluster, language, () => answer);
   return finish(
-    yield* mapProgress(start(workspace.plans.get(cluster)), (step) => {
+    yield* mapProgress(steps, (step) => {
       if (!(step instanceof Preview)) return step;
       const early = finish({ ok: true, result: step.result });
       return early.ok ? new Preview(early.result) : undefined;
     }),
   );
-}
-
-/** The request with what the plan wants of a failure. */
-export function withObjectives<R extends SimulationRequest>(request: R, plan: Plan | undefined): R {
-  const rtoMs = plan?.objectives.rto?.value.mid;
-  return rtoMs === undefined ? request : { ...request, objectives: { rtoMs } };
 }

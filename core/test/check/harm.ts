@@ -1,9 +1,10 @@
 /** What becomes of a set of files when a quick fix is made, and whether the fix does harm. */
 
 import { strict as assert } from 'node:assert';
-import { surviveCluster } from '#core/answers/survive/survive';
+import { surviving } from '#core/answers/survive/survive';
 import type { Edit, Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
+import { toEnd } from '#core/base/steps';
 import { checkEdits } from '#core/base/text/edit/checked-edits';
 import { parseFile } from '#core/base/text/parse';
 import { type Analysis, analyse } from '#core/check/analyse';
@@ -71,7 +72,7 @@ function conditionOf(analysis: Analysis): Condition {
   return {
     findings: [...analysis.byFile.values()].flat(),
     clusters: wholeClusters(analysis).map(
-      (cluster) => surviveCluster(describeCluster(cluster, analysis.plans.get(cluster)), options).levels,
+      (cluster) => toEnd(surviving(describeCluster(cluster, analysis.plans.get(cluster)), options)).levels,
     ),
   };
 }

@@ -47,11 +47,6 @@ export function setStoreWeight(weights: string): Action {
   return setting(`weight of store ${weights.split(' ')[0]}`, weights, `store weight ${weights}`);
 }
 
-/** In peers a minute. */
-export function setStoreLimit(limit: number): Action {
-  return setting('store-limit', `${limit}`, `store limit all ${limit}`);
-}
-
 /** For a store that the deployer does not know. */
 export function deleteStore(store: StoreName): Action {
   return setting(

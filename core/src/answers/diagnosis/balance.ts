@@ -14,8 +14,8 @@ import { allKeys } from '../../engines/placement/schedulers/scheduling';
 import { type Balance, resourceScore, shouldBalance } from '../../engines/placement/score/tolerance';
 import type { RefusalCode } from '../../engines/placement/trace';
 import type { Explainer } from './explainer';
-import { mayLead } from './leading-rules';
 import { refusalMessage } from './messages/refusals';
+import { mayLead, meanRegionMib } from './store-state';
 
 const messages = {
   noPair: tr('fewer than two stores may give and take: nothing to balance'),
@@ -92,15 +92,14 @@ export function evened(
   const target = [...targets].sort((a, b) => score(a) - score(b))[0];
   if (source === undefined || target === undefined)
     return { isIdle: true, sentence: message(messages.noPair) };
-  const regionCount = holding.reduce((sum, { regionCount }) => sum + regionCount, 0);
-  const sizeMib = holding.reduce((sum, { regionSizeMib }) => sum + regionSizeMib, 0);
+
   const answer = shouldBalance(view.config, {
     ...balance,
     source,
     target,
     sourceInfluence: 0,
     targetInfluence: 0,
-    averageRegionSizeMib: regionCount === 0 ? 0 : Math.trunc(sizeMib / regionCount),
+    averageRegionSizeMib: Math.trunc(meanRegionMib(holding)),
     maxRegionCount: Math.max(0, ...holding.map(({ regionCount }) => regionCount)),
   });
   const args = {

@@ -17,12 +17,12 @@ import { isSlow } from '../../engines/placement/store/state';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';
+import { standing } from './messages/reasons';
 import { schedulerObstacles } from './scheduler-obstacles';
-import { stateOf } from './store-state';
+import { meanRegionMib, stateOf } from './store-state';
 import type { Circumstances } from './want';
 
 const messages = {
-  halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
   rulesOff: tr(
     'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no copy.',
   ),
@@ -69,7 +69,7 @@ export function obstacles(
     (rules?.list ?? []).flatMap((range) => range.applied.map((rule) => [ruleName(rule), rule] as const)),
   );
   return [
-    ...(isHalted ? [obstacleOf('halted', messages.halted)] : []),
+    ...(isHalted ? [obstacleOf('halted', standing.halted)] : []),
     ...(rules === undefined && hasTiflash(explainer) ? [obstacleOf('rules-off', messages.rulesOff)] : []),
     ...limitObstacles(view.config.schedule),
     ...mergeObstacles(explainer),
@@ -210,16 +210,15 @@ function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
     ...(mergeScheduleLimit === 0 ? ['merge-schedule-limit'] : []),
     ...(maxMergeRegionSizeMib === 0 ? ['max-merge-region-size'] : []),
   ];
-  if (off.length > 0) {
-    return off.map((key) => ({ code: `${key}-zero`, sentence: message(messages.mergeOff, { key }) }));
-  }
+  if (off.length > 0) return off.map((key) => obstacleOf(`${key}-zero`, messages.mergeOff, { key }));
   const isApart = view.config.keyType === 'table' && !enableCrossTableMerge && areMostlySmall(view);
   return isApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
 }
 
 /** Whether the mean Region is small enough to merge. Otherwise few Regions wait for a merge. */
 function areMostlySmall({ stores, config }: ClusterView): boolean {
-  const regions = stores.reduce((sum, { regionCount }) => sum + regionCount, 0);
-  const sizeMib = stores.reduce((sum, { regionSizeMib }) => sum + regionSizeMib, 0);
-  return regions > 0 && sizeMib / regions <= config.schedule.maxMergeRegionSizeMib;
+  return (
+    stores.some(({ regionCount }) => regionCount > 0) &&
+    meanRegionMib(stores) <= config.schedule.maxMergeRegionSizeMib
+  );
 }

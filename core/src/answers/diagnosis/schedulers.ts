@@ -16,7 +16,6 @@ import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { Operator } from '../../engines/placement/model/operator';
 import type { Region } from '../../engines/placement/model/region';
-import type { Store } from '../../engines/placement/model/store';
 import { Influence } from '../../engines/placement/operator/influence';
 import { balanceLeader } from '../../engines/placement/schedulers/balance-leader';
 import { balanceRegion } from '../../engines/placement/schedulers/balance-region';
@@ -31,6 +30,7 @@ import type { SchedulerWhy } from '../../model/results/why-result';
 import { type Evening, evened } from './balance';
 import type { Explainer } from './explainer';
 import { touchedStores } from './messages/operators';
+import { meanRegionMib } from './store-state';
 import type { Circumstances } from './want';
 
 const messages = {
@@ -96,15 +96,16 @@ export function schedulersWhy(
   const { running, stopped, paused } = explainer.cluster.schedulers;
   const rows = balancers(explainer, index?.count ?? 0);
   const off = stopped.filter((type) => rows[type] !== undefined);
+  const idle = (name: string, why: Template) => ({ name, isIdle: true, sentence: message(why), moves: [] });
   return [
-    ...off.map((name) => ({ name, isIdle: true, sentence: message(messages.stopped), moves: [] })),
-    ...paused.map((name) => ({ name, isIdle: true, sentence: message(messages.paused), moves: [] })),
+    ...off.map((name) => idle(name, messages.stopped)),
+    ...paused.map((name) => idle(name, messages.paused)),
     ...running
       .filter(({ type }) => !quiet.includes(type))
       .map((scheduler) => {
         const { type: name } = scheduler;
         const row = rows[name];
-        if (isHalted) return { name, isIdle: true, sentence: message(messages.halted), moves: [] };
+        if (isHalted) return idle(name, messages.halted);
         return row === undefined
           ? otherWhy(explainer, scheduler)
           : balancerWhy(explainer, name, row, { index, placed }, storeId);
@@ -127,13 +128,7 @@ function otherWhy(
 
 /** With the size that stores report, and never so small that PD leaves them alone for that. */
 function sized({ stores }: ClusterView, regions: readonly Region[]): readonly Region[] {
-  const sum = (of: (store: Store) => number) => stores.reduce((total, store) => total + of(store), 0);
-  const mean =
-    sum((store) => store.regionSizeMib) /
-    Math.max(
-      1,
-      sum((store) => store.regionCount),
-    );
+  const mean = meanRegionMib(stores);
   const approximateSizeMib = Math.max(emptyRegionSizeMib + 1, Math.round(mean));
   return regions.map((region) => ({ ...region, approximateSizeMib }));
 }

@@ -22,11 +22,10 @@ import type {
   StoreWhy,
 } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
-import { mayLead } from './leading-rules';
 import { constraintText, ruleName } from './messages/constraints';
 import { obstacles } from './obstacles';
 import { schedulersWhy } from './schedulers';
-import { stateOf, usedShare } from './store-state';
+import { mayLead, stateOf, usedShare } from './store-state';
 import type { Circumstances } from './want';
 
 const messages = {

@@ -1,6 +1,7 @@
 /** What one failure does to the Regions, the service and the load: the figures of the table of `survive`. */
 
 import { rememberedPair } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import type { Unrendered } from '../../base/messages/rendered';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, overfullDisks } from '../../model/capacity/serving-load';
@@ -12,11 +13,14 @@ import type { Overload } from '../../model/results/overload';
 import { busiestFirst } from '../../model/results/overload';
 import type { FailureResult, ShareRange } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
+import { recoveryOf } from '../../model/results/state';
 import type { Copysets } from './copies/copysets';
+import { product } from './copies/failed-copies';
 import { type Hit, hitOf } from './copies/hit';
-import { boundsOf, chancesOf, type RulePart, sumOf } from './copies/rule-parts';
+import { boundsOf, chancesOf, type RulePart } from './copies/rule-parts';
 import {
   anyPlacement,
+  extremesOf,
   looseRangeOf,
   rangeOf,
   rangeWithin,
@@ -25,7 +29,7 @@ import {
   tidy,
 } from './copies/shares';
 import { type Steady, spreadOf } from './copies/steady';
-import { healingOf, heals } from './healing';
+import { healingOf } from './healing';
 import { repairStop } from './held-up';
 import type { SurvivalModel } from './model';
 import { tiflashHealingOf } from './tiflash-healing';
@@ -66,11 +70,6 @@ export const loadWithout = rememberedPair((model: SurvivalModel, failed: Failed)
   return loadAfter(model.cluster, lost, perhaps);
 });
 
-/** What one failure does to the Regions. */
-export function sharesWithout(model: SurvivalModel, failed: FailureDomain): Shares {
-  return lossOf(model, [failed, model.gone], [[failed]]).shares;
-}
-
 /** Returns the nodes that are gone after the failure, with those that are down already, and the nodes that may be gone too. */
 export function nodesLost({ where, gone, down }: SurvivalModel, failed: Failed) {
   const nodesOf = (all: readonly Members[]) =>
@@ -102,7 +101,7 @@ function votingParts({ parts }: SurvivalModel): readonly RulePart[] {
 }
 
 function sumOfParts(parts: readonly RulePart[], failed: ReadonlySet<number>): readonly number[] {
-  return parts.reduce<readonly number[]>((sum, part) => sumOf(sum, chancesOf(part, failed)), [1]);
+  return parts.reduce<readonly number[]>((sum, part) => product(sum, chancesOf(part, failed)), [1]);
 }
 
 /** Where a formula tells the chances: rules that share no store are independent of one another. */
@@ -116,14 +115,11 @@ function expectedDamage(model: SurvivalModel, failed: Failed): RegionDamage {
       return anyPlacement(stores.size, where.stores.length, placed);
     }
     const isKnown = parts.every((part) => part.spreads.areLoadsKnown(part.tree.root.shape, part.placed));
-    return isKnown ? rangeOf(found, placed) : looseRangeOf(found, placed);
+    return isKnown ? rangeOf(found, placed) : looseRangeOf(extremesOf(found), placed);
   };
   const range = bounds(chances, worst);
   const low = worst.size === certain.size ? range.low : bounds(sumOfParts(parts, certain), certain).low;
-  const most = Math.max(
-    0,
-    chances.findLastIndex((chance) => chance > 0),
-  );
+  const most = Math.max(0, extremesOf(chances).most);
   const service = serviceAfter(cluster, failed, range.high === 0);
   return { hit: hitOf(tree, worst), chances, most, shares, range: { low, high: range.high }, service };
 }
@@ -166,11 +162,8 @@ function sampledDamage(
   alike: readonly Failed[],
 ): RegionDamage {
   const { placed, cluster, tree } = model;
-  const touched =
-    gone(
-      steady,
-      failed.flatMap(({ stores }) => stores),
-    ) * steady.count;
+  const stores = failed.flatMap((domain) => domain.stores);
+  const touched = gone(steady, stores) * steady.count;
   const enough = Math.max(alikeMin, Math.ceil(regionsToCount / Math.max(1, touched)));
   const counts = alike.slice(0, enough).map((each) => steady.copysets.count(worstOf([...each, model.gone])));
   const share = (what: keyof Shares) =>
@@ -190,14 +183,11 @@ function sampledDamage(
   const seen = Math.max(0, ...counts.map(({ most }) => most));
   const within = (stores: ReadonlySet<number>) => {
     const bounds = votingParts(model).map((part) => boundsOf(part, stores, freely));
-    const least = bounds.reduce((sum, bound) => sum + bound.least, 0);
+    const least = sum(bounds.map((bound) => bound.least));
     const most = Math.max(
       stores.size === worst.size ? seen : 0,
       // Rules may share stores, and a store has one copy of a Region at most.
-      Math.min(
-        stores.size,
-        bounds.reduce((sum, bound) => sum + bound.most, 0),
-      ),
+      Math.min(stores.size, sum(bounds.map((bound) => bound.most))),
     );
     const mean = gone(steady, [...stores]);
     return { most, range: rangeWithin({ least: Math.min(least, mean), mean, most }, placed) };
@@ -252,15 +242,14 @@ export function judge(
   const { hit, most, shares, range, spread, service, overloaded } = damageOf(model, failed, alike);
   const healing = healingOf(model, { hit, shares, most, pd: service.pd });
   const tiflash = tiflashHealingOf(model, failed, service.pd);
-  const estimate = spread === undefined ? {} : { spread };
+  const recovery = recoveryOf({ healing, service });
+  const isTiflashBack = tiflash === undefined || (tiflash.outcome === 'full' && service.pd === 'quorum');
   return {
     ...shares,
     range,
-    ...estimate,
+    ...(spread !== undefined && { spread }),
     service,
-    heals:
-      heals(healing, service.pd) &&
-      (tiflash === undefined || (tiflash.outcome === 'full' && service.pd === 'quorum')),
+    heals: (recovery === 'not-needed' || recovery === 'back') && isTiflashBack,
     healing: tiflash === undefined ? healing : { ...healing, tiflash },
     overloaded: busiestFirst([...overloaded, ...diskSpaceAfter(model, failed)]),
   };

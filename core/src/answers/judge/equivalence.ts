@@ -1,3 +1,4 @@
+import { cached } from '../../base/collections/maps';
 import { type FailureDomain, kinds, type Members } from '../../model/description/failures/levels';
 import { type Hit, hitOf, markOf } from './copies/hit';
 import type { PlacementNode, PlacementTree } from './copies/placement-tree';
@@ -29,16 +30,12 @@ export class Equivalence {
 
   /** Made once for a domain; its `key` is equal for equivalent domains. */
   footing(domain: FailureDomain): Footing {
-    const known = this.footings.get(domain);
-    if (known !== undefined) return known;
-    const made = {
+    return cached(this.footings, domain, () => ({
       domain,
       key: this.singles.of(describe(this.tree, this.signs, [domain])),
       perhaps: this.unions.of(JSON.stringify(domain.perhaps)),
       ...standingOf(this.tree, domain.stores),
-    };
-    this.footings.set(domain, made);
-    return made;
+    }));
   }
 
   /** Equal for equivalent pairs of domains that have no member in common. */
@@ -60,11 +57,7 @@ export class Equivalence {
   /** Two lists of members of unknown place are put together once, however many pairs have them. */
   private unionOf(a: Footing, b: Footing): number {
     const key = Math.min(a.perhaps, b.perhaps) * 2 ** 26 + Math.max(a.perhaps, b.perhaps);
-    const known = this.unionsOfTwo.get(key);
-    if (known !== undefined) return known;
-    const made = this.unions.of(perhapsOf(this.signs, [a.domain, b.domain]));
-    this.unionsOfTwo.set(key, made);
-    return made;
+    return cached(this.unionsOfTwo, key, () => this.unions.of(perhapsOf(this.signs, [a.domain, b.domain])));
   }
 }
 
@@ -73,10 +66,7 @@ class Numbers {
   private readonly known = new Map<string, number>();
 
   of(text: string): number {
-    const known = this.known.get(text);
-    if (known !== undefined) return known;
-    this.known.set(text, this.known.size);
-    return this.known.size - 1;
+    return cached(this.known, text, () => this.known.size);
   }
 }
 
@@ -143,10 +133,8 @@ const servers = kinds.filter((kind) => kind !== 'stores');
 function perhapsOf(signs: MemberSigns, domains: readonly FailureDomain[]): string {
   // Who may stand in either falls once.
   const all = (kind: keyof Members) => new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-  return `${servers.map(all)} ${signsIn(
-    signs,
-    domains.map(({ perhaps }) => perhaps),
-  )}`;
+  const unplaced = domains.map(({ perhaps }) => perhaps);
+  return `${servers.map(all)} ${signsIn(signs, unplaced)}`;
 }
 
 /** A failure up to exchanging equals. */

@@ -1,3 +1,4 @@
+import { sum } from '../../base/collections/sum';
 import { majority } from '../../base/facts/majority';
 import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
@@ -11,10 +12,10 @@ import type { Service } from '../../model/results/service';
 import { type Hit, hitOf, survivorsOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
 import type { RulePart } from './copies/rule-parts';
+import { copiesWithStores } from './copies/rule-parts';
 import type { Shape } from './copies/shape';
 import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
-import { copiesWithStores } from './copies/stores-shared';
 import { type HeldUp, heldUp } from './held-up';
 import type { SurvivalModel } from './model';
 import { ruleWords } from './rule-text';
@@ -91,15 +92,6 @@ export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrende
   const outcome = noQuorum.length > 0 ? 'no-quorum' : repair.outcome;
   const { copies, lacking } = repair;
   return { outcome, copies, ...(lacking === undefined ? {} : { lacking }), reason };
-}
-
-/**
- * Whether every copy is restored, with no two of a Region on one machine, and PD there for certain to do it.
- */
-export function heals({ outcome }: Unrendered<Healing>, pd: Service['pd']): boolean {
-  return (
-    outcome === 'not-needed' || (pd === 'quorum' && (outcome === 'full' || outcome === 'isolation-lowered'))
-  );
 }
 
 /** Worst first. */
@@ -241,10 +233,7 @@ function mostOn(spreads: Spreads, shape: Shape, copies: number, isOn: (mark: str
   if (copies === 0) return 0;
   if (shape.kind === 'pool') {
     const there = shape.machines.filter(({ mark }) => isOn(mark));
-    return Math.min(
-      copies,
-      there.reduce((sum, { stores }) => sum + stores, 0),
-    );
+    return Math.min(copies, sum(there.map(({ stores }) => stores)));
   }
   const { fixed, free, take } = spreads.of(shape, copies);
   const gains: number[] = [];

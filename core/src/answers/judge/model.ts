@@ -1,4 +1,5 @@
 import { once, remembered } from '../../base/collections/remembered';
+import { toEnd } from '../../base/steps';
 import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -23,7 +24,7 @@ import { copysetsOf } from './copies/gathered';
 import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
 import { isExact, isolationIndexOf, type RulePart, rulePart } from './copies/rule-parts';
 import { isRegular } from './copies/spread';
-import { type Steady, sampledStoresMax, settling, steadyOf } from './copies/steady';
+import { type Steady, sampledStoresMax, settling } from './copies/steady';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
 import {
@@ -37,14 +38,28 @@ import {
   tornMachines,
 } from './store-signs';
 
-/** A cluster made ready for questions on what the data of one class survives. */
-export interface SurvivalModel extends StoresByState {
+/** What the models of all classes of data have in common. */
+interface Ground extends StoresByState {
   readonly cluster: Description;
-  readonly data: SurvivalClass;
   /** What has failed already, beside the TiKV stores in `down`. */
   readonly gone: FailureDomain;
   readonly where: Whereabouts;
   readonly levels: readonly FailureLevel[];
+  /** The stores' labels come from Kubernetes' nodes and are not known yet: PD may place as it likes. */
+  readonly labelsUnknown: boolean;
+  /** The Regions of a dump, to be counted instead of expected. */
+  readonly copysets: Copysets | undefined;
+  /** Lays out the Regions that `refill` plays, in steps of some milliseconds. */
+  readonly refilling: () => Generator<void>;
+  /** Whether missing copies find room; nothing where it is not known how much there is. */
+  readonly refill: () => Refill | undefined;
+  /** The TiKV stores and their disks, as a sample is made with them. */
+  readonly engine: EmptyStores;
+}
+
+/** A cluster made ready for questions on what the data of one class survives. */
+export interface SurvivalModel extends Ground {
+  readonly data: SurvivalClass;
   /** All stores by the location labels that tell them apart, to find failures that are alike. */
   readonly tree: PlacementTree;
   readonly equivalence: Equivalence;
@@ -57,21 +72,12 @@ export interface SurvivalModel extends StoresByState {
   /** Voters that are wanted, and that PD places: fewer where stores or the isolation level allow no more. */
   readonly replicas: number;
   readonly placed: number;
-  /** The stores' labels come from Kubernetes' nodes and are not known yet: PD may place as it likes. */
-  readonly labelsUnknown: boolean;
-  /** The Regions of a dump, to be counted instead of expected. */
-  readonly copysets: Copysets | undefined;
   /** A sample of Regions, where no formula is exact; made when it is asked for. */
   readonly steady: () => Steady | undefined;
   readonly hasSample: boolean;
   /** Makes the sample in steps of some milliseconds, so that it is there when it is asked for. */
   readonly settling: () => Generator<void>;
-  /** The same for the Regions that `refill` plays. */
-  readonly refilling: () => Generator<void>;
-  /** Whether missing copies find room; nothing where it is not known how much there is. */
-  readonly refill: () => Refill | undefined;
-  /** What of the disks the sample is made with. */
-  readonly disks: EmptyStores['disks'];
+
   /** The sample follows the counts of Regions in a dump of the stores. */
   readonly hasCounts: boolean;
   /** Machines whose stores have different labels: PD takes them for several places. */
@@ -90,10 +96,6 @@ export interface SurvivalModels {
 export const replicasMax = limits.copies;
 export const levelsMax = 16;
 
-export function survivalModel(cluster: Description): SurvivalModel {
-  return survivalModels(cluster).main;
-}
-
 /** Returns the models of a cluster in which the `down` domains have failed already. */
 export function survivalModels(cluster: Description, down: readonly FailedDomain[] = []): SurvivalModels {
   return down.length === 0 ? usualModels(cluster) : modelsOf(cluster, down);
@@ -110,19 +112,6 @@ function modelsOf(cluster: Description, down: readonly FailedDomain[]): Survival
     // Where the Regions are counted a dump has those of all classes in one.
     others: ground.copysets === undefined ? others.map((data) => modelOf(ground, data)) : [],
   };
-}
-
-/** What all classes of data have in common. */
-interface Ground extends StoresByState {
-  readonly gone: FailureDomain;
-  readonly cluster: Description;
-  readonly where: Whereabouts;
-  readonly levels: readonly FailureLevel[];
-  readonly labelsUnknown: boolean;
-  readonly copysets: Copysets | undefined;
-  readonly engine: EmptyStores;
-  readonly refill: () => Refill | undefined;
-  readonly refilling: () => Generator<void>;
 }
 
 function groundOf(cluster: Description, failed: readonly FailedDomain[]): Ground {
@@ -195,30 +184,21 @@ function modelOf(ground: Ground, data: SurvivalClass): SurvivalModel {
   const canSample = isSampled && stores.length > 0 && stores.length <= sampledStoresMax;
   const sample = { config, stores, rules, dataBytes, peers, isAllData, down };
   return {
-    cluster,
+    ...ground,
     data,
-    where,
-    levels,
     tree,
-    gone: ground.gone,
     equivalence: new Equivalence(tree, memberSigns(where, cluster, { ...ground.gone, stores: [...down] })),
     isSymmetric: isNested && labelLists.size <= 1 && distinguishes(tree),
     parts,
     nowhere,
     replicas: voting.reduce((sum, { copies }) => sum + copies, 0),
     placed: voting.reduce((sum, { placed }) => sum + placed, 0),
-    labelsUnknown,
-    down,
-    leaving: ground.leaving,
-    copysets,
-    steady: once(() => (canSample ? steadyOf(sample) : undefined)),
+    steady: once(() => (canSample ? toEnd(settling(sample)) : undefined)),
     hasSample: canSample,
     *settling() {
       if (canSample) yield* settling(sample);
     },
-    refilling: ground.refilling,
-    refill: ground.refill,
-    disks: engine.disks,
+
     hasCounts: peers !== undefined,
     tornMachines: torn,
   };

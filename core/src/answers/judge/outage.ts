@@ -6,7 +6,7 @@ import type { Description } from '../../model/description/describe';
 import { membersAmong } from '../../model/description/failures/levels';
 import { withStores } from '../../model/description/with-stores';
 import type { ExpectedOutage } from '../../simulator/simulation/reweighting';
-import { sharesWithout } from './damage';
+import { lossOf } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, survivalModels } from './model';
 import { beyondReach, refusedPart } from './reach';
@@ -41,7 +41,7 @@ export const expectedOutage: ExpectedOutage = (cluster, failed) => {
   const outage = { unavailable: 0, lost: 0 };
   for (const [model, share] of failed.length === 0 ? [] : modelsOf(cluster)) {
     const domain = { path: '', ...membersAmong(model.where, failed), perhaps: membersAmong(model.where, []) };
-    const { unavailable, lost } = sharesWithout(model, domain);
+    const { unavailable, lost } = lossOf(model, [domain, model.gone], [[domain]]).shares;
     outage.unavailable += share * unavailable;
     outage.lost += share * lost;
   }

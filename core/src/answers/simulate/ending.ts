@@ -9,10 +9,9 @@ import { stopsService } from '../../model/results/service';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { togetherShare } from '../../simulator/pd/together';
 import { silentState } from '../../simulator/simulation/heartbeats';
-import type { Progress } from '../../simulator/simulation/operations';
 import type { Failure, Script } from '../../simulator/simulation/script/script';
 import type { SimulationRun } from '../../simulator/simulation/simulation';
-import type { Period } from '../../simulator/simulation/stage';
+import type { Period, Progress } from '../../simulator/simulation/stage';
 import { type Obstacle, obstaclesOf } from '../diagnosis/repair-obstacles';
 
 export interface Ending extends SimulationRun {

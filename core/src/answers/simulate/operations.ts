@@ -14,7 +14,7 @@ import { printBytes, printDuration, printNumber } from '../../base/units/print';
 import type { Action } from '../../input/formats/scenario/scenario';
 import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
-import type { Progress } from '../../simulator/simulation/operations';
+import type { Progress } from '../../simulator/simulation/stage';
 import { listed } from '../conditions/name-lists';
 import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';

@@ -1,10 +1,11 @@
 /** What an unsafe recovery did, and what it cost. */
 
+import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { onlineRecoverySince, type RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
-import type { RecoveryRefusal } from '../../simulator/simulation/recovery';
 import type { Step } from '../../simulator/simulation/script/script';
+import type { RecoveryRefusal } from '../../simulator/simulation/stage';
 import type { Ending } from './ending';
 import { drAutoSyncOf } from './replication';
 
@@ -71,12 +72,8 @@ export function recoveredOf({
   const done = operations.flatMap(({ operation, endsMs }) =>
     endsMs === undefined ? [] : (stage.recoveries.get(operation) ?? []),
   );
-  const sum = (key: 'forced' | 'emptied') =>
-    Math.min(
-      1,
-      done.reduce((all, one) => all + one[key], 0),
-    );
-  return done.length === 0 ? undefined : { forced: sum('forced'), emptied: sum('emptied') };
+  const share = (key: 'forced' | 'emptied') => Math.min(1, sum(done.map((one) => one[key])));
+  return done.length === 0 ? undefined : { forced: share('forced'), emptied: share('emptied') };
 }
 
 function wasInSync(ending: Ending): boolean {

@@ -7,6 +7,7 @@ import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import { assumedDiskBytes } from '../../model/description/data';
+import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { Absence } from '../../model/results/absences';
@@ -25,7 +26,7 @@ import { assumptionsOf } from './assumptions';
 import { type Ending, namesOf } from './ending';
 import { timeline } from './events';
 import { expectationResults } from './expectations';
-import { rtoOf, unavailableOf } from './leaderless';
+import { restartCause, rtoOf, unavailableOf } from './leaderless';
 import { loadMessages, loadOf } from './load';
 import { nextStepsOf } from './next';
 import { operationMessages, operationResults } from './operations';
@@ -35,15 +36,13 @@ import { partialFailureMessages } from './partial-failures';
 import { recoveredOf, recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
-import { restartCause } from './restart-overlap';
 import { onS3 } from './s3/tiflash-result';
 import { failureMessage, lossMessages } from './sentence';
 import { losesWrites, storeWrites, writeMessages, writtenOf } from './writes';
 
-/** `rtoMs`: the plan's objective. `tried`: further steps, each simulated with its gain. */
+/** Returns the result of a simulation. `tried` are further next steps, each simulated with its gain. */
 export function resultOf(
   ending: Ending,
-  rtoMs: number | undefined,
   tried: readonly Unrendered<NextStep>[] = [],
 ): Unrendered<SimulateResult> {
   const { script, cluster, stage, failures, healsMs, last } = ending;
@@ -60,7 +59,7 @@ export function resultOf(
           stores.map(({ after }) => after),
         )
       : undefined;
-  const objectives = objectivesOf(rtoMs, client.longestMs ?? Number.POSITIVE_INFINITY);
+  const objectives = objectivesOf(script.start, client.longestMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
   const written = writtenOf(ending);
   const expect = expectationResults(ending, unavailable, written);
@@ -227,7 +226,8 @@ function absencesOf({ stage, operations }: Ending): Absence[] {
   return [...ofFaults, ...ofBucket, ...ofOperations];
 }
 
-function objectivesOf(wanted: number | undefined, recoveredMs: number): Objectives {
+function objectivesOf({ demand }: Description, recoveredMs: number): Objectives {
+  const wanted = demand.subject.plan?.objectives.rto?.value.mid;
   if (wanted === undefined) return [];
   return [
     {

@@ -3,7 +3,7 @@
 import { type Language, message, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
-import { mapProgress, Preview, toEnd } from '../../base/steps';
+import { mapProgress, Preview } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import type { SimulateResult } from '../../model/results/results';
@@ -17,13 +17,9 @@ import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';
 import { resultOf } from './result';
 
-export interface SimulationRequest {
+export interface FailureRequest extends OneFailure {
   readonly language: Language;
-  /** What the plan wants: longest time until applications are served again, in ms. */
-  readonly objectives?: { readonly rtoMs?: number };
 }
-
-export interface FailureRequest extends SimulationRequest, OneFailure {}
 
 const messages = {
   noStores: tr('This cluster has no TiKV: there is nothing to simulate.'),
@@ -36,18 +32,9 @@ const messages = {
 /** The shares of the time that pass until the Regions are laid out, and until the play is over: measured on 1,000 stores. */
 const doneAfter = { layout: 0.2, play: 0.85 };
 
-/** Plays a failure from beginning to end. `most`: Regions that are played one by one. */
-export function simulateCluster(
-  cluster: Description,
-  request: FailureRequest,
-  most?: number,
-): Result<SimulateResult> {
-  return toEnd(simulating(cluster, request, most));
-}
-
 /**
- * The same in steps of some milliseconds, most of which tell the share that is done. A domain that is unknown is an answer,
- * not an exception.
+ * Simulates one failure in steps of some milliseconds, most of which yield the share that is done. An unknown domain is
+ * returned as a problem. `most` limits the Regions that are simulated one by one.
  */
 export function* simulating(
   cluster: Description,
@@ -55,16 +42,15 @@ export function* simulating(
   most?: number,
 ): Generator<unknown, Result<SimulateResult>> {
   const script = failureScript(cluster, request);
-  return script.ok ? yield* simulatingScript(script.result, request, most) : script;
+  return script.ok ? yield* simulatingScript(script.result, request.language, most) : script;
 }
 
 /** The same for any script, such as that of a scenario. */
 export function* simulatingScript(
   script: Script,
-  request: SimulationRequest,
+  language: Language,
   most?: number,
 ): Generator<unknown, Result<SimulateResult>> {
-  const { language, objectives } = request;
   const horizonMaxDays = daysMost(script);
   const horizonMaxMs = horizonMaxDays * 86_400_000;
   const { untilMs = horizonMaxMs } = script;
@@ -78,8 +64,7 @@ export function* simulatingScript(
   if (!ending.ok) return ending;
   const cure = cureOf(ending.result);
   const { horizonMs } = ending.result;
-  if (cure !== undefined)
-    yield new Preview(rendered<SimulateResult>(resultOf(ending.result, objectives?.rtoMs), language));
+  if (cure !== undefined) yield new Preview(rendered<SimulateResult>(resultOf(ending.result), language));
   const cured =
     cure &&
     (yield* mapProgress(
@@ -87,7 +72,7 @@ export function* simulatingScript(
       () => undefined,
     ));
   const tried = cure && cured?.ok ? cureStep(cure, ending.result, cured.result) : [];
-  return { ok: true, result: rendered(resultOf(ending.result, objectives?.rtoMs, tried), language) };
+  return { ok: true, result: rendered(resultOf(ending.result, tried), language) };
 }
 
 /** Lays the Regions out and plays the script up to `untilMs` at most. */

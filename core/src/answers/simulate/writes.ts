@@ -1,5 +1,6 @@
 /** What came of the writes: the keys of the result, and its sentences. */
 
+import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
@@ -10,7 +11,6 @@ import type { WritesResult, WrittenResult } from '../../model/results/writes-res
 import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';
-import { writeNotes } from './write-notes';
 
 const limits: Readonly<Record<Cause, Template>> = {
   'hot-region': tr('one hot Region'),
@@ -34,6 +34,12 @@ const messages = {
   catchUp: tr('{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.'),
   freed: tr('The space of {table} is free after {time}.'),
   held: tr('{bytes} of deleted or dropped data are still on the disks at the end.'),
+  oldVersions: tr(
+    'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
+  ),
+  profile: tr(
+    'The simulation counts compressed bytes, as the profile physical does. `size` uses the plan’s profile textbook, whose disks are fuller.',
+  ),
 };
 
 const headlines = {
@@ -204,4 +210,24 @@ export function writesHeadline(
   const freed = garbage.freed.at(-1);
   if (freed !== undefined) return answer('ok', after(headlines.freed, freed.tMs));
   return offeredBytes > 0 && limit === null ? (growth ?? answer('ok', message(headlines.all))) : undefined;
+}
+
+/** Old versions that take this share of all disks are a cause of their lack of space. */
+const notableShare = 0.1;
+
+/** Returns what the first screen must say beside the figures of the writes. */
+function writeNotes(ending: Ending): Message[] {
+  const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
+  return [...oldVersionNotes(ending), ...(isTextbook ? [message(messages.profile)] : [])];
+}
+
+function oldVersionNotes({ stage: { writing, world }, script }: Ending): Message[] {
+  if (writing === undefined) return [];
+  const { garbage, costs, disks } = writing.writes;
+  const tikv = disks.filter(({ isTikv }) => isTikv);
+  const isShort = tikv.some(({ place, refusesAtMs }) => refusesAtMs !== undefined || world.isFull(place));
+  const { bytes, lifeMs } = garbage.mostOldVersions;
+  const onDisks = bytes * costs.diskPerByte * script.start.demand.subject.copies;
+  if (!isShort || onDisks < notableShare * sum(tikv.map(({ place }) => world.capacityOf(place)))) return [];
+  return [message(messages.oldVersions, { bytes: printBytes(onDisks), time: printDuration(lifeMs) })];
 }

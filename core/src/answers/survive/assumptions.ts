@@ -1,14 +1,19 @@
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
-import { domainOf, type Node } from '../../model/description/nodes';
+import { domainOf } from '../../model/description/nodes';
 import { assumed } from '../../model/sizing/assumptions';
-import { type AddAssumption, listed, nameOf } from '../conditions/name-lists';
+import { listed } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel, SurvivalModels } from '../judge/model';
-import { noteClasses, notePlacement } from './placement-assumptions';
+import { placementAssumptions } from './placement-assumptions';
 
 const messages = {
+  classes: tr(
+    'Data under {names} is answered separately, each kind as if all data were under it. The levels above are for the other data.',
+  ),
+  learners: tr('Learners have no vote in a quorum, and lost data is not restored from them.'),
+  witnesses: tr('A witness votes and holds no data.'),
   missing: tr('The cluster is incomplete. It has no {missing}.'),
   state: tr(
     'No state of a running cluster was given, so PD uses the settings of this file and its default placement rules.',
@@ -47,12 +52,12 @@ const messages = {
   microservices: tr('PD’s separate {roles} services are not counted.'),
 };
 
+type Note = (template: Template, args?: Arguments) => void;
+
 /** Everything that the answer takes for granted, a sentence each. */
 export function assumptionsOf(models: SurvivalModels): Message[] {
   const lines: Message[] = [];
-  const note: AddAssumption = (template, args = {}) => {
-    lines.push(message(template, args));
-  };
+  const note: Note = (template, args) => lines.push(message(template, args));
   const model = models.main;
   const { cluster, where } = model;
   if (cluster.missing.length > 0) note(messages.missing, { missing: cluster.missing.join(', ') });
@@ -60,21 +65,25 @@ export function assumptionsOf(models: SurvivalModels): Message[] {
   else if (cluster.standings.replicas !== 'unknown')
     note(cluster.ruleAssumptions.length === 0 ? messages.state : messages.stateBesideRules);
   lines.push(...cluster.unknownFacts, ...cluster.commonAssumptions, ...cluster.ruleAssumptions);
-  noteClasses(models, note);
-  notePlacement(model, note);
+  const parts = [model, ...models.others].flatMap((one) => one.parts);
+  const names = models.others.flatMap(({ data }) => data.names);
+  if (names.length > 0) note(messages.classes, { names: listed(names) });
+  if (parts.some(({ votes }) => !votes)) note(messages.learners);
+  if (parts.some(({ hasData }) => !hasData)) note(messages.witnesses);
+  lines.push(...placementAssumptions(model));
   noteLabels(model, note);
   noteLocations(model, note);
   if (where.pd.length === 0) note(messages.noPd);
   if (cluster.demand.subject.isTikvAlone) note(assumed.tikvAlone);
   else note(where.tidb.length === 0 ? messages.noTidb : messages.balancer);
-  for (const { template, args } of loadAssumptions(cluster)) note(template, args);
+  lines.push(...loadAssumptions(cluster));
   if (model.refill() === undefined) note(messages.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
   if (roles.length > 0) note(messages.microservices, { roles: roles.join(', ') });
   return lines;
 }
 
-function noteLabels(model: SurvivalModel, note: AddAssumption): void {
+function noteLabels(model: SurvivalModel, note: Note): void {
   const { cluster, where, levels } = model;
   const locationLabels = cluster.levels;
   if (cluster.refusedIsolation !== undefined)
@@ -93,7 +102,7 @@ function noteLabels(model: SurvivalModel, note: AddAssumption): void {
     });
     if (lacking.length === 0) continue;
     if (lacking.length === where.stores.length) note(messages.levelMissing, { level });
-    else note(messages.labelMissing, { stores: listed(lacking.map(idOf)), level });
+    else note(messages.labelMissing, { stores: listed(lacking.map(({ id }) => id)), level });
   }
   for (const [store] of model.tornMachines) {
     const machine = where.stores[store ?? -1]?.machineName;
@@ -112,20 +121,16 @@ function hasCaseDrift({ locations, isolationIndex }: RulePart): boolean {
   return isolationIndex >= 0 && folded.size < new Set(tuples).size;
 }
 
-function noteLocations({ where, levels }: SurvivalModel, note: AddAssumption): void {
+function noteLocations({ where, levels }: SurvivalModel, note: Note): void {
   for (const kind of ['pd', 'tidb'] as const) {
     const stated = new Set<string>();
     for (const { level, domains } of levels) {
       const unknown = [...new Set(domains.flatMap(({ perhaps }) => perhaps[kind]))].sort((a, b) => a - b);
-      const names = unknown.flatMap((index) => nameOf(where[kind][index]));
+      const names = unknown.flatMap((index) => where[kind][index]?.name ?? []);
       // Who stands in no known zone stands in no known rack either.
       if (unknown.length === 0 || stated.has(names.join())) continue;
       stated.add(names.join());
       note(messages.placeUnknown, { role: kind === 'pd' ? 'PD' : 'TiDB', names: listed(names), level });
     }
   }
-}
-
-function idOf({ id }: Node): string {
-  return id;
 }

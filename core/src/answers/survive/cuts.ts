@@ -1,9 +1,4 @@
-import {
-  type FailureDomain,
-  type FailureLevel,
-  kinds,
-  type Members,
-} from '../../model/description/failures/levels';
+import { type FailureDomain, type FailureLevel, kinds } from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import { type Damage, damageOf } from '../judge/damage';
@@ -72,27 +67,11 @@ function crossPairs(
   const [large, small] = [open(coarse), open(fine)];
   const classes = new Classes(false);
   for (const a of large) {
-    const inside = membersOf(a.domain);
+    const inside = kinds.map((kind) => new Set(a.domain[kind]));
     for (const b of small) {
-      if (!hasAny(inside, b.domain)) classes.put(equivalence.pair(a, b), a, b, 1);
+      const overlaps = kinds.some((kind, at) => b.domain[kind].some((member) => inside[at]?.has(member)));
+      if (!overlaps) classes.put(equivalence.pair(a, b), a, b, 1);
     }
   }
   return classes.all();
-}
-
-type MemberSets = { readonly [Kind in keyof Members]: ReadonlySet<number> };
-
-function membersOf(domain: Members): MemberSets {
-  const { stores, tiflash, pd, tidb, tiproxy } = domain;
-  return {
-    stores: new Set(stores),
-    tiflash: new Set(tiflash),
-    pd: new Set(pd),
-    tidb: new Set(tidb),
-    tiproxy: new Set(tiproxy),
-  };
-}
-
-function hasAny(sets: MemberSets, domain: Members): boolean {
-  return kinds.some((kind) => domain[kind].some((member) => sets[kind].has(member)));
 }

@@ -1,9 +1,13 @@
+import { cached } from '../../base/collections/maps';
 import type { Unrendered } from '../../base/messages/rendered';
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
+import { kinds, loneDomains, membersAmong } from '../../model/description/failures/levels';
+import { bucketPath, hasBucket } from '../../model/results/bucket';
 import { overloadOf } from '../../model/results/overload';
-import type { FailureResult, LevelResult } from '../../model/results/results';
+import type { FailureResult, LevelResult, LoneResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
 import type { Equivalence } from '../judge/equivalence';
+import type { SurvivalModel } from '../judge/model';
 import { Classes, countPairs, everyPair, type FailureClass } from './classes';
 
 export interface MatrixOptions {
@@ -69,12 +73,7 @@ function* countedClasses(
 ): Generator<void, readonly FailureClass[]> {
   const footings = domains.map((domain) => equivalence.footing(domain));
   const keys = new Map<string, number>();
-  const numbered = (place: number, counted: string) => {
-    const text = `${place} ${counted}`;
-    const known = keys.get(text) ?? keys.size;
-    keys.set(text, known);
-    return known;
-  };
+  const numbered = (place: number, counted: string) => cached(keys, `${place} ${counted}`, () => keys.size);
   const [singles, pairs] = [new Classes(listed), new Classes(listed)];
   for (const [index, a] of footings.entries()) {
     singles.put(numbered(a.key, count([a.domain])), a, undefined, 1);
@@ -130,4 +129,39 @@ function worstFirst(one: JudgedClass, other: JudgedClass): number {
 
 function outage({ service }: Judgement): number {
   return stopsService(service) ? 2 : service.ok ? 0 : 1;
+}
+
+/**
+ * Every domain, machine and process by itself, and S3, for a drawing in which each can be chosen. Equivalent ones are judged once; in steps of
+ * some milliseconds.
+ */
+export function* judgingAlone(
+  { levels, where, equivalence }: SurvivalModel,
+  judge: Judge,
+  count?: Count,
+): Generator<void, Unrendered<LoneResult>[]> {
+  const domains = loneDomains(levels, where);
+  const classes = new Classes(true);
+  for (const domain of domains) {
+    const footing = equivalence.footing(domain);
+    const counted = count === undefined || domains.length > countedMax ? '' : count([domain]);
+    classes.put(`${footing.key} ${counted}`, footing, undefined, 1);
+    yield;
+  }
+  const found: Unrendered<LoneResult>[] = [];
+  for (const { example, alike, members } of classes.all()) {
+    const judgement = judge(example, alike);
+    for (const [domain] of members) {
+      if (domain === undefined) continue;
+      const ids = kinds.flatMap((kind) => domain[kind].map((index) => where[kind][index]?.id ?? ''));
+      found.push({ domains: [domain.path], count: 1, ...judgement, members: ids });
+    }
+    yield;
+  }
+  if (hasBucket(where.tiflash)) {
+    const nobody = membersAmong(where, []);
+    const bucket = [{ ...nobody, path: bucketPath, perhaps: nobody }];
+    found.push({ domains: [bucketPath], count: 1, ...judge(bucket, [bucket]), members: [bucketPath] });
+  }
+  return found;
 }

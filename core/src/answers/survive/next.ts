@@ -1,5 +1,6 @@
 /** What to add to the files where `survive` does not know a location. */
 
+import { roleName } from '../../base/facts/roles';
 import { message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -23,15 +24,15 @@ const messages = {
   nodes: tr('{count} {name}'),
 };
 
-const names = { stores: 'TiKV', tiflash: 'TiFlash', pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
-
 /** One step for the coarsest level that lacks something; none where all locations are known. */
 export function locationSteps({ cluster, levels }: SurvivalModel): Unrendered<NextStep>[] {
   if (cluster.isKubernetes) return cluster.unknownLabels.length === 0 ? [] : [podStep(cluster)];
   const steps = levels.flatMap(({ level, domains }) => {
     const nodes = kinds.flatMap((kind) => {
       const count = new Set(domains.flatMap(({ perhaps }) => perhaps[kind])).size;
-      return count === 0 ? [] : message(messages.nodes, { count, name: names[kind] });
+      return count === 0
+        ? []
+        : message(messages.nodes, { count, name: roleName(kind === 'stores' ? 'tikv' : kind) });
     });
     const args = { level: levelWord(level), nodes: listOf(nodes) };
     return nodes.length === 0 ? [] : { title: message(messages.hosts, args), commands: [], keys: ['hosts'] };

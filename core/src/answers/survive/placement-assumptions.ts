@@ -1,21 +1,16 @@
 /** What an answer takes for granted of where the copies are, a sentence each. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
-import { type Message, message, tr } from '../../base/messages/message';
+import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { type AddAssumption, listed, nameOf } from '../conditions/name-lists';
+import { listed } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
 import { spreadOf } from '../judge/copies/steady';
-import type { SurvivalModel, SurvivalModels } from '../judge/model';
+import type { SurvivalModel } from '../judge/model';
 import { ruleWords } from '../judge/rule-text';
 import { countedMax } from './matrix';
 
 const messages = {
-  classes: tr(
-    'Data under {names} is answered separately, each kind as if all data were under it. The levels above are for the other data.',
-  ),
-  learners: tr('Learners have no vote in a quorum, and lost data is not restored from them.'),
-  witnesses: tr('A witness votes and holds no data.'),
   sample: tr(
     'Shares are counted over {count} sample Regions, placed by PD’s rules and balanced by its region scores: the error is at most ± {spread}. The range covers all such placements.',
   ),
@@ -50,26 +45,12 @@ const messages = {
   placed: tr('Only {placed} of {replicas} copies of a Region have a place, even without a failure.'),
 };
 
-/** Where the copies of one class of data are taken to be. */
+/** Says where the copies of one class of data are taken to be: counted from a dump or a sample, or expected. */
 export function placementAssumptions(model: SurvivalModel): Message[] {
-  const lines: Message[] = [];
-  const note: AddAssumption = (template, args = {}) => lines.push(message(template, args));
-  notePlacement(model, note);
-  return lines;
-}
-
-export function noteClasses({ main, others }: SurvivalModels, note: AddAssumption): void {
-  const parts = [main, ...others].flatMap((model) => model.parts);
-  const names = others.flatMap(({ data }) => data.names);
-  if (names.length > 0) note(messages.classes, { names: listed(names) });
-  if (parts.some(({ votes }) => !votes)) note(messages.learners);
-  if (parts.some(({ hasData }) => !hasData)) note(messages.witnesses);
-}
-
-/** Where the Regions are: counted from a dump or a sample, or expected. */
-export function notePlacement(model: SurvivalModel, note: AddAssumption): void {
   const { cluster, parts, copysets, down, where, levels, nowhere } = model;
-  if (where.stores.length === 0) return;
+  if (where.stores.length === 0) return [];
+  const lines: Message[] = [];
+  const note = (template: Template, args?: Arguments) => lines.push(message(template, args));
   for (const rule of nowhere) note(messages.nowhere, { rule: ruleWords(rule) });
   const { regions } = cluster;
   const steady = model.steady();
@@ -82,8 +63,8 @@ export function notePlacement(model: SurvivalModel, note: AddAssumption): void {
     note(messages.sample, { count: steady.count, spread: printShare(spreadOf(steady, 0.5, 1)) });
     if (model.hasCounts) note(messages.byCounts);
     if (steady.stuckShare > 0) note(messages.stuck, { share: printShare(steady.stuckShare) });
-    if (model.disks === 'equal') note(messages.equalDisks);
-    if (model.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
+    if (model.engine.disks === 'equal') note(messages.equalDisks);
+    if (model.engine.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
   } else {
     note(messages.settled);
     const isKnown = ({ spreads, tree, placed }: RulePart) => spreads.areLoadsKnown(tree.root.shape, placed);
@@ -94,10 +75,11 @@ export function notePlacement(model: SurvivalModel, note: AddAssumption): void {
   }
   if (copysets === undefined && !parts.every(({ tree }) => tree.exact)) note(messages.inexact);
   if (down.size > 0) {
-    const names = [...down].flatMap((index) => nameOf(where.stores[index]));
+    const names = [...down].flatMap((index) => where.stores[index]?.name ?? []);
     note(messages.down, { stores: listed(names) });
   }
   const placed = Math.min(model.placed, steady?.fewest ?? model.placed);
   const { replicas } = model;
   if (placed < replicas && !model.labelsUnknown) note(messages.placed, { placed, replicas });
+  return lines;
 }

@@ -1,7 +1,6 @@
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
-import { toEnd } from '../../base/steps';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
@@ -19,10 +18,16 @@ import { type SurvivalModel, type SurvivalModels, survivalModels } from '../judg
 import { withOutageFirst } from '../judge/outage-first';
 import { beyondReach, refusedPart } from '../judge/reach';
 import { ruleWords } from '../judge/rule-text';
-import { judgingAlone } from './alone';
 import { assumptionsOf } from './assumptions';
 import { cutsOf } from './cuts';
-import { type Judge, type JudgedClass, judgingLevel, levelResult, type MatrixOptions } from './matrix';
+import {
+  type Judge,
+  type JudgedClass,
+  judgingAlone,
+  judgingLevel,
+  levelResult,
+  type MatrixOptions,
+} from './matrix';
 import { locationSteps } from './next';
 import { surviveOutcome, unknownOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
@@ -47,15 +52,9 @@ const messages = {
 const cutsMax = 20;
 
 /**
- * What each failure domain of each level, each pair of them, and the smallest cuts take along; what still
- * serves, and what heals. Shares are expectations over the placements that PD settles to. Data that policies or
- * placement rules set apart has answers of its own.
+ * Works out what the loss of each failure domain, of each pair and of the smallest cuts does to the data, the service and the
+ * repair. Data under policies or placement rules of its own gets a separate answer. Some steps yield the share that is done.
  */
-export function surviveCluster(cluster: Description, options: SurviveOptions): SurviveResult {
-  return toEnd(surviving(cluster, options));
-}
-
-/** The same in steps of some milliseconds, some of which tell the share that is done. */
 export function* surviving(
   cluster: Description,
   options: SurviveOptions,

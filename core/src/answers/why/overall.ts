@@ -1,29 +1,25 @@
 /** The Regions of the whole cluster: what PD does for them now, or has done long after a failure. */
-import type { Wording } from '../../base/messages/message';
-import type { Unrendered } from '../../base/messages/rendered';
+
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { downTimeMs } from '../../engines/placement/store/state';
-import type { OverallWhy } from '../../model/results/why-result';
-import { type Census, censusOf, judged } from '../diagnosis/census';
+import type { Description } from '../../model/description/describe';
+import { roomUpTo, withAnyRoom } from '../../simulator/pd/any-room';
+import type { Layout } from '../../simulator/pd/layout/regions';
+import { Refill } from '../../simulator/pd/refill';
+import { World } from '../../simulator/pd/world';
+import { type Census, censusOf, type Judged, judged } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
-import { type Origin, whyOverall } from '../diagnosis/overall';
-import { type Aftermath, aftermathOf } from './aftermath';
+import { type Origin, type OverallAnswer, whyOverall } from '../diagnosis/overall';
+import { blocked, type Circumstances } from '../diagnosis/want';
 import type { Supposed } from './supposed';
 import { verdictAfter } from './verdict';
-
-export interface OverallAnswer {
-  readonly why: Unrendered<OverallWhy>;
-  readonly ok: boolean;
-  readonly sentence: Wording;
-  readonly census: Census;
-}
 
 export function answerOverall(
   supposed: Supposed,
   explainer: Explainer,
   index: RegionIndex | undefined,
-): OverallAnswer {
+): OverallAnswer & { readonly census: Census } {
   const { domains, circumstances } = supposed;
   const origin = originOf(supposed);
   const after = aftermath(supposed);
@@ -105,4 +101,60 @@ function withExamples({ whole: { regions }, layout }: Supposed, census: Census):
     return { ...group, example: { ...group.example, id: idOf(group.example) } };
   });
   return { ...census, stuck };
+}
+
+interface Aftermath {
+  readonly census: Census;
+  /** The cluster as it is then. */
+  readonly cluster: Description;
+  /** Share of the Regions of which a machine has more copies than one, and had not before. */
+  readonly together: number;
+  /** How full disks may be for all copies to find room, where the amount of data is not known. */
+  readonly roomUpTo?: number;
+}
+
+/** `failed`: PD's ids of the stores. */
+function aftermathOf(
+  whole: Description,
+  layout: Layout,
+  failed: ReadonlySet<number>,
+  circumstances: Circumstances,
+): Aftermath {
+  const cluster = withAnyRoom(whole);
+  const places = [...cluster.stores.keys()].filter((at) => failed.has(cluster.stores[at]?.store.id ?? 0));
+  const { world, lacking, together } = new Refill(cluster, layout).after(
+    places,
+    new Set(whole.classes.keys()),
+  );
+  const short = new Set(lacking.map(({ id }) => id));
+  const later = function* (): Generator<Judged, void, undefined> {
+    for (const one of judged(world.now, world.regions, circumstances)) {
+      const isMoved = one.region.peers !== layout.regions[one.region.id - 1]?.peers;
+      const isShort = short.has(one.region.id);
+      // It has all its copies, one of them where it should not stay: no failure did that.
+      const isWhole =
+        !isShort && isOnLeaving(whole, one.region) && world.copiesOf(one.region) === one.region.peers.length;
+      yield settled(isWhole ? { ...one, want: { what: 'well' } } : one, isShort, isMoved);
+    }
+  };
+  const before = new World(whole, layout);
+  const momentsOf = (one: World) => [...whole.stores.keys()].map((place) => one.momentOf(place));
+  const fill = roomUpTo(whole, momentsOf(before), momentsOf(world));
+  return {
+    census: censusOf(later(), layout.weight),
+    cluster: { ...cluster, view: world.now },
+    together,
+    ...(fill === undefined ? {} : { roomUpTo: fill }),
+  };
+}
+
+function isOnLeaving({ storeById }: Description, { peers }: Region): boolean {
+  return peers.some(({ storeId }) => storeById.get(storeId)?.state === 'Offline');
+}
+
+/** What passes by itself has passed by then, and who got a copy anew was helped. */
+function settled({ region, want }: Judged, isShort: boolean, isMoved: boolean): Judged {
+  if (isShort) return { region, want: want.what === 'blocked' ? want : blocked('unexplained') };
+  if (want.what === 'blocked' && !want.isTemporary) return { region, want };
+  return { region, want: { what: isMoved ? 'helped' : 'well' } };
 }

@@ -11,9 +11,8 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { type FailedDomain, resolveFailure } from '../../model/description/failures/failure-domain';
 import type { WhyResult } from '../../model/results/why-result';
-import { namedObstacle } from '../diagnosis/advice/named-obstacle';
 import { withSetup } from '../diagnosis/advice/next-steps';
-import { obstacleOf } from '../diagnosis/advice/obstacle';
+import { namedObstacle, obstacleOf } from '../diagnosis/advice/obstacle';
 import { type Reached, stepsFrom } from '../diagnosis/advice/reached';
 import { type Census, censusOf } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
@@ -103,7 +102,7 @@ class Question {
         : undefined;
     return this.result(
       question,
-      this.withPd(verdict),
+      withPd(this.supposed, verdict),
       { store: why },
       {
         noQuorum: 0,
@@ -132,7 +131,7 @@ class Question {
     const question = message(store === undefined ? messages.region : messages.choice, args);
     const about = new Set(region.peers.map((peer) => peer.storeId));
     const findings = { ...this.findings(censusOf([{ region, want }])), about };
-    return this.result(question, this.withPd(verdict), { region: why }, findings);
+    return this.result(question, withPd(this.supposed, verdict), { region: why }, findings);
   }
 
   private overall(): Result<Unrendered<WhyResult>> {
@@ -150,10 +149,6 @@ class Question {
         obstacles: [...findings.obstacles, ...others],
       },
     );
-  }
-
-  private withPd(verdict: Unrendered<WhyResult>['verdict']): Unrendered<WhyResult>['verdict'] {
-    return withPd(this.supposed, verdict);
   }
 
   private findings({ counts, stuck, lost }: Census): Findings {

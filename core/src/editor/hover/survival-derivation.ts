@@ -3,7 +3,7 @@ import type { PlacementNode } from '../../answers/judge/copies/placement-tree';
 import type { RulePart } from '../../answers/judge/copies/rule-parts';
 import { breaking } from '../../answers/judge/copies/shares';
 import { damageOf } from '../../answers/judge/damage';
-import { type SurvivalModel, survivalModel } from '../../answers/judge/model';
+import { type SurvivalModel, survivalModels } from '../../answers/judge/model';
 import { ruleWords } from '../../answers/judge/rule-text';
 import { majority } from '../../base/facts/majority';
 import { type Format, formatIn, type Language, type Message, render, tr } from '../../base/messages/message';
@@ -59,7 +59,7 @@ const stepsMax = 12;
 export function derivationOf(cluster: Description, result: SurviveResult, language: Language): Derivation {
   const format = formatIn(language);
   if (result.levels.length === 0) return { placement: [], example: undefined };
-  const model = survivalModel(cluster);
+  const model = survivalModels(cluster).main;
   const { placed, replicas } = model;
   const stores = result.stores;
   const steady = model.steady();

@@ -1,22 +1,9 @@
-/** What applications do to a table: write, delete, drop and split. */
-
-import type { Limit } from '../pd/pace';
-import type { Done } from '../pd/patrol';
 import { presplit, scatter } from '../writes/presplit';
 import type { DataChange } from './script/script';
-import type { Stage } from './stage';
-
-/** What a statement fills in of its progress. */
-interface Outcome {
-  startsMs: number | undefined;
-  endsMs: number | undefined;
-  refusal: string | undefined;
-  readonly moves: Done[];
-  limit: Limit | undefined;
-}
+import type { Progress, Stage } from './stage';
 
 /** The statement returns at once, except a load and a scatter. Space returns later. */
-export function changeData(stage: Stage, progress: Outcome, change: DataChange): void {
+export function changeData(stage: Stage, progress: Progress, change: DataChange): void {
   const { writing, world, pd, nowMs } = stage;
   if (writing === undefined) return;
   const { writes } = writing;

@@ -1,10 +1,10 @@
 /** What follows a failure of each kind, until it is over. */
 
 import type { Loss } from '../../engines/elections/questions';
+import { defaultTso, startTso, updateTso } from '../../engines/placement/member/tso';
 import type { Node } from '../../model/description/nodes';
 import { patienceMs } from '../../model/description/patience';
 import { reportDown } from '../pd/outage';
-import { wrongClock } from './clock';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
 import { disconnectsMs, reportsForMs } from './heartbeats';
@@ -116,4 +116,31 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
   yield { atMs };
   world.fillDisk(storeIndex, false);
   stage.ledger.recount();
+}
+
+/** PD's timestamps while a clock is wrong, and after it is set right. Raft counts ticks and notices nothing. */
+
+/** Follows PD's timestamps while a clock is wrong, and after it is set right. It assumes that the PD with that clock leads. */
+function* wrongClock(stage: Stage, fault: Fault, byMs: number): Process {
+  const isWrong = () => [...fault.nodes].some(({ role }) => role === 'pd');
+  if (!isWrong()) return;
+  let tso = startTso(Number.NEGATIVE_INFINITY, stage.nowMs);
+  let offsetMs = 0;
+  let wasStanding = false;
+  do {
+    const wrong = isWrong();
+    const before = updateTso(tso, stage.nowMs + offsetMs).state;
+    offsetMs = wrong ? byMs : 0;
+    tso = updateTso(before, stage.nowMs + offsetMs).state;
+    const aheadMs = tso.physicalMs - (stage.nowMs + offsetMs);
+    const isStanding = aheadMs > defaultTso.updateIntervalMs;
+    if (tso.physicalMs - before.physicalMs > defaultTso.updateIntervalMs)
+      stage.note('timeJumps', fault.failure, 'PD');
+    else if (isStanding !== wasStanding)
+      stage.note(isStanding ? 'timeStands' : 'timeRuns', fault.failure, 'PD');
+    wasStanding = isStanding;
+    const until = () => isWrong() !== wrong;
+    if (isStanding) yield { ...stage.after(aheadMs), until };
+    else if (wrong) yield { until };
+  } while (offsetMs !== 0 || wasStanding);
 }

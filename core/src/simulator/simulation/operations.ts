@@ -1,43 +1,16 @@
 /** What an operator does: scale out and in, restart, evict leaders, change settings. */
 
-import { type RemovalRefusal, refusesRemoval } from '../../engines/placement/store/life-cycle';
+import { refusesRemoval } from '../../engines/placement/store/life-cycle';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
-import type { Limit } from '../pd/pace';
 import type { Done } from '../pd/patrol';
 import { changeData } from './data-operations';
 import type { Process } from './event-queue';
 import { evicting } from './eviction';
 import type { Listener } from './pd';
-import { type RecoveryRefusal, recovering } from './recovery';
+import { recovering } from './recovery';
 import { type Failure, nodesIn, type Operation, silences } from './script/script';
-import type { Stage } from './stage';
-
-/** How far an operation has come. */
-export interface Progress {
-  readonly operation: Operation;
-  startsMs: number | undefined;
-  endsMs: number | undefined;
-  refusal:
-    | RemovalRefusal
-    | RecoveryRefusal
-    | 'address-in-use'
-    | 'address-buried'
-    | 'last-pd'
-    | 'unreachable'
-    | undefined;
-  /** Played copies that were moved for it, and played leaders. */
-  readonly moves: Done[];
-  leaders: number;
-  /** What the moves waited for most. */
-  limit: Limit | undefined;
-  /** Stores that were restarted with leaders on them. */
-  readonly timedOut: Node[];
-  /** A node that is down, and that a restart waits for or cannot reach. Of a recovery: the store that stops it. */
-  waitsFor: Node | undefined;
-  /** The largest share of a TiKV disk in use at its end. */
-  fill: number | undefined;
-}
+import type { Progress, Stage } from './stage';
 
 /** How long a restart waits for leaders: TiUP's `--transfer-timeout`, TiDB Operator's `evictLeaderTimeout`. */
 const transferTimeoutMs = { tiup: 600_000, kubernetes: 1500 * 60_000 };

@@ -15,21 +15,7 @@ import type { Node } from '../../model/description/nodes';
 import type { TimeRange } from '../../model/results/results';
 import type { Process } from './event-queue';
 import { backOff } from './retries';
-import type { Operation } from './script/script';
-import type { Recovery, Stage } from './stage';
-
-/** `recovery-timeout` and `no-pd` can also end a recovery that has started. */
-export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
-
-/** The part of an operation's progress that a recovery keeps up to date. */
-interface RecoveryProgress {
-  readonly operation: Operation;
-  startsMs: number | undefined;
-  endsMs: number | undefined;
-  refusal: string | undefined;
-  waitsFor: Node | undefined;
-  leaders: number;
-}
+import type { Progress, Recovery, RecoveryRefusal, Stage } from './stage';
 
 /** A Region without a quorum. */
 interface Broken {
@@ -42,7 +28,7 @@ interface Broken {
 }
 
 /** Runs the recovery from now on. The Regions change at its end: they refuse requests until then. */
-export function* recovering(stage: Stage, progress: RecoveryProgress): Process {
+export function* recovering(stage: Stage, progress: Progress): Process {
   const { pd, world, faults, members } = stage;
   const stores = stage.storesOf(progress.operation.nodes);
   progress.waitsFor = stores.find(({ node, place }) => {

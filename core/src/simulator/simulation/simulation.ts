@@ -1,14 +1,15 @@
 /** A script on virtual time: its steps begin, PD works between them, and the clock jumps where nothing happens. */
+
 import { type Layout, sampleSize } from '../pd/layout/regions';
 import type { Sample } from './curve';
 import type { Process } from './event-queue';
 import { fail, givingUp, heal } from './failures';
 import { levellingHotSpots } from './hot-spots';
-import { operating, type Progress, progressOf } from './operations';
+import { operating, progressOf } from './operations';
 import { Probes } from './probes';
 import type { ExpectedOutage } from './reweighting';
 import type { Script } from './script/script';
-import { Stage } from './stage';
+import { type Progress, Stage } from './stage';
 
 export interface SimulationRun {
   /** As the play has left it. */

@@ -4,6 +4,7 @@ import { type RandomStream, randomStream } from '../../base/random';
 import type { Loss } from '../../engines/elections/questions';
 import { prepareTimeoutMs } from '../../engines/placement/member/prepared';
 import type { Region } from '../../engines/placement/model/region';
+import type { RemovalRefusal } from '../../engines/placement/store/life-cycle';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
@@ -13,6 +14,8 @@ import type { Service } from '../../model/results/service';
 import type { Layout } from '../pd/layout/regions';
 import type { Moment } from '../pd/moment';
 import { elect, type Outage, outageOf } from '../pd/outage';
+import type { Limit } from '../pd/pace';
+import type { Done } from '../pd/patrol';
 import type { World } from '../pd/world';
 import { Writes } from '../writes/writes';
 import { EventQueue, type Wait } from './event-queue';
@@ -23,7 +26,7 @@ import { Ledger } from './ledger';
 import { Pd } from './pd';
 import { Replication } from './replication';
 import { type ExpectedOutage, Reweighting } from './reweighting';
-import { nodesIn, type Script, type Step, silences } from './script/script';
+import { nodesIn, type Operation, type Script, type Step, silences } from './script/script';
 import { WriteSteps } from './writing';
 
 /** The cluster from one change to the next. Answers are made from these records, after the play. */
@@ -62,6 +65,35 @@ export interface SimulatedEvent {
   /** The step that led to it. */
   readonly step: Step;
 }
+
+/** How far an operation has come. */
+export interface Progress {
+  readonly operation: Operation;
+  startsMs: number | undefined;
+  endsMs: number | undefined;
+  refusal:
+    | RemovalRefusal
+    | RecoveryRefusal
+    | 'address-in-use'
+    | 'address-buried'
+    | 'last-pd'
+    | 'unreachable'
+    | undefined;
+  /** Played copies that were moved for it, and played leaders. */
+  readonly moves: Done[];
+  leaders: number;
+  /** What the moves waited for most. */
+  limit: Limit | undefined;
+  /** Stores that were restarted with leaders on them. */
+  readonly timedOut: Node[];
+  /** A node that is down, and that a restart waits for or cannot reach. Of a recovery: the store that stops it. */
+  waitsFor: Node | undefined;
+  /** The largest share of a TiKV disk in use at its end. */
+  fill: number | undefined;
+}
+
+/** `recovery-timeout` and `no-pd` can also end a recovery that has started. */
+export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
 
 /** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
 export interface Recovery {

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { type FailureRequest, simulateCluster } from '#core/answers/simulate/simulate';
+import { type FailureRequest, simulating } from '#core/answers/simulate/simulate';
+import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
 import { simulate } from '#core/commands/simulate';
 import { describeCluster } from '#core/model/description/describe';
@@ -34,7 +35,7 @@ function play(
   const [cluster] = clusters;
   assert.ok(cluster !== undefined);
   const described = describeCluster(cluster, plans.get(cluster));
-  const answer = simulateCluster(described, { fail, seed: 1, language: 'en', ...more });
+  const answer = toEnd(simulating(described, { fail, seed: 1, language: 'en', ...more }));
   if (!answer.ok) throw new Error(answer.problem.template.en);
   return answer.result;
 }

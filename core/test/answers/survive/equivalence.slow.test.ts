@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { failureKeyOf } from '#core/answers/judge/damage';
-import { type SurvivalModel, survivalModel } from '#core/answers/judge/model';
+import { type SurvivalModel, survivalModels } from '#core/answers/judge/model';
 import { Classes, countPairs, everyPair } from '#core/answers/survive/classes';
 import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
 import { judgeOf } from '#core/answers/survive/survive';
@@ -77,7 +77,7 @@ describe('equivalent failures', () => {
   it('are judged alike, and none is left out', () => {
     fc.assert(
       fc.property(drawn, (cluster) => {
-        const model = survivalModel(describedBy(topology(cluster)));
+        const model = survivalModels(describedBy(topology(cluster))).main;
         const judgeOne = (failed: readonly FailureDomain[]) => judgeOf([model])(failed, [failed]);
         for (const level of model.levels) {
           const expected: FailureDomain[][] = [];
@@ -108,7 +108,7 @@ describe('equivalent failures', () => {
   it('are counted without looking at each pair as they are one by one', () => {
     fc.assert(
       fc.property(drawn, (cluster) => {
-        const model = survivalModel(describedBy(topology(cluster)));
+        const model = survivalModels(describedBy(topology(cluster))).main;
         for (const { domains } of model.levels) {
           const footings = domains.map((domain) => model.equivalence.footing(domain));
           const [one, other] = [new Classes(false), new Classes(false)];
@@ -142,7 +142,7 @@ describe('equivalent failures', () => {
       ),
       '',
     ].join('\n');
-    const model = survivalModel(describedBy(text));
+    const model = survivalModels(describedBy(text)).main;
     const counts = model.levels.map((level) =>
       toEnd(judgingLevel(level, model.equivalence, (failed) => judgeOf([model])(failed, [failed]), {})).map(
         ({ example, count }) => `${example.length} × ${count}`,

@@ -1,10 +1,11 @@
-import { surviveCluster } from '#core/answers/survive/survive';
+import { surviving } from '#core/answers/survive/survive';
+import { toEnd } from '#core/base/steps';
 import { printShare } from '#core/base/units/print';
 import type { FailureResult, SurviveResult } from '#core/model/results/results';
 import { describedBy } from '../../cluster-of';
 
 export function survive(text: string, options: { all?: boolean; top?: number } = {}): SurviveResult {
-  return surviveCluster(describedBy(text), { language: 'en', ...options });
+  return toEnd(surviving(describedBy(text), { language: 'en', ...options }));
 }
 
 /**

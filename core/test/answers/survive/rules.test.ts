@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { surviveCluster, surviving } from '#core/answers/survive/survive';
+import { surviving } from '#core/answers/survive/survive';
+import { toEnd } from '#core/base/steps';
 import { survive } from '#core/commands/survive';
 import type { SurviveResult } from '#core/model/results/results';
 import { describedBy } from '../../cluster-of';
@@ -209,7 +210,7 @@ describe('survive: stores that are not alike', () => {
     let steps = 0;
     for (const _ of surviving(cluster, { language: 'en' })) steps++;
     assert.ok(steps > 10, `${steps}`);
-    const [one, other] = [1, 2].map(() => surviveCluster(cluster, { language: 'en' }));
+    const [one, other] = [1, 2].map(() => toEnd(surviving(cluster, { language: 'en' })));
     assert.deepEqual(one, other);
     assert.ok(one?.levels.every(({ failures }) => failures.every(({ spread }) => spread !== undefined)));
   });

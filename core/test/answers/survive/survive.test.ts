@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { surviveCluster } from '#core/answers/survive/survive';
+import { surviving } from '#core/answers/survive/survive';
+import { toEnd } from '#core/base/steps';
 import { describedBy, zoned } from '../../cluster-of';
 import { failure, survive, table, topology } from './print';
 
@@ -43,7 +44,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
   });
 
   it('says the same in Chinese', () => {
-    const { verdict } = surviveCluster(describedBy(labelled), { language: 'zh-cn' });
+    const { verdict } = toEnd(surviving(describedBy(labelled), { language: 'zh-cn' }));
     assert.equal(verdict, '可承受任意 1 个 host 故障。');
   });
 

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { survivalModel } from '#core/answers/judge/model';
-import { surviveCluster } from '#core/answers/survive/survive';
+import { survivalModels } from '#core/answers/judge/model';
+import { surviving } from '#core/answers/survive/survive';
+import { toEnd } from '#core/base/steps';
 import { derivationOf, deriveFailure } from '#core/editor/hover/survival-derivation';
 import { topology } from '../../answers/survive/print';
 import { describedBy, zoned } from '../../cluster-of';
@@ -9,7 +10,7 @@ const flat = topology({ stores: [1, 1, 2, 2, 3, 3].map((machine) => `10.0.0.${ma
 
 describe('the derivation of an answer', () => {
   it('is the hypergeometric distribution where nothing is labelled', () => {
-    assert.deepEqual(deriveFailure(survivalModel(describedBy(flat)), ['machine=10.0.0.1'], 'en'), [
+    assert.deepEqual(deriveFailure(survivalModels(describedBy(flat)).main, ['machine=10.0.0.1'], 'en'), [
       '2 of the 6 stores in the cluster fail. They hold x of its copies with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
       'Failed copies of a Region: 0 with chance 1/5, 1 with chance 3/5, 2 with chance 1/5.',
       'Regions with 2 or more have no quorum: 20 %.',
@@ -19,7 +20,7 @@ describe('the derivation of an answer', () => {
 
   it('goes down the levels where labels nest', () => {
     const steps = deriveFailure(
-      survivalModel(describedBy(zoned(3, 3))),
+      survivalModels(describedBy(zoned(3, 3))).main,
       ['zone=z1/host=z1h1', 'zone=z2/host=z2h1'],
       'en',
     );
@@ -33,12 +34,12 @@ describe('the derivation of an answer', () => {
   });
 
   it('knows no failure of a domain that is not there', () => {
-    assert.equal(deriveFailure(survivalModel(describedBy(flat)), ['zone=z1'], 'en'), undefined);
+    assert.equal(deriveFailure(survivalModels(describedBy(flat)).main, ['zone=z1'], 'en'), undefined);
   });
 
   it('shows the failure that the verdict is about', () => {
     const cluster = describedBy(flat);
-    const result = surviveCluster(cluster, { language: 'en' });
+    const result = toEnd(surviving(cluster, { language: 'en' }));
     const { placement, example } = derivationOf(cluster, result, 'en');
     assert.deepEqual(placement, [
       '3 copies of a Region on 6 stores; a quorum is 2 of 3.',

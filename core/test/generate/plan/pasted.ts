@@ -1,7 +1,8 @@
 /** Files as people paste them, and a reader who answers chips. */
 
 import { strict as assert } from 'node:assert';
-import { surviveCluster } from '#core/answers/survive/survive';
+import { surviving } from '#core/answers/survive/survive';
+import { toEnd } from '#core/base/steps';
 import { sizeDescribed } from '#core/commands/size';
 import { importFiles } from '#core/generate/import/import';
 import { askPlan } from '#core/generate/plan/ask';
@@ -136,7 +137,7 @@ const planPath = 'topology.plan.yaml';
 export function read(files: readonly InputFile[]) {
   const planned = plannedIn(files);
   const { cluster } = planned;
-  const survival = surviveCluster(describeCluster(cluster, planned.plan), { language: 'en' });
+  const survival = toEnd(surviving(describeCluster(cluster, planned.plan), { language: 'en' }));
   const sized = sizeDescribed(cluster, planned.plan, 'en');
   assert.ok(sized.ok);
   const size = sized.result;

@@ -1,7 +1,7 @@
 import { simulatingScript } from '#core/answers';
 import { type Language, message, type Result, render } from '#core/base';
 import { type Analysis, runnableScenario } from '#core/check';
-import { simulatingOn, withObjectives } from '#core/commands';
+import { simulatingOn } from '#core/commands';
 import { bulkLoad, bulkLoadLines, growthLines, missingKey } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
 import { type Description, describeCluster, type SimulateResult, toJson } from '#core/model';
@@ -47,11 +47,11 @@ export function* failure(
     }
     const plan = analysis.plans.get(cluster);
     const answer = yield* answers.answer(basisOf(cluster, plan, request), function* () {
-      const simulated = yield* simulatingOn(analysis, cluster, language, function* () {
+      const steps = function* () {
         const script = scriptOf(describeCluster(cluster, plan), plan, request);
-        return script.ok ? yield* simulatingScript(script.result, withObjectives(request, plan)) : script;
-      });
-      return toAnswer(simulated, language);
+        return script.ok ? yield* simulatingScript(script.result, language) : script;
+      };
+      return toAnswer(yield* simulatingOn(analysis, cluster, language, steps()), language);
     });
     if ('played' in answer) return { ...answer, cluster: clusterId(cluster) };
     refused ??= answer;
@@ -75,10 +75,8 @@ function* scenario(
     analysis.files.map((file) => [file.path, file.parsed.text]),
   ]);
   const answer = yield* answers.answer(basis, function* () {
-    const simulated = yield* simulatingOn(analysis, cluster, language, (plan) =>
-      simulatingScript({ ...script, seed: seed ?? script.seed }, withObjectives({ language }, plan)),
-    );
-    return toAnswer(simulated, language);
+    const steps = simulatingScript({ ...script, seed: seed ?? script.seed }, language);
+    return toAnswer(yield* simulatingOn(analysis, cluster, language, steps), language);
   });
   return 'played' in answer ? { ...answer, cluster: clusterId(cluster) } : answer;
 }

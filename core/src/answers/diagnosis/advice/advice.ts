@@ -1,5 +1,4 @@
-import { type Message, message, type Template, trAs, type Wording } from '../../../base/messages/message';
-import { joined, listOf } from '../../../base/messages/punctuation';
+import type { Message, Wording } from '../../../base/messages/message';
 import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';
 
@@ -27,20 +26,4 @@ export type Case = (situation: Situation) => readonly Advice[];
 /** The action for some nodes; none where there are none. */
 export function forAny<One>(nodes: readonly One[], action: (nodes: readonly One[]) => Action): Action[] {
   return nodes.length === 0 ? [] : [action(nodes)];
-}
-
-const andMore = trAs('with the total', '{names} and {count} more') satisfies Template;
-
-const namedMost = 3;
-
-export function situationOf(trouble: Trouble): Situation {
-  return {
-    trouble,
-    names: (addresses) => {
-      if (addresses.length <= namedMost) return listOf(addresses);
-      const names = joined(addresses.slice(0, namedMost), 'comma');
-      const count = addresses.length - namedMost;
-      return message(andMore, { names, count, all: addresses.length });
-    },
-  };
 }

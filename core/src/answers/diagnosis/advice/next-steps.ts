@@ -3,28 +3,19 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';
 import { type Access, type Command, commandLines } from '../../actions/action';
 import { setupLines } from '../../actions/setup';
-import { type Advice, type Case, situationOf } from './advice';
-import { diskFull } from './cases/disk-full';
-import { failoverRoom } from './cases/failover-room';
-import { oneByOne } from './cases/one-by-one';
-import { partialFailures } from './cases/partial-failures';
-import { pdMajority } from './cases/pd-majority';
+import { listed } from '../../conditions/name-lists';
+import type { Advice, Case, Situation } from './advice';
+import { pdMajority, pdSpare, quorums, storesBack, tidb } from './cases/bring-back';
 import { emptyMembers, survivorOf } from './cases/pd-rebuild';
-import { pdSpare } from './cases/pd-spare';
-import { plannedWork } from './cases/planned-work';
-import { quorums } from './cases/quorums';
+import { oneByOne, plannedWork } from './cases/planned-work';
 import { allLost, isAllLost, recovery } from './cases/recovery';
+import { diskFull, failoverRoom, partialFailures, pdSettings, slowStores } from './cases/remedies';
 import { removingStuck } from './cases/removing-stuck';
 import { replacement } from './cases/replacement';
 import { room } from './cases/room';
-import { schedulers } from './cases/schedulers';
-import { settings } from './cases/settings';
-import { slowStores } from './cases/slow-stores';
-import { storesBack } from './cases/stores-back';
-import { tidb } from './cases/tidb';
 import { tiflashReplicas } from './cases/tiflash-replicas';
-import { silentStores } from './silent-stores';
 import type { Trouble, TroubleObstacle } from './trouble';
+import { silentStores } from './trouble';
 import { namedByDomain, withDomainsBack } from './whole-domains';
 
 /** In the order of doing: first what serves, then what makes it safe again. */
@@ -37,8 +28,8 @@ const cases: readonly Case[] = [
   tidb,
   pdSpare,
   recovery,
-  settings,
-  schedulers,
+  // A setting takes one command, so it comes before everything that takes a machine.
+  pdSettings,
   slowStores,
   storesBack,
   diskFull,
@@ -49,13 +40,18 @@ const cases: readonly Case[] = [
   replacement,
 ];
 
+/** A step names so many nodes, and counts the rest. */
+const namedMost = 3;
+
 const ofDisks: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'disk-full']);
 
 /** What to do now, in order; nothing where nothing is wrong. */
 export function adviceFor(trouble: Trouble): readonly Advice[] {
-  const plain = situationOf({ ...trouble, obstacles: joinedObstacles(trouble) });
-  const names = (ids: readonly string[]) => namedByDomain(trouble, ids) ?? plain.names(ids);
-  const advice = (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one({ ...plain, names }));
+  const situation: Situation = {
+    trouble: { ...trouble, obstacles: joinedObstacles(trouble) },
+    names: (ids) => namedByDomain(trouble, ids) ?? listed(ids, namedMost),
+  };
+  const advice = (isAllLost(trouble) ? [allLost] : cases).flatMap((one) => one(situation));
   return withDomainsBack(advice, trouble);
 }
 

@@ -1,9 +1,11 @@
 /** What keeps PD from giving Regions what they want, as something that can be done about it. */
 
+import type { Unrendered } from '../../../base/messages/rendered';
 import { defaultConfig } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { isLowSpace } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
+import type { Obstacle } from '../../../model/results/why-result';
 import { ruleName } from '../messages/constraints';
 import type { Blocked } from '../want';
 import type { TroubleObstacle } from './trouble';
@@ -36,13 +38,13 @@ export function obstacleOf(cluster: Description, want: Blocked): readonly Troubl
   }
 }
 
-export function isolationObstacle({ view }: Description, rule: Rule | undefined): TroubleObstacle {
+function isolationObstacle({ view }: Description, rule: Rule | undefined): TroubleObstacle {
   const level = rule?.isolationLevel ?? view.config.replication.isolationLevel;
   return { reason: 'isolation-level', stores: [], level };
 }
 
 /** PD's own rule takes any store of TiKV, and that of a table any of TiFlash; others ask for labels. */
-export function fewStores(cluster: Description, rule: Rule | undefined): TroubleObstacle {
+function fewStores(cluster: Description, rule: Rule | undefined): TroubleObstacle {
   const constraints = rule?.labelConstraints ?? [];
   const isOfTiflash = constraints.some(({ key, op, values }) => {
     return key === 'engine' && op === 'in' && values.includes('tiflash');
@@ -81,4 +83,33 @@ function hasUsualRoom({ stores, view }: Description, address: string): boolean {
 /** Those that are up, and that nobody removes. */
 function tiflashNodes({ stores }: Description): number {
   return stores.filter(({ node, state }) => node.role === 'tiflash' && state === 'Up').length;
+}
+
+/** Returns the same for an obstacle that `why` finds in the settings, the rules or the stores. */
+export function namedObstacle(
+  cluster: Description,
+  { code, rule, store, scheduler }: Unrendered<Obstacle>,
+): readonly TroubleObstacle[] {
+  const named = cluster.rules?.rules.find((one) => ruleName(one) === rule);
+  if (code === 'halted' || code === 'rules-off' || code === 'merge-within-tables')
+    return [{ reason: code, stores: [] }];
+  if (code.endsWith('-limit-zero') || code === 'max-merge-region-size-zero') {
+    return [{ reason: 'limit-zero', stores: [], setting: code.slice(0, -'-zero'.length) }];
+  }
+  const stores = store === undefined ? [] : [store.address];
+  if (scheduler !== undefined && (code === 'scheduler-off' || code === 'leaders-held')) {
+    return [{ reason: code, stores, setting: scheduler }];
+  }
+  if (code.endsWith('-weight-zero')) {
+    const found = cluster.stores.find(({ node }) => node.id === store?.address)?.store;
+    if (found === undefined) return [];
+    const weights = `${found.id} ${found.leaderWeight || 1} ${found.regionWeight || 1}`;
+    return [{ reason: 'weight-zero', stores, setting: weights }];
+  }
+  // Where not even a DROP goes through, more room is all that helps.
+  if (code === 'disk-full') return [{ reason: code, stores }];
+  if (code === 'store-slow') return [{ reason: 'slow-store', stores }];
+  if (code === 'low-space') return lowSpace(cluster, stores);
+  if (code === 'isolation-too-few') return [isolationObstacle(cluster, named)];
+  return code === 'rule-no-store' || code === 'rule-too-few-stores' ? [fewStores(cluster, named)] : [];
 }

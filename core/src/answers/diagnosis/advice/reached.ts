@@ -9,10 +9,10 @@ import { holdsRegions } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/service';
 import { nextSteps } from './next-steps';
-import { failedStores, silentStores } from './silent-stores';
 import { siteRules } from './site-rules';
 import { subjectOf } from './subject';
 import type { Trouble, TroubledStore, TroubleObstacle } from './trouble';
+import { failedStores, silentStores } from './trouble';
 import { wideDomains } from './whole-domains';
 
 /** Shares are 0..1, as in `Trouble`. */

@@ -16,7 +16,6 @@ export type Subject = Pick<
   | 'pdAddress'
   | 'tidbAddress'
   | 'pdFailed'
-  | 'pdUnknown'
 >;
 
 /** TiUP keeps the name outside the topology: a folder of its own storage is called by it. */
@@ -27,7 +26,7 @@ export function subjectOf(cluster: Description, domains: readonly FailedDomain[]
   const gone = new Set([...domains.flatMap((domain) => domain.nodes), ...absentNodes(cluster).silent]);
   const perhaps = new Set(domains.flatMap((domain) => domain.perhaps));
   const members = nodes.filter(({ role }) => role === 'pd');
-  const unknown = members.filter((member) => perhaps.has(member) && !gone.has(member));
+
   const up = members.find((member) => !gone.has(member) && !perhaps.has(member));
   const tidb = nodes.find((node) => node.role === 'tidb' && !gone.has(node) && !perhaps.has(node));
   const podNamespaces = new Map(nodes.flatMap((node) => (node.namespace ? [[node.id, node.namespace]] : [])));
@@ -45,6 +44,5 @@ export function subjectOf(cluster: Description, domains: readonly FailedDomain[]
     // Behind a Service a Pod's name is no address for a client.
     ...(tidb === undefined || cluster.isKubernetes ? {} : { tidbAddress: tidb.id }),
     pdFailed: members.filter((member) => gone.has(member)).map(({ id }) => id),
-    pdUnknown: unknown.map(({ id }) => id),
   };
 }

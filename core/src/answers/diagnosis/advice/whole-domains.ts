@@ -7,8 +7,7 @@ import { type FailedDomain, fixedKinds } from '../../../model/description/failur
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';
-import { forgottenStores } from './silent-stores';
-import { isStore, type Trouble } from './trouble';
+import { forgottenStores, isStore, type Trouble } from './trouble';
 
 const messages = {
   start: tr('Bring back {domains}.'),

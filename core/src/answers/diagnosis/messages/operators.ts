@@ -22,59 +22,41 @@ const steps = {
 export type NameOf = (storeId: number) => string;
 
 export function stepMessage(step: Step, nameOf: NameOf): Message {
-  const list = (ids: readonly number[]) => (ids.length === 0 ? '–' : ids.map(nameOf).join(', '));
   const template = steps[step.type];
-  switch (step.type) {
-    case 'TransferLeader':
-      return message(template, { from: nameOf(step.fromStore), to: nameOf(step.toStore) });
-    case 'AddPeer':
-    case 'AddLearner':
-    case 'PromoteLearner':
-    case 'DemoteVoter':
-      return message(template, { to: nameOf(step.toStore) });
-    case 'RemovePeer':
-      return message(template, { from: nameOf(step.fromStore) });
-    case 'ChangePeerV2Enter':
-    case 'ChangePeerV2Leave':
-      return message(template, { promote: list(step.promote), demote: list(step.demote) });
-    case 'BecomeWitness':
-    case 'BecomeNonWitness':
-      return message(template, { to: nameOf(step.store) });
-    case 'BatchSwitchWitness':
-      return message(template, { promote: list(step.toWitness), demote: list(step.toNonWitness) });
-    case 'MergeRegion':
-      return message(template, { from: step.fromRegion, to: step.toRegion });
-    case 'SplitRegion':
-      return message(template, { count: step.splitKeys.length });
-  }
+  if (step.type === 'MergeRegion') return message(template, { from: step.fromRegion, to: step.toRegion });
+  if (step.type === 'SplitRegion') return message(template, { count: step.splitKeys.length });
+  const list = (ids: readonly number[]) => (ids.length === 0 ? '–' : ids.map(nameOf).join(', '));
+  const names = Object.entries(storesOfStep(step)).map(([hole, ids]) => [hole, list(ids)]);
+  return message(template, Object.fromEntries(names));
 }
 
 /** The stores whose peers or leaders an operator changes. */
 export function touchedStores({ steps: all }: Operator): ReadonlySet<number> {
-  return new Set(all.flatMap(storesOfStep));
+  return new Set(all.flatMap((step) => Object.values(storesOfStep(step)).flat()));
 }
 
-function storesOfStep(step: Step): readonly number[] {
+/** Returns the ids of the stores that a step changes, by the holes of its template. */
+function storesOfStep(step: Step): Readonly<Record<string, readonly number[]>> {
   switch (step.type) {
     case 'TransferLeader':
-      return [step.fromStore, step.toStore];
+      return { from: [step.fromStore], to: [step.toStore] };
     case 'AddPeer':
     case 'AddLearner':
     case 'PromoteLearner':
     case 'DemoteVoter':
-      return [step.toStore];
+      return { to: [step.toStore] };
     case 'RemovePeer':
-      return [step.fromStore];
+      return { from: [step.fromStore] };
     case 'ChangePeerV2Enter':
     case 'ChangePeerV2Leave':
-      return [...step.promote, ...step.demote];
+      return { promote: step.promote, demote: step.demote };
     case 'BecomeWitness':
     case 'BecomeNonWitness':
-      return [step.store];
+      return { to: [step.store] };
     case 'BatchSwitchWitness':
-      return [...step.toWitness, ...step.toNonWitness];
+      return { promote: step.toWitness, demote: step.toNonWitness };
     case 'MergeRegion':
     case 'SplitRegion':
-      return [];
+      return {};
   }
 }

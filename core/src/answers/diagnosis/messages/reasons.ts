@@ -19,16 +19,7 @@ const messages = {
   fittingHaveOne: tr(
     'All stores that fit {rule} ({constraints}) already have a peer of the Region. It needs another such store.',
   ),
-  everyStore: tr('Every store already has a peer of the Region. Another copy needs another store.'),
-  noLeader: tr(
-    'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
-  ),
-  halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
-  limitZero: tr('replica-schedule-limit is 0: PD’s checkers repair nothing.'),
-  noPd: tr('PD has lost its majority, so it makes no operators, however much room there is.'),
-  notYet: tr('A peer is down. PD replaces it only after its store has been silent for max-store-down-time.'),
   failed: tr('PD cannot create the operator: {why}.'),
-  unexplained: tr('PD’s checkers can do nothing while the Region’s peers are pending or down.'),
   likewise: tr('{stores} (and {count} more)'),
   replication: tr('max-replicas'),
 };
@@ -60,7 +51,7 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
     return refusal === undefined ? '' : explainer.refusal(refusal).sentence;
   });
   const [why = ''] = sentences;
-  if (why === '') return message(messages.unexplained);
+  if (why === '') return message(standing.unexplained);
   const text = render(why, 'en');
   const alike = stores.filter((_, at) => render(sentences[at] ?? '', 'en') === text).slice(0, namedMost);
   const names = joined(
@@ -77,11 +68,17 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
 
 /** Reasons that need no figures. */
 export const standing = {
-  'every-store-has-one': messages.everyStore,
-  'no-leader': messages.noLeader,
-  halted: messages.halted,
-  'no-pd': messages.noPd,
-  'replica-limit-zero': messages.limitZero,
-  'not-down-long-enough': messages.notYet,
-  unexplained: messages.unexplained,
+  'every-store-has-one': tr(
+    'Every store already has a peer of the Region. Another copy needs another store.',
+  ),
+  'no-leader': tr(
+    'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',
+  ),
+  halted: tr('Scheduling is halted (schedule.halt-scheduling): PD makes no operator at all.'),
+  'no-pd': tr('PD has lost its majority, so it makes no operators, however much room there is.'),
+  'replica-limit-zero': tr('replica-schedule-limit is 0: PD’s checkers repair nothing.'),
+  'not-down-long-enough': tr(
+    'A peer is down. PD replaces it only after its store has been silent for max-store-down-time.',
+  ),
+  unexplained: tr('PD’s checkers can do nothing while the Region’s peers are pending or down.'),
 } satisfies Partial<Record<Reason, Template>>;

@@ -111,7 +111,8 @@ function addTo(into: number[][], at: number, polynomial: readonly number[], weig
   into[at] = target;
 }
 
-function product(a: readonly number[], b: readonly number[]): number[] {
+/** Multiplies two polynomials. For the chances of two independent counts, that gives the chances of their sum. */
+export function product(a: readonly number[], b: readonly number[]): number[] {
   const result = new Array<number>(a.length + b.length - 1).fill(0);
   a.forEach((x, i) => {
     b.forEach((y, j) => {

@@ -1,10 +1,12 @@
 /** The copies that one placement rule asks for, on the stores that it may use, nested by its own location labels. */
+
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
 import type { Rule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { failedCopies } from './failed-copies';
 import { hitOf } from './hit';
 import { type PlacementTree, placementTree, type StoreLocations } from './placement-tree';
+import { type Extremes, extremesOf } from './shares';
 import { Spreads } from './spread';
 
 export interface RulePart {
@@ -66,30 +68,33 @@ export function chancesOf(part: RulePart, failed: ReadonlySet<number>): number[]
 }
 
 /** The fewest and the most copies of the rule that can be on failed stores: `freely`, however near to one another. */
-export function boundsOf(
-  part: RulePart,
-  failed: ReadonlySet<number>,
-  freely: boolean,
-): { readonly least: number; readonly most: number } {
+export function boundsOf(part: RulePart, failed: ReadonlySet<number>, freely: boolean): Extremes {
   if (freely || !part.tree.exact) {
     const gone = [...failed].filter((store) => part.members.has(store)).length;
     const left = part.members.size - gone;
     return { least: Math.max(0, part.placed - left), most: Math.min(gone, part.placed) };
   }
-  const chances = chancesOf(part, failed);
-  return {
-    least: chances.findIndex((chance) => chance > 0),
-    most: chances.findLastIndex((chance) => chance > 0),
-  };
+  return extremesOf(chancesOf(part, failed));
 }
 
-/** The distribution of the sum of two independent counts. */
-export function sumOf(a: readonly number[], b: readonly number[]): number[] {
-  const sum = new Array<number>(a.length + b.length - 1).fill(0);
-  a.forEach((x, i) => {
-    b.forEach((y, j) => {
-      sum[i + j] = (sum[i + j] ?? 0) + x * y;
+/** Rules that may use the same stores take them from one another: a store holds one copy of a Region at most. */
+
+/** Returns how many copies of all these rules find a store of their own among those that are left. Rules may compete for stores. */
+export function copiesWithStores(parts: readonly RulePart[], gone: ReadonlySet<number>): number {
+  const wanted = parts.reduce((sum, { copies }) => sum + copies, 0);
+  const open = parts.map(({ members }) => [...members].filter((store) => !gone.has(store)));
+  if (open.every((stores) => stores.length >= wanted)) return wanted;
+  const seats = parts.flatMap(({ copies }, at) => new Array<readonly number[]>(copies).fill(open[at] ?? []));
+  const takenBy = new Map<number, readonly number[]>();
+  // Who needs a store that is taken has it if the other finds a further one (Kuhn's matching).
+  const seat = (stores: readonly number[], tried: Set<number>): boolean =>
+    stores.some((store) => {
+      if (tried.has(store)) return false;
+      tried.add(store);
+      const other = takenBy.get(store);
+      if (other !== undefined && !seat(other, tried)) return false;
+      takenBy.set(store, stores);
+      return true;
     });
-  });
-  return sum;
+  return seats.filter((stores) => seat(stores, new Set())).length;
 }

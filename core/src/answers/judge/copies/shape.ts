@@ -3,6 +3,9 @@
  * changes. Everything that is worked out for a domain is worked out once for its shape.
  */
 
+import { cached, groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+
 /** Stores that no location label tells apart, so that each choice of them is as good as another. */
 export interface Pool {
   readonly kind: 'pool';
@@ -64,15 +67,9 @@ export class Shapes {
 
   split(parts: readonly Part[], worth: number, single: boolean): Split {
     const groups = grouped(parts.filter(({ shape }) => shape.stores > 0));
-    const sum = (of: (shape: Shape) => number) =>
-      groups.reduce((total, { shape, count }) => total + of(shape) * count, 0);
-    const room = single
-      ? Math.min(
-          1,
-          sum((shape) => shape.room),
-        )
-      : sum((shape) => shape.room);
-    const stores = sum((shape) => shape.stores);
+    const places = sum(groups.map(({ shape, count }) => shape.room * count));
+    const room = single ? Math.min(1, places) : places;
+    const stores = sum(groups.map(({ shape, count }) => shape.stores * count));
     const key = groups.map(({ shape, count, unnamedWorth }) => `${shape.id}x${count}u${unnamedWorth ?? ''}`);
     return this.intern(`split ${worth} ${single} ${key.join(',')}`, (id) => {
       return { kind: 'split', id, stores, room, worth, single, groups };
@@ -80,12 +77,8 @@ export class Shapes {
   }
 
   private intern<T extends Shape>(key: string, make: (id: number) => T): T {
-    const known = this.known.get(key);
     // A key names one kind of shape, so that what is known under it is of that kind.
-    if (known !== undefined) return known as T;
-    const made = make(this.known.size);
-    this.known.set(key, made);
-    return made;
+    return cached(this.known, key, () => make(this.known.size)) as T;
   }
 }
 
@@ -95,20 +88,17 @@ function compareMachines(a: MachineStores, b: MachineStores): number {
 
 /** `1 1 1 2` as `1x3 2x1`. */
 function runs(sorted: readonly string[]): string {
-  const counts = new Map<string, number>();
-  for (const item of sorted) counts.set(item, (counts.get(item) ?? 0) + 1);
-  return [...counts].map(([item, count]) => `${item}x${count}`).join(' ');
+  return [...groupBy(sorted, (item) => item)].map(([item, { length }]) => `${item}x${length}`).join(' ');
 }
 
 function grouped(parts: readonly Part[]): Group[] {
-  const groups = new Map<string, { shape: Shape; count: number; unnamedWorth: number | undefined }>();
-  for (const { shape, unnamedWorth } of parts) {
-    const key = `${shape.id} ${unnamedWorth ?? ''}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, { shape, count: 1, unnamedWorth });
-    else group.count++;
-  }
-  return [...groups.values()].sort(
+  const alike = groupBy(parts, ({ shape, unnamedWorth }) => `${shape.id} ${unnamedWorth ?? ''}`);
+  const groups = [...alike.values()].map((all) => ({
+    shape: all[0].shape,
+    count: all.length,
+    unnamedWorth: all[0].unnamedWorth,
+  }));
+  return groups.sort(
     (a, b) =>
       Number(a.unnamedWorth !== undefined) - Number(b.unnamedWorth !== undefined) || a.shape.id - b.shape.id,
   );

@@ -1,3 +1,4 @@
+import { sum } from '../../../base/collections/sum';
 import { spareMembers } from '../../../base/facts/majority';
 import type { ShareRange } from '../../../model/results/results';
 
@@ -14,6 +15,12 @@ export interface Copies {
   readonly replicas: number;
 }
 
+/** The fewest and the most copies of a Region that can be on failed stores. */
+export interface Extremes {
+  readonly least: number;
+  readonly most: number;
+}
+
 /** Failed copies that leave a Region without a quorum. */
 export function breaking(placed: number): number {
   return spareMembers(placed) + 1;
@@ -21,13 +28,13 @@ export function breaking(placed: number): number {
 
 /** `chances[x]`: that x copies of a Region are on failed stores. */
 export function sharesOf(chances: readonly number[], { placed, replicas }: Copies): Shares {
-  const sum = (keep: (gone: number) => boolean) =>
+  const share = (keep: (gone: number) => boolean) =>
     tidy(chances.reduce((total, chance, gone) => total + (keep(gone) ? chance : 0), 0));
   const breaks = breaking(placed);
   return {
-    unavailable: sum((gone) => placed > 0 && gone >= breaks),
-    lost: sum((gone) => placed > 0 && gone >= placed),
-    degraded: sum((gone) => gone < breaks && placed - gone < replicas),
+    unavailable: share((gone) => placed > 0 && gone >= breaks),
+    lost: share((gone) => placed > 0 && gone >= placed),
+    degraded: share((gone) => gone < breaks && placed - gone < replicas),
   };
 }
 
@@ -38,15 +45,13 @@ export function sharesOf(chances: readonly number[], { placed, replicas }: Copie
  * have the least and these just enough.
  */
 export function rangeOf(chances: readonly number[], placed: number): ShareRange {
-  const least = chances.findIndex((chance) => chance > 0);
-  const most = chances.findLastIndex((chance) => chance > 0);
-  const mean = chances.reduce((sum, chance, gone) => sum + chance * gone, 0);
-  return rangeWithin({ least, mean, most }, placed);
+  const mean = sum(chances.map((chance, gone) => chance * gone));
+  return rangeWithin({ mean, ...extremesOf(chances) }, placed);
 }
 
 /** The same of what is known of the distribution of failed copies. */
 export function rangeWithin(
-  { least, mean, most }: { readonly least: number; readonly mean: number; readonly most: number },
+  { least, mean, most }: Extremes & { readonly mean: number },
   placed: number,
 ): ShareRange {
   const breaks = breaking(placed);
@@ -58,22 +63,23 @@ export function rangeWithin(
   };
 }
 
-/** The same where balance is not known to fix the mean: only the least and the most count. */
-export function looseRangeOf(chances: readonly number[], placed: number): ShareRange {
-  const breaks = breaking(placed);
-  const least = chances.findIndex((chance) => chance > 0);
-  const most = chances.findLastIndex((chance) => chance > 0);
-  return { low: placed > 0 && least >= breaks ? 1 : 0, high: placed > 0 && most >= breaks ? 1 : 0 };
+/** Returns the fewest and the most failed copies that have a chance. */
+export function extremesOf(chances: readonly number[]): Extremes {
+  return {
+    least: chances.findIndex((chance) => chance > 0),
+    most: chances.findLastIndex((chance) => chance > 0),
+  };
 }
 
-/** What can happen where nothing is known of how PD places: `failed` of `stores` fail. */
+/** Returns the range where only the fewest and the most failed copies are known, and not their mean. */
+export function looseRangeOf({ least, most }: Extremes, placed: number): ShareRange {
+  const isBroken = (gone: number) => Number(placed > 0 && gone >= breaking(placed));
+  return { low: isBroken(least), high: isBroken(most) };
+}
+
+/** Returns the range where nothing is known of how PD places the copies, and `failed` of the `stores` fail. */
 export function anyPlacement(failed: number, stores: number, placed: number): ShareRange {
-  const breaks = breaking(placed);
-  const least = Math.max(0, placed - (stores - failed));
-  return {
-    low: placed > 0 && least >= breaks ? 1 : 0,
-    high: placed > 0 && Math.min(failed, placed) >= breaks ? 1 : 0,
-  };
+  return looseRangeOf({ least: placed - (stores - failed), most: Math.min(failed, placed) }, placed);
 }
 
 /** Sums of chances carry rounding errors: twelve digits are right on every machine. */

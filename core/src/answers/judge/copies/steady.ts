@@ -3,7 +3,6 @@
  * PD's rules, and counted as those of a dump are.
  */
 
-import { toEnd } from '../../../base/steps';
 import type { Config } from '../../../engines/placement/model/config';
 import type { Rule } from '../../../engines/placement/model/rule';
 import { kindOf } from '../../../engines/placement/settle/load';
@@ -49,11 +48,7 @@ const kept = new Map<string, Steady>();
 /** Regions of all that is kept: some tens of MiB. */
 const keptRegionsMax = 8 * regionsMin;
 
-export function steadyOf(spec: SteadySpec): Steady {
-  return toEnd(settling(spec));
-}
-
-/** The same in steps of some milliseconds. */
+/** Returns the sample for these stores, in steps of some milliseconds. */
 export function* settling(spec: SteadySpec): Generator<void, Steady> {
   const key = keyOf(spec);
   const known = kept.get(key);

@@ -15,7 +15,7 @@ const well: Trouble = {
   pdAddress: '10.0.0.1:2379',
   pd: 'quorum',
   pdFailed: [],
-  pdUnknown: [],
+
   stores: [],
   liveNodes: [],
   deadNodes: [],
@@ -45,7 +45,6 @@ const reasons: readonly ObstacleReason[] = [
   'slow-store',
   'merge-within-tables',
   'rules-off',
-  'no-pd',
   'failover-room',
   'removing-stuck',
 ];
@@ -69,7 +68,7 @@ const next: FixtureCommand = ({ args }) => {
     together: list('together'),
     pd: args.get('pd') === 'lost' ? 'lost' : args.get('pd') === 'unknown' ? 'unknown' : 'quorum',
     pdFailed: list('pd-failed'),
-    pdUnknown: list('pd-unknown'),
+
     stores: states
       .flatMap((state) => list(state.toLowerCase()).map((text) => storeOf(text, state)))
       .map((store) => ({

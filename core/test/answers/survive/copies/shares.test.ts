@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { anyPlacement, looseRangeOf, rangeOf, sharesOf } from '#core/answers/judge/copies/shares';
+import { anyPlacement, extremesOf, looseRangeOf, rangeOf, sharesOf } from '#core/answers/judge/copies/shares';
 import { runs } from '../../../../../tools/mocha/runs';
 import { answer } from '../brute-force';
 
@@ -40,8 +40,8 @@ describe('the range of the unavailable share', () => {
   }
 
   it('is what the least and the most allow where balance is not known to hold', () => {
-    assert.deepEqual(looseRangeOf([0.2, 0.6, 0.2], 3), { low: 0, high: 1 });
-    assert.deepEqual(looseRangeOf([0.4, 0.6], 3), { low: 0, high: 0 });
+    assert.deepEqual(looseRangeOf(extremesOf([0.2, 0.6, 0.2]), 3), { low: 0, high: 1 });
+    assert.deepEqual(looseRangeOf(extremesOf([0.4, 0.6]), 3), { low: 0, high: 0 });
     assert.deepEqual(anyPlacement(1, 6, 3), { low: 0, high: 0 });
     assert.deepEqual(anyPlacement(2, 6, 3), { low: 0, high: 1 });
     assert.deepEqual(anyPlacement(5, 6, 3), { low: 1, high: 1 });
@@ -59,7 +59,7 @@ describe('the range of the unavailable share', () => {
         const inside = failed.filter((store) => store < locations.length);
         const { chances, placed } = answer(locations, inside, copies);
         const { unavailable } = sharesOf(chances, { placed, replicas: copies });
-        for (const { low, high } of [rangeOf(chances, placed), looseRangeOf(chances, placed)]) {
+        for (const { low, high } of [rangeOf(chances, placed), looseRangeOf(extremesOf(chances), placed)]) {
           assert.ok(low <= unavailable + 1e-9 && unavailable <= high + 1e-9);
         }
       }),

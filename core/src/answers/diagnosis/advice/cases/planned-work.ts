@@ -1,9 +1,14 @@
 import { message, tr } from '../../../../base/messages/message';
 import { printDuration } from '../../../../base/units/print';
+import { pdCommand } from '../../../actions/pd-ctl';
 import { setPdSetting } from '../../../actions/pd-settings';
 import type { Case } from '../advice';
 
 const messages = {
+  apart: tr(
+    'For planned work, stop {stores} one at a time. Together they hold the majority of some Regions.',
+  ),
+  eachUp: tr('Wait until each is Up again and has no pending peers.'),
   wait: tr('For planned work, raise max-store-down-time first, so that PD does not copy the data.'),
   setBack: tr('Set it back to {down} afterwards, because it also delays real repairs.'),
 };
@@ -24,4 +29,12 @@ export const plannedWork: Case = ({ trouble }) => {
       unless: message(messages.setBack, { down: printDuration(away.downMs) }),
     },
   ];
+};
+
+/** Stores that were away together and came back would have caused no outage if they had stopped in turn. */
+export const oneByOne: Case = ({ trouble, names }) => {
+  const { together = [] } = trouble;
+  if (together.length < 2) return [];
+  const title = message(messages.apart, { stores: names(together) });
+  return [{ title, commands: [pdCommand('store')], unless: message(messages.eachUp) }];
 };

@@ -7,8 +7,8 @@ import { setPdSetting } from '../../../actions/pd-settings';
 import { bringBack, idsOf } from '../../../actions/processes';
 import { restoreBackup } from '../../../actions/restore';
 import { type Advice, type Case, forAny, type Situation } from '../advice';
-import { silentStores } from '../silent-stores';
 import type { Trouble } from '../trouble';
+import { silentStores } from '../trouble';
 import { droppedMembers, pdRebuild, survivorOf } from './pd-rebuild';
 import { checkTables, recoversOnline, unsafeRecovery } from './unsafe-recovery';
 

@@ -2,8 +2,8 @@ import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { cancelRemoval } from '../../../actions/pd-ctl';
 import type { Advice, Case, Situation } from '../advice';
-import { leavingStores } from '../silent-stores';
 import type { TroubledStore } from '../trouble';
+import { leavingStores } from '../trouble';
 
 const messages = {
   add: tr('Add a store. No other store can take the copies that are left on {stores}.'),

@@ -4,8 +4,7 @@ import { deleteStore } from '../../../actions/pd-scheduling';
 import { idsOf } from '../../../actions/processes';
 import { prune } from '../../../actions/tiup';
 import { type Advice, type Case, forAny } from '../advice';
-import { failedStores } from '../silent-stores';
-import { isStore, type TroubledStore } from '../trouble';
+import { failedStores, isStore, type TroubledStore } from '../trouble';
 import { addsStore } from './room';
 
 const messages = {

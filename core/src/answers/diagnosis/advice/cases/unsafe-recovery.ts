@@ -13,8 +13,7 @@ import {
   showStoreIds,
 } from '../../../actions/unsafe-recovery';
 import { type Advice, type Case, forAny, type Situation } from '../advice';
-import { silentStores } from '../silent-stores';
-import { isStore, type Trouble } from '../trouble';
+import { isStore, silentStores, type Trouble } from '../trouble';
 import { clientsOf } from './pd-rebuild';
 
 const messages = {

@@ -1,0 +1,171 @@
+/** The obstacles that one step removes. Each has its sentence, its commands and its warning. */
+
+import { atLeast } from '../../../../base/facts/versions';
+import { message, type Template, tr } from '../../../../base/messages/message';
+import type { Command } from '../../../actions/action';
+import { mysql } from '../../../actions/mysql';
+import { pdCommand } from '../../../actions/pd-ctl';
+import { addScheduler, evictLeaders, removeScheduler, setStoreWeight } from '../../../actions/pd-scheduling';
+import { setPdSetting } from '../../../actions/pd-settings';
+import { showNodes } from '../../../actions/processes';
+import type { Case } from '../advice';
+import type { ObstacleReason, Trouble, TroubleObstacle } from '../trouble';
+
+/** The templates may use `{stores}`, and the obstacle's setting as `{setting}` or `{name}`. */
+interface Remedy {
+  readonly reason: ObstacleReason;
+  readonly title: Template;
+  readonly commands: (obstacle: TroubleObstacle, trouble: Trouble) => readonly Command[];
+  readonly unless: Template;
+}
+
+/** Returns the case that gives one step for each obstacle with one of these remedies, in the order of the obstacles. */
+function remedies(...all: readonly Remedy[]): Case {
+  return ({ trouble, names }) =>
+    trouble.obstacles.flatMap((obstacle) => {
+      const remedy = all.find(({ reason }) => reason === obstacle.reason);
+      if (remedy === undefined) return [];
+      const { stores, setting = '' } = obstacle;
+      return {
+        title: message(remedy.title, { stores: names(stores), setting, name: setting }),
+        commands: remedy.commands(obstacle, trouble),
+        unless: message(remedy.unless),
+      };
+    });
+}
+
+/** Failures that leave the processes running, so that PD does nothing about them. */
+export const partialFailures = remedies(
+  {
+    reason: 'line-cut',
+    title: tr(
+      'Repair the network. Until then, use only TiDB servers that reach all stores and the PD leader.',
+    ),
+    commands: () => [pdCommand('member leader show')],
+    unless: tr('Do not stop stores on both sides, or Regions lose their quorum.'),
+  },
+  {
+    reason: 'hanging',
+    title: tr(
+      'Kill the hanging process of {stores}, or power off its machine. That wakes the Regions that still hibernate.',
+    ),
+    commands: () => [],
+    unless: tr('Evicting leaders does not work on a hanging store.'),
+  },
+  {
+    reason: 'slow-leaders',
+    title: tr('Evict the leaders from {stores}, then replace the slow disks one at a time.'),
+    commands: ({ stores }) => stores.map((address) => evictLeaders({ address })),
+    unless: tr('Do not stop two of them at once.'),
+  },
+);
+
+const onPurpose = tr('Skip this while a backup, a restore or maintenance needs this setting.');
+
+const settings: readonly Remedy[] = [
+  {
+    reason: 'halted',
+    title: tr('Turn off halt-scheduling, so that PD can repair.'),
+    commands: () => [setPdSetting('schedule.halt-scheduling', 'false')],
+    unless: onPurpose,
+  },
+  {
+    reason: 'low-space-ratio',
+    title: tr('Set low-space-ratio back to its default, so that {stores} can take more copies.'),
+    commands: () => [setPdSetting('schedule.low-space-ratio', '0.8')],
+    unless: tr('Skip this if the rest of the disk is needed for something else.'),
+  },
+  {
+    reason: 'rules-off',
+    title: tr('Enable placement rules, so that PD places copies on TiFlash.'),
+    commands: () => [setPdSetting('replication.enable-placement-rules', 'true')],
+    unless: onPurpose,
+  },
+  {
+    reason: 'merge-within-tables',
+    title: tr('Let PD merge Regions across tables, so that the empty Regions of dropped tables go away.'),
+    commands: () => [setPdSetting('schedule.enable-cross-table-merge', 'true')],
+    unless: onPurpose,
+  },
+  {
+    reason: 'limit-zero',
+    title: tr('Set {setting} back to its default. At 0, PD does none of this work.'),
+    commands: ({ setting = '' }, { version }) => backToDefault(setting, version),
+    unless: onPurpose,
+  },
+];
+
+const schedulers = remedies(
+  {
+    reason: 'leaders-held',
+    title: tr('Remove {stores} from {name}. A restart or maintenance left it there.'),
+    commands: ({ setting = '' }) => [removeScheduler(setting)],
+    unless: tr('Skip this while the store is being restarted, upgraded or emptied.'),
+  },
+  {
+    reason: 'scheduler-off',
+    title: tr('Start {name} again. No other scheduler does its work.'),
+    commands: ({ setting = '' }) => [addScheduler(setting)],
+    unless: tr('Skip this while a backup, a restore or maintenance needs it off.'),
+  },
+  {
+    reason: 'weight-zero',
+    title: tr('Give {stores} a weight above 0, so that PD balances to it.'),
+    commands: ({ setting = '' }) => [setStoreWeight(setting)],
+    unless: tr('Skip this if it is kept empty on purpose.'),
+  },
+);
+
+/** Mends PD's settings in the order above, and then its schedulers. Without its majority, PD takes no such command. */
+export const pdSettings: Case = (situation) =>
+  situation.trouble.pd === 'lost'
+    ? []
+    : [...settings.flatMap((one) => remedies(one)(situation)), ...schedulers(situation)];
+
+/** Returns the command that resets a limit of 0, if its default is known. Source: `config.go` of tikv/pd, since v4.0. */
+function backToDefault(setting: string, version: string): Command[] {
+  const value = {
+    'replica-schedule-limit': 64,
+    'region-schedule-limit': 2048,
+    'leader-schedule-limit': 4,
+    'merge-schedule-limit': 8,
+    // The default followed the size of Regions in v8.4.
+    'max-merge-region-size': atLeast(version, 'v8.4.0') ? 54 : 20,
+  }[setting];
+  return value === undefined ? [] : [setPdSetting(`schedule.${setting}`, `${value}`)];
+}
+
+/** PD's evict-slow-store takes the leaders off one such store (`evict_slow_store.go` of tikv/pd). */
+export const slowStores = remedies({
+  reason: 'slow-store',
+  title: tr(
+    'Check the slow disk of {stores}. PD moves the leaders back once slow_score has been 1 for a while.',
+  ),
+  commands: () => [pdCommand('store')],
+  unless: tr('Do not remove evict-slow-store-scheduler, or queries wait for the slow disk.'),
+});
+
+const largestTables =
+  'SELECT table_schema, table_name, data_length + index_length AS bytes FROM information_schema.tables ORDER BY bytes DESC LIMIT 10';
+
+/** Dropping tables is quicker than adding room, which is the next step. */
+export const diskFull = remedies({
+  reason: 'disk-full',
+  title: tr(
+    'Drop or truncate unused tables. Only the reserve space is left on {stores}, so other writes are refused.',
+  ),
+  commands: (_, { tidbAddress }) => [
+    mysql(tidbAddress, largestTables),
+    mysql(tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
+  ],
+  unless: tr(
+    'Do not delete data files or space_placeholder_file. GC frees the space after tidb_gc_life_time.',
+  ),
+});
+
+export const failoverRoom = remedies({
+  reason: 'failover-room',
+  title: tr('Add a Kubernetes Node with room. TiDB Operator’s failover Pods for {stores} are Pending.'),
+  commands: (_, trouble) => [showNodes(trouble)],
+  unless: tr('Do not delete the volumes of the failed Pods while their Nodes can return.'),
+});
