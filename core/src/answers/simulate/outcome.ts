@@ -10,7 +10,7 @@ import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
-import { usualDowntimeMs } from '../../model/results/simulation/lasting';
+import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { roomAssumptions } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';

@@ -1,7 +1,6 @@
 /** What lasts in a simulation. Its figures describe that, and not the seconds in which leaders are elected. */
 
-import type { Unrendered, Words } from '../../../base/messages/rendered';
-import type { SimulateResult } from '../results';
+import type { Words } from '../../../base/messages/rendered';
 
 /** Elections and retries are over within this time. What takes longer is a state. */
 export const lastingMs = 60_000;
@@ -40,14 +39,4 @@ export function lastingErrors(
   return worstLasting(
     errors.map(({ tMs, share }, at) => ({ share, fromMs: tMs, toMs: errors[at + 1]?.tMs ?? null })),
   );
-}
-
-/** Returns the usual length of the one interruption. Undefined where there are several, as the recovery counts from the first. */
-export function usualDowntimeMs({
-  client: { recoveredMs, longestMs },
-  scenario,
-  outage,
-}: Pick<Unrendered<SimulateResult>, 'client' | 'scenario' | 'outage'>): number | undefined {
-  const isOne = (scenario === undefined || recoveredMs?.high === longestMs) && outage === undefined;
-  return isOne ? recoveredMs?.mid : undefined;
 }
