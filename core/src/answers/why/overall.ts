@@ -3,15 +3,10 @@
 import type { Region } from '../../engines/placement/model/region';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { downTimeMs } from '../../engines/placement/store/state';
-import type { Description } from '../../model/description/describe';
-import { roomUpTo, withAnyRoom } from '../../simulator/pd/any-room';
-import type { Layout } from '../../simulator/pd/layout/regions';
-import { Refill } from '../../simulator/pd/refill';
-import { World } from '../../simulator/pd/world';
-import { type Census, censusOf, type Judged, judged } from '../diagnosis/census';
+import { type Census, censusOf, judged } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
 import { type Origin, type OverallAnswer, whyOverall } from '../diagnosis/overall';
-import { blocked, type Circumstances } from '../diagnosis/want';
+import { type Aftermath, aftermathOf } from './aftermath';
 import type { Supposed } from './supposed';
 import { verdictAfter } from './verdict';
 
@@ -101,60 +96,4 @@ function withExamples({ whole: { regions }, layout }: Supposed, census: Census):
     return { ...group, example: { ...group.example, id: idOf(group.example) } };
   });
   return { ...census, stuck };
-}
-
-interface Aftermath {
-  readonly census: Census;
-  /** The cluster as it is then. */
-  readonly cluster: Description;
-  /** Share of the Regions of which a machine has more copies than one, and had not before. */
-  readonly together: number;
-  /** How full disks may be for all copies to find room, where the amount of data is not known. */
-  readonly roomUpTo?: number;
-}
-
-/** `failed`: PD's ids of the stores. */
-function aftermathOf(
-  whole: Description,
-  layout: Layout,
-  failed: ReadonlySet<number>,
-  circumstances: Circumstances,
-): Aftermath {
-  const cluster = withAnyRoom(whole);
-  const places = [...cluster.stores.keys()].filter((at) => failed.has(cluster.stores[at]?.store.id ?? 0));
-  const { world, lacking, together } = new Refill(cluster, layout).after(
-    places,
-    new Set(whole.classes.keys()),
-  );
-  const short = new Set(lacking.map(({ id }) => id));
-  const later = function* (): Generator<Judged, void, undefined> {
-    for (const one of judged(world.now, world.regions, circumstances)) {
-      const isMoved = one.region.peers !== layout.regions[one.region.id - 1]?.peers;
-      const isShort = short.has(one.region.id);
-      // It has all its copies, one of them where it should not stay: no failure did that.
-      const isWhole =
-        !isShort && isOnLeaving(whole, one.region) && world.copiesOf(one.region) === one.region.peers.length;
-      yield settled(isWhole ? { ...one, want: { what: 'well' } } : one, isShort, isMoved);
-    }
-  };
-  const before = new World(whole, layout);
-  const momentsOf = (one: World) => [...whole.stores.keys()].map((place) => one.momentOf(place));
-  const fill = roomUpTo(whole, momentsOf(before), momentsOf(world));
-  return {
-    census: censusOf(later(), layout.weight),
-    cluster: { ...cluster, view: world.now },
-    together,
-    ...(fill === undefined ? {} : { roomUpTo: fill }),
-  };
-}
-
-function isOnLeaving({ storeById }: Description, { peers }: Region): boolean {
-  return peers.some(({ storeId }) => storeById.get(storeId)?.state === 'Offline');
-}
-
-/** What passes by itself has passed by then, and who got a copy anew was helped. */
-function settled({ region, want }: Judged, isShort: boolean, isMoved: boolean): Judged {
-  if (isShort) return { region, want: want.what === 'blocked' ? want : blocked('unexplained') };
-  if (want.what === 'blocked' && !want.isTemporary) return { region, want };
-  return { region, want: { what: isMoved ? 'helped' : 'well' } };
 }
