@@ -1,5 +1,6 @@
 /** The files of a new cluster: a topology and its plan. */
 
+import { wantedLosses } from '../../answers/judge/losses';
 import { fewest } from '../../base/collections/fewest';
 import type { Language } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
@@ -105,13 +106,19 @@ function machinesFor(wishes: Wishes): number | undefined {
 
 /**
  * Returns the bytes of the smallest usual disk that is enough even if the data compresses badly, else of the largest if it
- * is enough at the usual compression. Undefined where the cluster needs more stores.
+ * is enough at the usual compression. Either must have room to repair a loss. Undefined where the cluster needs
+ * more stores.
  */
 function diskOf(wishes: Wishes): number | undefined {
   const isEnough = (diskBytes: number, end: End) => {
     const cluster = describeWritten(write(wishes, usualNames.tiup, diskBytes, 'en'));
     const matters = (one: Usage) => needsNodes(one) && (end === 'mid' || one.resource === 'disk-space');
-    return !exceeds(placedFleetOf(cluster), cluster.demand, { month: 0, end }, matters);
+    return (
+      !exceeds(placedFleetOf(cluster), cluster.demand, { month: 0, end }, matters) &&
+      wantedLosses(cluster, 'formulas').every(({ losses }) =>
+        losses.every(({ after }) => after.repair === undefined),
+      )
+    );
   };
   return isEnough(largestDiskBytes, 'mid')
     ? (usualDiskBytes.find((bytes) => isEnough(bytes, 'high')) ?? largestDiskBytes)

@@ -98,7 +98,11 @@ describe('a new cluster', () => {
           [],
         );
       }),
-      runs(20),
+      // The fewest machines that hold this data have no room for a repair.
+      {
+        ...runs(20),
+        examples: [[{ platform: 'tiup', machines: '3', zones: '3', survive: 'machine', data: '22 TB' }]],
+      },
     );
   });
 
