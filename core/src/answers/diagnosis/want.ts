@@ -122,9 +122,11 @@ function placeRefused({ rule, stores }: RuleTargets, isPassing: boolean): Blocke
   const nearest = asked
     .filter(({ refusals }) => refusals.length === fewest)
     .sort((a, b) => b.distinctScore - a.distinctScore || a.storeId - b.storeId);
-  // More room on a store does not help where `isolation-level` forbids it too.
+  // More room on a store does not help where `isolation-level` forbids it too, or where the store is gone.
   const causeOf = (verdict: TargetVerdict) =>
-    has('isolation')(verdict) ? 'isolation' : verdict.refusals[0]?.code;
+    has('isolation')(verdict)
+      ? 'isolation'
+      : (verdict.refusals.find(({ code }) => isGone(code)) ?? verdict.refusals[0])?.code;
   const reason = nearest[0] && causeOf(nearest[0]);
   if (reason === undefined) return blocked('unexplained');
   const same = nearest.filter((verdict) => causeOf(verdict) === reason);

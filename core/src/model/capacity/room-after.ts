@@ -39,6 +39,9 @@ const formulaError = { usual: 0.05, even: 0.02 };
 /** A store counts as a target of the repair if it gains more than this share of its copies. */
 const leastGain = 1e-3;
 
+/** The same against the count of a dump, in which balanced stores differ by up to this share. */
+const leastCountedGain = 0.1;
+
 const today: Outlook = { month: 0, end: 'mid' };
 
 /**
@@ -67,14 +70,18 @@ export function roomAfter(
   const placed = placedCopies(groups, rules, filling);
   const before = heldByNode(placed);
   const heldBefore = ({ group, process: one }: Stores) => before.get(group.machines[0]?.[one.index]) ?? 0;
+  const counted = countedShares(cluster);
+  const isTarget = (one: Placed) =>
+    one.held > heldBefore(one) * (1 + leastGain) ||
+    one.group.machines.some(
+      (nodes) => one.held > (counted.get(nodes[one.process.index]) ?? one.held) * (1 + leastCountedGain),
+    );
   const bytesOn = ({ group, process: one }: Stores, held: number) =>
     held * copyBytes + foreignBytesOf(group, one);
   const fullest = (all: readonly Placed[]) =>
     Math.max(
       0,
-      ...all
-        .filter((one) => one.held > heldBefore(one) * (1 + leastGain))
-        .map((one) => bytesOn(one, one.held) / diskOf(one.group, one.process)),
+      ...all.filter(isTarget).map((one) => bytesOn(one, one.held) / diskOf(one.group, one.process)),
     );
   const after = placedCopies(left, rules, filling);
   const total = (amount: (one: Placed) => number) => sum(after.map((one) => one.group.count * amount(one)));
@@ -112,6 +119,15 @@ const heldByNode = remembered((placed: readonly Placed[]) => {
   for (const { group, process: one, held: copies } of placed)
     for (const nodes of group.machines) held.set(nodes[one.index], copies);
   return held;
+});
+
+/** Returns the share of all Regions that a dump counts on each TiKV store. It can be less than PD's best placement gives. */
+const countedShares = remembered(({ dumps, stores, data }: Description) => {
+  const tikv = dumps.includes('store') ? stores.filter(({ node }) => node.role === 'tikv') : [];
+  const isCounted = tikv.some(({ store }) => store.regionCount > 0);
+  return new Map<Node | undefined, number>(
+    isCounted ? tikv.map(({ node, store }) => [node, store.regionCount / data.regions]) : [],
+  );
 });
 
 /** Returns the bytes of one copy of all data today, or 0 where they are unknown. */

@@ -49,6 +49,7 @@ const messages = {
   inSync: tr('the sites were in sync; check DR_STATE'),
   repair: tr('Repair'),
   notNeeded: tr('not needed'),
+  earlier: tr('needed only for a store that was down or leaving before'),
   notStarted: tr('not started'),
   within: tr('within the {time} simulated'),
   running: tr('not done'),
@@ -108,7 +109,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
           figure(messages.dataLost, lossValue(result, language)),
           showsOperations
             ? figure(messages.operations, operationsValue(result, language))
-            : figure(messages.repair, repair ?? { text: format(messages.notNeeded) }),
+            : figure(messages.repair, repair ?? unplayedRepair(result, language)),
           ...(tiflash ? [figure(messages.tiflash, tiflash)] : []),
           ...(!tiflash || load.status ? [figure(messages.load, load)] : []),
         ];
@@ -252,6 +253,12 @@ function lossValue(result: SimulateResult, language: Language): Value {
 }
 
 /** Nothing where no copy had to be made. */
+/** The failure takes no copy. A store that is down or leaving already can still wait for its repair. */
+function unplayedRepair(result: SimulateResult, language: Language): Value {
+  const status = markOf(result, 'repair');
+  return { text: formatIn(language)(status === undefined ? messages.notNeeded : messages.earlier), status };
+}
+
 function repairValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;

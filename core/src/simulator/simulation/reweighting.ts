@@ -28,6 +28,9 @@ type Strata = Record<'lost' | 'down' | 'served', number[]>;
 /** Once copies have moved, the sample knows a history that no formula has. So many Regions give its share to a fifth. */
 const regionsEnough = 25;
 
+/** Rounding misplaces at most this share of the Regions of a sample. */
+const strayShare = 0.01;
+
 export class Reweighting {
   private readonly world: World;
   private hasMoved = false;
@@ -76,6 +79,7 @@ export class Reweighting {
           unavailable: this.expected(this.start, this.nodesAt(storeIndexes)).unavailable,
           lost: this.expected(this.start, this.nodesAt(gone)).lost,
         };
+    if (unavailable === 0 && !this.hasMoved) this.replaceStrays(strata);
     if (lost > 0 && strata.lost.length === 0) this.addRare(strata, 'lost', gone, isGone);
     if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', storeIndexes, isGone);
     this.weigh(strata, unavailable, lost);
@@ -156,6 +160,23 @@ export class Reweighting {
     world.put({ ...region, id, approximateSizeMib: 1 });
     this.ledger.inherit(id, region.id);
     strata[stratum].push(id);
+  }
+
+  /**
+   * Rounding leaves a few Regions of a sample on stores that share none in the cluster. Each of them gets the stores of a
+   * served Region of its class, so that it causes no outage.
+   */
+  private replaceStrays(strata: Strata): void {
+    const { world } = this;
+    if (strata.lost.length > 0 || strata.down.length > strata.served.length * strayShare) return;
+    const served = strata.served.flatMap((id) => world.regions[id - 1] ?? []);
+    strata.down = strata.down.filter((id) => {
+      const like = served.find(({ startKey }) => startKey === world.regions[id - 1]?.startKey);
+      if (like === undefined) return true;
+      world.put({ ...like, id });
+      strata.served.push(id);
+      return false;
+    });
   }
 
   /** Where the sample has an outage and the calculation has none, the sample's stays. */

@@ -100,7 +100,9 @@ function marksAgainstFigures(
   // PD does not rebuild a Region that has no quorum, so such a simulation plays only a part of the repair.
   if (statusOf(outcome, 'quorums') !== 'ok') return [];
   if (status === 'ok' && isBlocked) return [`${fail}: simulate runs out of room below a tick`];
-  return status === 'warning' && isRoomy && !isOff
+  // Where no store fails, the mark is about one that was leaving before, and the simulation moves no copy.
+  const isPlayed = stores.some(({ address }) => failed.includes(address));
+  return status === 'warning' && isPlayed && isRoomy && !isOff
     ? [`${fail}: simulate warns of a repair that ends at ${Math.max(...fills)}`]
     : [];
 }
