@@ -8,6 +8,7 @@ import { grows } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
+import { shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
@@ -166,7 +167,7 @@ export function orderTrouble(
   );
   return isGuessed
     ? trouble('unknown', ...headlines.map((headline) => message(messages.guessed, { headline })))
-    : trouble(month === 0 ? 'failed' : 'warning', ...headlines);
+    : trouble(shortageMark(month), ...headlines);
 }
 
 function objectiveCheck(

@@ -7,7 +7,7 @@ import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-se
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { recommendedShare } from '../../model/results/design-result';
-import type { OutcomeStatus } from '../../model/results/outcome';
+import { shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
@@ -104,10 +104,8 @@ function orderFigure(context: LensContext, order: Order, count: number | string)
       explain: () => [...explain(), format(messages.assumed)],
     };
   const plain = format(messages.needs, args);
-  if (short !== null) {
-    const status: OutcomeStatus = short.month === 0 ? 'failed' : 'warning';
-    return { status, titles: shortTitles(context, args, short.month), explain };
-  }
+  if (short !== null)
+    return { status: shortageMark(short.month), titles: shortTitles(context, args, short.month), explain };
   // Memory and disk space have lenses of their own.
   const limit = uses.find(
     ({ resource, month, ...use }) =>

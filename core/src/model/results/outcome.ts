@@ -57,6 +57,11 @@ export interface OutageNowResult {
   readonly next: readonly NextStep[];
 }
 
+/** Returns the mark of nodes that are too few from `month` on. Month 0 is today. */
+export function shortageMark(month: number): 'failed' | 'warning' {
+  return month === 0 ? 'failed' : 'warning';
+}
+
 /** Returns the mark of one condition of an answer. Undefined where it holds, or is not among them. */
 export function markOf(
   { outcome }: { readonly outcome: AnswerOutcome },

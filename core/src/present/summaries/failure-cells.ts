@@ -81,11 +81,13 @@ export function repairNote(
   language: Language,
 ): string | undefined {
   const { reason, tiflash } = healing;
-  const reasons = new Set([
-    isPlain ? '' : reason,
-    tiflash === undefined || tiflash.outcome === 'full' ? '' : tiflash.reason,
-  ]);
-  return [...reasons].filter((text) => text !== '').join(punctuation(language).sentence) || undefined;
+  const ofTikv = isPlain ? '' : reason;
+  const ofTiflash = tiflash === undefined || tiflash.outcome === 'full' ? '' : tiflash.reason;
+  return (
+    [ofTikv, ofTikv.includes(ofTiflash) ? '' : ofTiflash]
+      .filter((text) => text !== '')
+      .join(punctuation(language).sentence) || undefined
+  );
 }
 
 /** `✓ automatic`, `▲ no room`, `– waits for the zone`. It names TiFlash where only its replicas stay missing. */

@@ -17,6 +17,7 @@ import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
+import { shortageMark } from '../../model/results/outcome';
 import { type Component, resourceNames } from '../../model/results/resource';
 import type { Figure, Need, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
@@ -228,7 +229,7 @@ function countCells(need: Need, language: Language): Cell[] {
         },
     {
       text: printNumber(count.mid),
-      status: short === null ? undefined : short.month === 0 ? 'failed' : 'warning',
+      status: short === null ? undefined : shortageMark(short.month),
       note:
         safeCount > count.mid ? formatIn(language)(messages.safe, { count: printNumber(safeCount) }) : range,
     },

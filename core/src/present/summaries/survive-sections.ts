@@ -96,7 +96,7 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
     together(domains),
     String(count),
     { ...service, note: showsLoad ? load.join(punctuation(language).comma) : undefined },
-    range.low === range.high
+    render(printShare(range.low), language) === render(printShare(range.high), language)
       ? render(share, language)
       : formatIn(language)(messages.range, { share, range: bounds }),
     render(printShare(degraded), language),
