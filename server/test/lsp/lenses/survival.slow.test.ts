@@ -38,7 +38,7 @@ describe('language server: survival', () => {
       await client.until(
         () => client.status.find((status) => status.uri === uri && status.sentence)?.sentence,
       ),
-      /^Survives the loss of any one host/,
+      /^Survives the loss of a zone, if the 3 PD are in 3 zones/,
     );
   });
 
