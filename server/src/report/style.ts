@@ -204,6 +204,7 @@ ${whatIfStyle}
   .verdict { font-size: 18px; line-height: 26px; }
   .verdict .sign { font-size: 14px; }
   .about { margin-left: 34px; }
+  .topology .unit { display: inline-block; white-space: normal; }
   .actions:has(.act) { max-width: 40%; }
   .toolbar { margin-bottom: -8px; }
   .tiles { grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px; }
