@@ -111,7 +111,9 @@ export function roomAfter(
       state: fill < lowSpaceRatio - formulaError[isEven ? 'even' : 'usual'] ? 'ample' : 'tight',
     };
   }
-  return { ...means, state: isBeyond(fullest(crowdedCopies(left, rules)), stop) ? 'short' : 'fills' };
+  // Within the margin the last copies may still fit, and the counts of `size` rely on that.
+  const isShort = isBeyond(fullest(crowdedCopies(left, rules)), lowSpaceRatio);
+  return { ...means, state: isShort ? 'short' : 'fills' };
 }
 
 const heldByNode = remembered((placed: readonly Placed[]) => {

@@ -46,6 +46,7 @@ describe('the room for a repair', () => {
     [[2, 2, 2], 38, false, [0], 'ample'],
     [[2, 2, 2], 39.3, false, [0], 'tight'],
     [[2, 2, 2], 45, false, [0], 'fills'],
+    [[2, 2, 2], 39.8, true, [0], 'fills'],
     [[2, 2, 2], 45, true, [0], 'short'],
     [[2, 2, 2], 70, false, [0], 'short'],
     [[2, 2, 2], 45, false, [0, 1], 'ample'],
