@@ -71,11 +71,9 @@ export function roomAfter(
   const before = heldByNode(placed);
   const heldBefore = ({ group, process: one }: Stores) => before.get(group.machines[0]?.[one.index]) ?? 0;
   const counted = countedShares(cluster);
-  const isTarget = (one: Placed) =>
-    one.held > heldBefore(one) * (1 + leastGain) ||
-    one.group.machines.some(
-      (nodes) => one.held > (counted.get(nodes[one.process.index]) ?? one.held) * (1 + leastCountedGain),
-    );
+  const isTarget = ({ group, process: one, held }: Placed) =>
+    held > heldBefore({ group, process: one }) * (1 + leastGain) ||
+    group.machines.some((nodes) => held > (counted.get(nodes[one.index]) ?? held) * (1 + leastCountedGain));
   const bytesOn = ({ group, process: one }: Stores, held: number) =>
     held * copyBytes + foreignBytesOf(group, one);
   const fullest = (all: readonly Placed[]) =>
