@@ -20,7 +20,12 @@ export interface HeldUp {
   readonly why: Message;
   /** The share of the Regions that stay a copy short, where disks decide it. */
   readonly lacking?: number;
+  /** Whether full disks are among the causes. Copies also stay missing where too few stores are left. */
+  readonly lacksRoom?: boolean;
 }
+
+/** The number of Regions without a copy for which PD's reason is looked up. */
+const regionsAsked = 24;
 
 /** Different levels ask about the same stores, so each play is kept as long as its Regions. */
 const plays = remembered((_: Refill) => new Map<string, HeldUp | undefined>());
@@ -48,7 +53,7 @@ export function heldUp(model: SurvivalModel, failed: ReadonlySet<number>): HeldU
 
 /** Plays PD's checkers, and returns whether some Regions stay a copy short for want of room. */
 export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolean {
-  return play(model, lost, new Set(model.cluster.classes.keys()))?.outcome === 'blocked';
+  return play(model, lost, new Set(model.cluster.classes.keys()))?.lacksRoom === true;
 }
 
 function play(
@@ -71,11 +76,12 @@ function played(cluster: Description, { world, lacking, regions, together }: Sho
     const [why] = togetherMessage(together);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
-  const [first] = obstaclesOf(cluster, world, lacking, 1);
+  const obstacles = obstaclesOf(cluster, world, lacking, regionsAsked);
   const share = printShare(lacking.length / regions);
   return {
     outcome: 'blocked',
     lacking: lacking.length / regions,
-    why: message(repairWords.stays, { share, why: first?.sentence ?? '' }),
+    lacksRoom: obstacles.some(({ reason }) => reason === 'low-space'),
+    why: message(repairWords.stays, { share, why: obstacles[0]?.sentence ?? '' }),
   };
 }

@@ -4,6 +4,7 @@ import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { pairScore } from '../../engines/placement/location';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
+import { countTolerance } from '../../engines/placement/settle/follow-counts';
 import { kindOf } from '../../engines/placement/settle/load';
 import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
 import { usualLoad } from '../../model/capacity/serving-load';
@@ -14,9 +15,6 @@ import type { Whereabouts } from '../../model/description/failures/whereabouts';
 import { fullStores } from '../../model/description/store-disks';
 import type { EmptyStores } from '../../simulator/pd/layout/sampled';
 import type { PlacementNode, PlacementTree, StoreLocations } from './copies/placement-tree';
-
-/** Balanced stores differ by less, since Regions differ in size. */
-const countTolerance = 0.1;
 
 /**
  * Stores get one number where PD has counted about as many copies on them, from 0 for the fullest. All get 0 where it has not

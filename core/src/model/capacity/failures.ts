@@ -3,7 +3,7 @@
 import { cached, groupBy } from '../../base/collections/maps';
 import { processDomain } from '../../input/cluster/location';
 import { isAssumedValue } from './assumed-domains';
-import { type Fleet, type Group, partOf, pathOf } from './fleet';
+import { type Fleet, type Group, type Process, partOf, pathOf } from './fleet';
 import { domainPath, isAt } from './tolerance';
 
 export interface SingleFailure {
@@ -34,20 +34,29 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
   return [...wide, ...narrow];
 }
 
-/** Returns the failures on the first machine of a group: of the whole machine, or of each of its processes. */
+/**
+ * Returns the failures on the first machine of a group: of the whole machine, or of each of its processes. Losing one of
+ * several stores can need more room than losing the machine, because its copies may have only the other stores to go to.
+ */
 function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'machine'): SingleFailure[] {
   const others = [...groups.filter((other) => other !== group), ...partOf(group, 1, group.count - 1)];
   const nodes = group.machines[0] ?? [];
-  if (unit === 'machine')
-    return [{ domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others }];
-  return group.processes.map((lost) => {
+  const without = (lost: Process): SingleFailure => {
     const node = nodes[lost.index];
     const left = group.processes.filter((one) => one !== lost);
     return {
       domain: node ? processDomain(node.role, node.id, node.name) : '',
       survivors: [...others, ...partOf(group, 0, 1, left)],
     };
-  });
+  };
+  if (unit === 'process') return group.processes.map(without);
+  const stores = group.processes.filter(({ component }) => component === 'tikv');
+  const unlike =
+    stores.length > 1 ? oneOfEach(stores, ({ diskWeight, rules }) => `${diskWeight} ${rules}`) : [];
+  return [
+    { domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: others },
+    ...unlike.map(without),
+  ];
 }
 
 function oneOfEach<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {

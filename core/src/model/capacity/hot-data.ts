@@ -51,7 +51,7 @@ function copiesRead(replicaRead: string | undefined, copies: number): number {
 function cachesRead(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
   const { groups, rules } = placedFleetOf(cluster);
   const stores = groups.flatMap((group) => processesOf(group, 'tikv').map((process) => ({ group, process })));
-  const holdings = spreadCopies(stores, rules, { byDisk: false, isRepair: false, isCrowded: false });
+  const holdings = spreadCopies(stores, rules, { byDisk: false, isCrowded: false });
   const shares = onlyLeaders
     ? spreadLeaders(stores, holdings, rules)
     : holdings.map((holding) => sum([...holding.values()]));

@@ -56,6 +56,6 @@ export function crowdedCopies(groups: readonly Group[], rules: readonly CopyRule
 }
 
 function placed(stores: readonly Stores[], rules: readonly CopyRule[], isCrowded: boolean): Placed[] {
-  const holdings = spreadCopies(stores, rules, { byDisk: true, isRepair: false, isCrowded });
+  const holdings = spreadCopies(stores, rules, { byDisk: true, isCrowded });
   return stores.map(({ group, process: one }, at) => ({ group, process: one, held: totalOf(holdings[at]) }));
 }

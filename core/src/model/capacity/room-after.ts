@@ -2,6 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { countTolerance } from '../../engines/placement/settle/follow-counts';
 import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
@@ -39,9 +40,6 @@ const formulaError = { usual: 0.05, even: 0.02 };
 /** A store counts as a target of the repair if it gains more than this share of its copies. */
 const leastGain = 1e-3;
 
-/** The same against the count of a dump, in which balanced stores differ by up to this share. */
-const leastCountedGain = 0.1;
-
 const today: Outlook = { month: 0, end: 'mid' };
 
 /**
@@ -73,7 +71,7 @@ export function roomAfter(
   const counted = countedShares(cluster);
   const isTarget = ({ group, process: one, held }: Placed) =>
     held > heldBefore({ group, process: one }) * (1 + leastGain) ||
-    group.machines.some((nodes) => held > (counted.get(nodes[one.index]) ?? held) * (1 + leastCountedGain));
+    group.machines.some((nodes) => held > (counted.get(nodes[one.index]) ?? held) * (1 + countTolerance));
   const bytesOn = ({ group, process: one }: Stores, held: number) =>
     held * copyBytes + foreignBytesOf(group, one);
   const fullest = (all: readonly Placed[]) =>

@@ -24,7 +24,7 @@ export interface Share {
 export type Situation = readonly { readonly group: Group; readonly shares: readonly Share[] }[];
 
 /**
- * Places the data on `serving`. `isRepair`: other machines have failed, and PD has rebuilt what it can. Machines that
+ * Places the data on `serving`. `isRepair` means that other machines have failed, and PD may use all room. Machines that
  * are `away` keep their copies, and lead none.
  */
 export function situationOf(
@@ -36,7 +36,7 @@ export function situationOf(
   const up = storesIn(serving);
   const stores = [...up, ...storesIn(away)];
   const spread = (byDisk: boolean, isCrowded: boolean) =>
-    spreadCopies(stores, rules, { byDisk, isRepair, isCrowded }).slice(0, up.length);
+    spreadCopies(stores, rules, { byDisk, isCrowded }).slice(0, up.length);
   const disks = new Set<number>();
   for (const { process: one } of stores) if (one.component === 'tikv') disks.add(one.diskWeight);
   const whenFull = spread(true, false);

@@ -18,8 +18,6 @@ export type Holding = Map<CopyRule, number>;
 export interface SpreadOptions {
   /** PD gives empty stores equal amounts, and full ones amounts in proportion to their disks. */
   readonly byDisk: boolean;
-  /** After a failure, no copy counts that shares a machine with another one. */
-  readonly isRepair: boolean;
   /** Short of room, PD gives up all isolation but that of `isolation-level`. */
   readonly isCrowded: boolean;
 }
@@ -94,14 +92,11 @@ function branchesOf(
   options: SpreadOptions,
 ): Branch[] {
   const key = rule.locationLabels[depth]?.toLowerCase();
-  if (key === undefined)
-    return options.isRepair
-      ? machinesOf(leaves, true)
-      : leaves.map((leaf) => storeOf(leaf, leaf.group.count));
+  if (key === undefined) return leaves.map((leaf) => storeOf(leaf, leaf.group.count));
   const isIsolated = depth === rule.locationLabels.indexOf(rule.isolationLevel);
   const branches: Branch[] = [];
   groupBy(leaves, ({ process: { labels } }) => labels.get(key)?.toLowerCase()).forEach((own, value) => {
-    if (value === ownValue) branches.push(...machinesOf(own, options.isRepair || isIsolated));
+    if (value === ownValue) branches.push(...machinesOf(own, isIsolated));
     else {
       const children = branchesOf(own, rule, depth + 1, options);
       if (value === undefined || (options.isCrowded && !isIsolated)) branches.push(...children);

@@ -46,6 +46,16 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: undefined,
     pick: 2077202977,
   },
+  'the dump shows one copy on each machine, and a store is full': {
+    zones: [3, 1, 1],
+    storesPerMachine: 2,
+    replicas: 5,
+    setting: 'replica-schedule-limit: 0',
+    fill: 0.2,
+    dump: { other: 0.01, last: 'full' },
+    tidb: [0, 0],
+    pick: 2147483623,
+  },
   'a full store has fewer copies than PD would give it': {
     zones: [2, 2, 1, 1],
     replicas: 5,

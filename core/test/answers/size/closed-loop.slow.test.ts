@@ -18,7 +18,7 @@ import { type Description, describeCluster } from '#core/model/description/descr
 import type { Safety } from '#core/model/results/safety';
 import { openWorkspace } from '#core/workspace/workspace';
 import { runs } from '../../../../tools/mocha/runs';
-import { filesOf, leadersInFirstZone, tiers } from '../../model/capacity/clusters';
+import { filesOf, leadersInFirstZone, type Shape, tiers } from '../../model/capacity/clusters';
 
 const zones = (min: number, max: number) =>
   fc.array(fc.integer({ min, max }), { minLength: 3, maxLength: 3 });
@@ -113,49 +113,79 @@ function capacityFindings(files: readonly InputFile[]): string[] {
   );
 }
 
-describe('a cluster with the nodes that size orders', () => {
-  it('is enough for every command, and a smaller one is not', function () {
-    this.timeout(0);
-    fc.assert(
-      fc.property(shapes, workloads, (shape, { hotGb, coldGb, qps, level }) => {
-        const tables = `[{ name: hot, rows: ${hotGb}e6, row: 1 kB }, { name: cold, rows: ${coldGb}e6, row: 1 kB }]`;
-        const before = filesOf(
-          shape,
-          `workload: { qps: ${qps}, reads: 80 %, tables: ${tables} }\nobjectives: { survive: ${level} }\nobserved: { regions: 1000 }`,
-        );
-        const needs = missing(before);
-        const files = withNodes(before, needs);
+interface Workload {
+  readonly hotGb: number;
+  readonly coldGb: number;
+  readonly qps: number;
+  readonly level: string;
+}
 
-        assert.deepEqual(missing(files), []);
-        assert.deepEqual(capacityFindings(files), []);
-        const safety = safetyOf(files, level);
-        assert.equal(safety.answer, 'safe', safety.sentence);
-        const { stores, load } = resultOf(
-          simulate(files, { fail: level === 'zone' ? 'zone=z1' : 'machine=10.0.1.1' }),
-        );
-        assert.deepEqual(
-          stores.filter(({ after, capacityBytes }) => after.usedBytes > 0.85 * capacityBytes),
-          [],
-        );
-        assert.deepEqual(
-          load.filter(({ peak }) => peak > 1),
-          [],
-        );
+function assertOrderIsEnough(shape: Shape, { hotGb, coldGb, qps, level }: Workload): void {
+  const tables = `[{ name: hot, rows: ${hotGb}e6, row: 1 kB }, { name: cold, rows: ${coldGb}e6, row: 1 kB }]`;
+  const before = filesOf(
+    shape,
+    `workload: { qps: ${qps}, reads: 80 %, tables: ${tables} }\nobjectives: { survive: ${level} }\nobserved: { regions: 1000 }`,
+  );
+  const needs = missing(before);
+  const files = withNodes(before, needs);
 
-        for (const short of needs.filter(({ component, add }) => component !== 'pd' && add.length > 0)) {
-          const smaller = withNodes(
-            before,
-            needs.map((need) => (need === short ? oneFewer(need) : need)),
-          );
-          const cluster = described(smaller);
-          const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
-            month: 0,
-            end: 'mid',
-          });
-          assert.ok(shortfalls.some(needsNodes) || tooFew.length > 0, `fewer ${short.component} are enough`);
-        }
-      }),
-      { ...runs(200), endOnFailure: true },
+  assert.deepEqual(missing(files), []);
+  assert.deepEqual(capacityFindings(files), []);
+  const safety = safetyOf(files, level);
+  assert.equal(safety.answer, 'safe', safety.sentence);
+  const { stores, load } = resultOf(
+    simulate(files, { fail: level === 'zone' ? 'zone=z1' : 'machine=10.0.1.1' }),
+  );
+  assert.deepEqual(
+    stores.filter(({ after, capacityBytes }) => after.usedBytes > 0.85 * capacityBytes),
+    [],
+  );
+  assert.deepEqual(
+    load.filter(({ peak }) => peak > 1),
+    [],
+  );
+
+  for (const short of needs.filter(({ component, add }) => component !== 'pd' && add.length > 0)) {
+    const smaller = withNodes(
+      before,
+      needs.map((need) => (need === short ? oneFewer(need) : need)),
     );
-  });
+    const cluster = described(smaller);
+    const { shortfalls, tooFew } = judgeCapacity(placedFleetOf(cluster), cluster.demand, {
+      month: 0,
+      end: 'mid',
+    });
+    assert.ok(shortfalls.some(needsNodes) || tooFew.length > 0, `fewer ${short.component} are enough`);
+  }
+}
+
+const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
+  'the repair puts two copies on one machine': [
+    { tikv: [2, 3, 2], storesPerMachine: 2, cold: [1, 1, 1], sql: tiers },
+    { hotGb: 3016, coldGb: 2562, qps: 1000, level: 'host' },
+  ],
+  'a lost store needs more room than its lost machine': [
+    { tikv: [3, 2, 1], storesPerMachine: 2, rules: leadersInFirstZone },
+    { hotGb: 786, coldGb: 2067, qps: 1000, level: 'zone' },
+  ],
+  'copies stay missing for want of stores, and the disks are nearly full': [
+    {
+      tikv: [2, 2, 3],
+      tidb: [2, 1, 2],
+      racks: 2,
+      isShared: true,
+      first: 'disk: 3 TB',
+      rules: [{ count: 5 }],
+    },
+    { hotGb: 365, coldGb: 1067, qps: 13_167, level: 'zone' },
+  ],
+};
+
+describe('a cluster with the nodes that size orders', () => {
+  for (const [name, [shape, workload]] of Object.entries(rare))
+    it(`is enough where ${name}`, () => assertOrderIsEnough(shape, workload));
+
+  it('is enough for every command, and a smaller one is not', () => {
+    fc.assert(fc.property(shapes, workloads, assertOrderIsEnough), { ...runs(200), endOnFailure: true });
+  }).timeout(0);
 });

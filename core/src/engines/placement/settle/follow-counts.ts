@@ -7,8 +7,8 @@ import type { Load } from './load';
 import { setStore } from './place';
 import { noStore, type Rows, type SlotRule } from './rows';
 
-/** Stores report at different times, and a copy that is being moved counts twice. Up to this share of the Regions is ignored. */
-const countNoise = 0.05;
+/** The counts of balanced stores differ by less than this share: Regions differ in size, and a moving copy counts twice. */
+export const countTolerance = 0.1;
 
 /** Moves voters from stores with more copies than `peers` gives them to stores with fewer, as far apart as possible. */
 export function followCounts(rows: Rows, load: Load, peers: readonly number[]): void {
@@ -25,15 +25,25 @@ function follow(
   const stores = [...candidates];
   const scale =
     sum(stores.map((at) => load.copies[at] ?? 0)) / (sum(stores.map((at) => peers[at] ?? 0)) || Number.NaN);
-  const surplus = (at: number) => Math.trunc((load.copies[at] ?? 0) - (peers[at] ?? 0) * scale);
-  if (!(sum(stores.map((at) => Math.max(0, surplus(at)))) > countNoise * rows.count)) return;
-  const lacking = stores.filter((at) => surplus(at) < 0);
-  for (let slot = first; slot < first + count; slot++) {
+  const counted = (at: number) => (peers[at] ?? 0) * scale;
+  const surplus = (at: number) => (load.copies[at] ?? 0) - counted(at);
+  if (!(sum(stores.map((at) => Math.abs(surplus(at)))) > countTolerance * rows.count)) return;
+  const lacking = stores.filter((at) => surplus(at) <= -1);
+  const sources = new Set(stores.filter((at) => surplus(at) >= 1));
+  const isSource = (at: number) => at !== noStore && sources.has(at) && surplus(at) > 0;
+  // A store may get a little more than its count. Otherwise the last moves would put two copies on one machine.
+  const takes = (row: number, slot: number, at: number) =>
+    surplus(at) < countTolerance * counted(at) && !rows.has(row, at) && !rows.isIsolated(row, slot, at);
+  const slots = Array.from({ length: count }, (_, at) => first + at);
+  for (let round = 0; round < count; round++) {
     for (let row = 0; row < rows.count; row++) {
-      const from = rows.at(row, slot);
-      if (from === noStore || surplus(from) <= 0) continue;
+      const apart = (slot: number) => rows.distance(row, slot, rows.at(row, slot));
+      const [slot] = slots
+        .filter((one) => isSource(rows.at(row, one)))
+        .sort((a, b) => apart(a) - apart(b) || surplus(rows.at(row, b)) - surplus(rows.at(row, a)));
+      if (slot === undefined) continue;
       const [to] = lacking
-        .filter((at) => surplus(at) < 0 && !rows.has(row, at) && !rows.isIsolated(row, slot, at))
+        .filter((at) => takes(row, slot, at))
         .sort((a, b) => rows.distance(row, slot, b) - rows.distance(row, slot, a) || surplus(a) - surplus(b));
       if (to !== undefined) setStore(rows, load, row, slot, to);
     }
