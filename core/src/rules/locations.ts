@@ -4,14 +4,11 @@
  * (tikv/pd pkg/core/store.go, GetLabelValue and CompareLocation).
  */
 
-import { cached, groupBy } from '../base/collections/maps';
+import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import { type Group, type Groups, rememberedGroups } from '../base/collections/remembered-groups';
-import { sum } from '../base/collections/sum';
-import { majority, spareMembers } from '../base/facts/majority';
 import type { Place } from '../base/text/tree/node';
 import type { Cluster, Instance, Label } from '../input/cluster/cluster';
-import { deepest } from '../model/capacity/spread';
 import { partName } from '../model/results/names';
 
 /** One location label. */
@@ -93,26 +90,6 @@ export function topLevel({ levels, domains }: Locations): TopLevel | undefined {
   return level && { index, domains: domains(index), ...level };
 }
 
-/** Returns the most copies of a Region that PD puts into one of these places. A store holds only one, so large places get more. */
-export function copiesInOne(
-  domains: readonly { readonly stores: readonly unknown[] }[],
-  replicas: number,
-): number {
-  return deepest(
-    domains.map(({ stores }) => ({ count: 1, slots: stores.length })),
-    replicas,
-  );
-}
-
-/** Returns whether every Region keeps its quorum after the loss of any one of these places. */
-export function survivesOne(domains: readonly Domain[], replicas: number): boolean {
-  return (
-    domains.length > 0 &&
-    copiesInOne(domains, replicas) <=
-      spareMembers(Math.min(replicas, sum(domains.map(({ stores }) => stores.length))))
-  );
-}
-
 /** `r1 (z1)`, as people say it. */
 export function domainName(locations: Locations, domain: Domain): string {
   const path = domain.stores[0].labels
@@ -160,17 +137,4 @@ const groupsByLevel: Record<number, (stores: readonly Located[]) => Groups<Locat
 function grouped(all: readonly Located[], level: number): readonly Domain[] {
   groupsByLevel[level] ??= rememberedGroups(({ domainKeys }) => domainKeys[level]);
   return groupsByLevel[level](all).all.map((stores) => ({ level, stores }));
-}
-
-/** The group without whose members no quorum is left, whatever is true of members in no group. */
-export function majorityGroup(
-  members: readonly Instance[],
-  groupOf: (member: Instance) => string | undefined,
-): readonly [Instance, Instance, ...Instance[]] | undefined {
-  for (const [group, [first, second, ...rest]] of groupBy(members, groupOf)) {
-    if (group === undefined || second === undefined) continue;
-    const left = members.length - rest.length - 2;
-    if (left < majority(members.length)) return [first, second, ...rest];
-  }
-  return undefined;
 }

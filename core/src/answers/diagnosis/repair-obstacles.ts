@@ -40,7 +40,7 @@ export function obstaclesOf(
   cluster: Description,
   world: World,
   lacking: readonly Region[],
-  most: number,
+  most = 60,
 ): readonly Obstacle[] {
   const view = world.now;
   const asked = Math.min(most, lacking.length);

@@ -24,9 +24,6 @@ export interface HeldUp {
   readonly lacksRoom?: boolean;
 }
 
-/** The number of Regions without a copy for which PD's reason is looked up. */
-const regionsAsked = 24;
-
 /** Different levels ask about the same stores, so each play is kept as long as its Regions. */
 const plays = remembered((_: Refill) => new Map<string, HeldUp | undefined>());
 
@@ -76,7 +73,7 @@ function played(cluster: Description, { world, lacking, regions, together }: Sho
     const [why] = togetherMessage(together);
     return why === undefined ? undefined : { outcome: 'same-machine', why };
   }
-  const obstacles = obstaclesOf(cluster, world, lacking, regionsAsked);
+  const obstacles = obstaclesOf(cluster, world, lacking);
   const share = printShare(lacking.length / regions);
   return {
     outcome: 'blocked',

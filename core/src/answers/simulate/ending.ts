@@ -34,9 +34,6 @@ export interface Ending extends SimulationRun {
   readonly together: number;
 }
 
-/** Regions that are asked what they lack. */
-const askedMost = 60;
-
 export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const { stage, operations } = run;
   const { script, periods, faults, world, ledger, pd } = stage;
@@ -51,7 +48,7 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
     ...faults.bucketOutages.flatMap(({ toMs }) => toMs ?? []),
   ];
   const obstaclesFor = (regions: Layout['regions']) =>
-    pd.hasMajority ? obstaclesOf(cluster, world, regions, askedMost) : [];
+    pd.hasMajority ? obstaclesOf(cluster, world, regions) : [];
   const leftOn = ({ operation, startsMs }: Progress) => {
     const places = startsMs === undefined ? [] : stage.storesOf(operation.leaves).map(({ place }) => place);
     return world.regions.filter(({ peers }) =>

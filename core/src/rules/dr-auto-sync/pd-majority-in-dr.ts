@@ -1,4 +1,4 @@
-import { spareMembers } from '../../base/facts/majority';
+import { losesQuorum } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
@@ -16,7 +16,7 @@ export const pdMajorityInDr: Rule = {
     const members = context.ofRole('pd');
     const there = members.filter((member) => context.standing(member).value(labelKey.text) === dr.text);
     const [first, ...others] = there;
-    if (first === undefined || members.length < 2 || there.length <= spareMembers(members.length)) return;
+    if (first === undefined || members.length < 2 || !losesQuorum(there.length, members.length)) return;
     yield {
       at: first.head,
       template: tr(

@@ -1,8 +1,7 @@
+import { leavesNoQuorum, majorityGroup } from '../../answers/judge/by-counts';
 import { groupBy } from '../../base/collections/maps';
-import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { majorityGroup } from '../locations';
 import { listed } from '../messages';
 import type { Rule, Violation } from '../rule';
 
@@ -38,9 +37,9 @@ function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
 
 /** The other Nodes have too few stores for a majority of a Region's copies. */
 function* storesTogether({ replication }: Cluster, stores: readonly Instance[]): Iterable<Violation> {
-  const quorum = majority(Math.min(replication.maxReplicas.value, stores.length));
   for (const [node, group] of groupBy(stores, nodeOf)) {
-    if (node === undefined || group.length < 2 || stores.length - group.length >= quorum) continue;
+    if (node === undefined || group.length < 2) continue;
+    if (!leavesNoQuorum(group.length, stores.length, replication.maxReplicas.value)) continue;
     yield {
       at: group[0].head,
       template: tr(

@@ -1,8 +1,9 @@
 /** Questions on the levels that several rules ask. */
 
+import { survivesOne } from '../../answers/judge/by-counts';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { survivesOne, type TopLevel, topLevel } from '../locations';
+import { type TopLevel, topLevel } from '../locations';
 import { findSetting, isTiUP } from '../settings';
 
 /**

@@ -1,7 +1,7 @@
+import { majorityGroup, survivesOne } from '../../answers/judge/by-counts';
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { placedByLabels } from '../labels/levels';
-import { majorityGroup, survivesOne } from '../locations';
 import { related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';

@@ -1,10 +1,10 @@
+import { majorityGroup, survivesOne } from '../../answers/judge/by-counts';
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
 import { podSetsOf } from '../k8s/pod-sets';
 import { placedByLabels } from '../labels/levels';
-import { majorityGroup, survivesOne } from '../locations';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { onKubernetes } from '../settings';

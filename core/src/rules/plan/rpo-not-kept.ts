@@ -1,4 +1,4 @@
-import { spareMembers } from '../../base/facts/majority';
+import { losesQuorum } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { describeCluster } from '../../model/description/describe';
@@ -19,8 +19,8 @@ export const rpoNotKept: Rule = {
     const level = levelNamed(described.levels, wanted);
     const byMachine = unit === 'machine';
     if (level === undefined && !byMachine) return;
-    const worst = votersBy(described, byMachine ? undefined : level).find(
-      ({ all, inOne }) => inOne > spareMembers(all),
+    const worst = votersBy(described, byMachine ? undefined : level).find(({ all, inOne }) =>
+      losesQuorum(inOne, all),
     );
     if (worst === undefined) return;
     yield {

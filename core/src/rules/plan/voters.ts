@@ -1,12 +1,12 @@
 /** How a level's domains share the voters of a Region. */
 
+import { copiesInOne } from '../../answers/judge/by-counts';
 import { groupBy } from '../../base/collections/maps';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { peerRoleOf } from '../../engines/placement/model/rule';
 import { labelValue } from '../../engines/placement/store/label';
 import { rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { copiesInOne } from '../locations';
 
 export interface Voters {
   readonly all: number;

@@ -1,7 +1,7 @@
+import { copiesInOne } from '../../answers/judge/by-counts';
 import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, survivedLevel } from '../labels/levels';
-import { copiesInOne } from '../locations';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 

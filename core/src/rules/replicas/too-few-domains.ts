@@ -1,6 +1,7 @@
+import { copiesInOne, survivesOne } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, placingLevel } from '../labels/levels';
-import { copiesInOne, type Domain, domainName, domainPlace, survivesOne } from '../locations';
+import { type Domain, domainName, domainPlace } from '../locations';
 import { listed, related, relatedAll } from '../messages';
 import type { Rule } from '../rule';
 

@@ -20,6 +20,13 @@ const options = { language: 'en' } as const;
 /** The conditions that a loss decides. */
 const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'];
 
+/** The rules that say from counts alone that one loss takes a quorum, with the condition that `survive` must find broken. */
+const quorumRules = {
+  'replicas/too-few-domains': 'quorums',
+  'pd/zone-majority': 'pd',
+  'pd/machine-majority': 'pd',
+};
+
 /** Two samples of the Regions fill a disk this differently. */
 const fillTolerance = 0.06;
 
@@ -72,6 +79,12 @@ export function contradictions(drawn: Realistic): string[] {
     found.push(`check is silent, and size says: ${sized.outcome.headline}`);
   if (codes.includes('resources/no-room-after-loss') && statusOf(sized.outcome, 'repair') === 'ok')
     found.push('check finds no room for a repair, and size does');
+  const breached = singleFailures(survived, undefined).flatMap(({ breaches }) =>
+    breaches.map(({ what }) => what),
+  );
+  for (const [code, what] of Object.entries(quorumRules))
+    if (codes.includes(code) && !breached.includes(what))
+      found.push(`check reports ${code}, and survive finds no loss that breaks ${what}`);
   if (sized.outcome.status === 'ok' && drawn.objective !== undefined && survived.outcome.status !== 'ok')
     found.push(`size gives a tick, and survive says: ${survived.outcome.headline}`);
   return [...found, ...marksAgainstFigures(simulated, fail), ...figures(failure, simulated, sized)];

@@ -1,0 +1,50 @@
+/**
+ * Decides from counts alone whether one failure domain takes a quorum. This is the fastest depth of the judge: rules ask
+ * it on every keystroke, before a cluster is complete enough to be described.
+ */
+
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { spareMembers } from '../../base/facts/majority';
+import { deepest } from '../../model/capacity/spread';
+
+/** A failure domain with its stores. */
+interface Domain {
+  readonly stores: readonly unknown[];
+}
+
+/** Returns whether a Raft group of `members` loses its quorum with `lost` of them. */
+export function losesQuorum(lost: number, members: number): boolean {
+  return lost > spareMembers(members);
+}
+
+/** Returns the most copies of a Region that PD puts into one domain. A store holds only one, so large domains get more. */
+export function copiesInOne(domains: readonly Domain[], replicas: number): number {
+  return deepest(
+    domains.map(({ stores }) => ({ count: 1, slots: stores.length })),
+    replicas,
+  );
+}
+
+/** Returns whether every Region keeps its quorum after the loss of any one of these domains. */
+export function survivesOne(domains: readonly Domain[], replicas: number): boolean {
+  const copies = Math.min(replicas, sum(domains.map(({ stores }) => stores.length)));
+  return domains.length > 0 && !losesQuorum(copiesInOne(domains, replicas), copies);
+}
+
+/** Returns whether no Region can have a quorum without `lost` of all `stores`, wherever PD has put the copies. */
+export function leavesNoQuorum(lost: number, stores: number, replicas: number): boolean {
+  const copies = Math.min(replicas, stores);
+  return losesQuorum(copies - (stores - lost), copies);
+}
+
+/** Returns the first group of two or more members whose loss takes the quorum. Members without a group survive. */
+export function majorityGroup<Member>(
+  members: readonly Member[],
+  groupOf: (member: Member) => string | undefined,
+): readonly [Member, Member, ...Member[]] | undefined {
+  for (const [group, [first, second, ...rest]] of groupBy(members, groupOf))
+    if (group !== undefined && second !== undefined && losesQuorum(rest.length + 2, members.length))
+      return [first, second, ...rest];
+  return undefined;
+}
