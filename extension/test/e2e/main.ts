@@ -1,4 +1,4 @@
-/** The extension as packed, in a real VS Code: `npm run package && npm run test:editor`. */
+/** The extension as packed, in a real VS Code: `npm run package && npm run test:editor [-- WALK…]`. */
 
 import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';
@@ -20,7 +20,27 @@ import { Workbench } from './workbench';
 
 const screenshots = 'out/screenshots';
 
+const walks = {
+  journey,
+  outcomes,
+  palette,
+  following,
+  acts,
+  scenarios,
+  changes,
+  whatIf,
+  closedFiles,
+  design,
+  importClipboard,
+  clusterView,
+};
+
 async function main(): Promise<void> {
+  const names = process.argv.slice(2);
+  const chosen = Object.entries(walks).flatMap(([name, walk]) =>
+    names.length === 0 || names.includes(name) ? walk : [],
+  );
+  if (chosen.length < names.length) throw new Error(`The walks are: ${Object.keys(walks).join(', ')}`);
   mkdirSync(screenshots, { recursive: true });
   const editor = await startEditor('out/regionwise.vsix', 'samples');
   // Whoever ends the tests early ends what they started, too.
@@ -32,18 +52,7 @@ async function main(): Promise<void> {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     const workbench = new Workbench(page, screenshots);
     const tally = new Tally('e2e', (step) => workbench.screenshot(`failed-${step.replaceAll(/\W+/g, '-')}`));
-    await journey(workbench, editor, tally);
-    await outcomes(workbench, editor, tally);
-    await palette(workbench, editor, tally);
-    await following(workbench, editor, tally);
-    await acts(workbench, editor, tally);
-    await scenarios(workbench, editor, tally);
-    await changes(workbench, editor, tally);
-    await whatIf(workbench, editor, tally);
-    await closedFiles(workbench, editor, tally);
-    await design(workbench, editor, tally);
-    await importClipboard(workbench, editor, tally);
-    await clusterView(workbench, editor, tally);
+    for (const walk of chosen) await walk(workbench, editor, tally);
     tally.close();
   } finally {
     await browser.close();
