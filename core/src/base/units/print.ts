@@ -25,6 +25,7 @@ const byteUnits: Readonly<Record<ByteFamily, { base: number; symbols: readonly s
 };
 
 const percent = tr('{value} %');
+const shareOfTotal = tr('{share} of {total}');
 const oneMonth = tr('{value} month');
 const months = tr('{value} months');
 const days = { unit: tr('{value} days'), ms: dayMs, below: Number.POSITIVE_INFINITY, wholeFrom: 10 };
@@ -61,6 +62,12 @@ export function printPart(bytes: number, totalBytes: number): { part: string; to
       ? printBytes(bytes, family, 'rough')
       : printNumber(inUnits < 10 ? Number(inUnits.toPrecision(2)) : Math.round(inUnits));
   return { part, total: printBytes(totalBytes, family) };
+}
+
+/** Prints how much of a disk or of a machine's memory is used: `53 % of 3 TB`. The total keeps the unit that the file gives it. */
+export function printUse(bytes: number, totalBytes: number): Message {
+  const total = printBytes(totalBytes, roundFamily(totalBytes));
+  return { template: shareOfTotal, args: { share: printShare(bytes / totalBytes, 'rough'), total } };
 }
 
 /** Returns the largest unit in which the size, once rounded, is at least 1. */

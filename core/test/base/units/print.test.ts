@@ -8,6 +8,7 @@ import {
   printInterval,
   printNumber,
   printShare,
+  printUse,
 } from '#core/base/units/print';
 
 describe('printed quantities', () => {
@@ -82,6 +83,15 @@ describe('printed quantities', () => {
     for (const [share] of shares.slice(0, -1))
       assert.ok(parseQuantity(printShare(share, 'exact').text, 'factor').ok, `${share}`);
   });
+
+  const uses = [
+    [1.59e12, 3e12, '53 % of 3 TB'],
+    [1e9, 50 * 2 ** 30, '2 % of 50 GiB'],
+    [800 * 2 ** 30, 500 * 2 ** 30, '160 % of 500 GiB'],
+    [1e9, 3.84e12, '<1 % of 3.84 TB'],
+  ] as const;
+  for (const [bytes, total, expected] of uses)
+    it(expected, () => assert.equal(render(printUse(bytes, total), 'en'), expected));
 
   it('translates units', () => {
     const texts = [printShare(0.2), printDuration(11 * h), printDuration(monthMs)].map((one) =>
