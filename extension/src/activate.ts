@@ -35,7 +35,6 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     (params) => {
       status.update(params);
       reports.analysed(params.uri);
-      if ((params.clusters ?? 0) > 0) clusterView.offer();
     },
     (uri, lenses) => besideOutcome(outcomes, uri, lenses),
   );
@@ -47,13 +46,11 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
   const desk = { session, outcomes, reports };
-  const clusterView = new ClusterView(session, outcomes);
   const atHand = new ClusterAtHand(session, () => reports.activeCluster ?? imports.activeCluster);
 
   // The editor says nothing when a command fails that a page has started.
   const register = (command: string, run: (...args: unknown[]) => unknown) =>
     editorCommands.registerCommand(command, async (...args: unknown[]) => {
-      clusterView.offer();
       try {
         await run(...args);
       } catch (error) {
@@ -73,7 +70,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     reports,
     outcomes,
     imports,
-    clusterView,
+    new ClusterView(session, outcomes),
     new ScenarioTests(session),
     registerRulePages(session),
     registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
@@ -90,7 +87,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(commands.design, (uri) => design(session, uri)),
     register(commands.explainRule, explainRule),
     register(importCommand, async () => importClipboard(session, imports, await atHand.withoutAsking())),
-    register(sampleCommand, () => openSample(context.extensionUri)),
+    register(sampleCommand, () => openSample(context)),
     register(showLogCommand, () => session.output.show()),
     register(restartCommand, () => restartServer(session)),
     reports.register(),

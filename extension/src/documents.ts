@@ -1,7 +1,7 @@
 import { type TextDocument, Uri, workspace } from 'vscode';
 
-/** Where a document may live to be ours; the sides of a comparison (`git:`) are not. */
-const schemes = ['file', 'untitled', 'vscode-vfs'];
+/** Where a document may live to be ours; the sides of a comparison (`git:`) are not. The sample is in the user's data. */
+const schemes = ['file', 'untitled', 'vscode-vfs', 'vscode-userdata'];
 
 /** YAML for topologies, JSON for PD's rules, SQL for policies. */
 const languages = ['yaml', 'json', 'jsonc', 'sql'];

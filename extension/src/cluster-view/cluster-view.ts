@@ -6,12 +6,8 @@ import type { Session } from '../client';
 import type { Outcomes } from '../outcomes';
 import { ClusterFiles } from './cluster-files';
 import { clusterRows, type Row, rowCommands, rowsBelow, treeItem } from './rows';
-import { hasTopology } from './workspace-clusters';
 
 const viewId = 'regionwise.clusters';
-
-/** Set once the workspace has a cluster, or the user has run a command. */
-const offeredKey = 'regionwise.offersClusters';
 
 /** Set while the workspace is known to have no cluster. The view then offers ways to make one. */
 const emptyKey = 'regionwise.noClusters';
@@ -22,7 +18,6 @@ export class ClusterView implements Disposable {
   private readonly files: ClusterFiles;
   private readonly subscription: Disposable;
   private roots: Row[] = [];
-  private isOffered = false;
 
   constructor(
     session: Session,
@@ -60,13 +55,6 @@ export class ClusterView implements Disposable {
     );
     redraw();
     follow();
-    void hasTopology().then((found) => found && this.offer());
-  }
-
-  /** Puts the view into the activity bar, without opening it. */
-  offer(): void {
-    if (!this.isOffered) void editorCommands.executeCommand('setContext', offeredKey, true);
-    this.isOffered = true;
   }
 
   dispose(): void {

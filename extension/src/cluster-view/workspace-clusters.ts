@@ -10,9 +10,8 @@ import { detect } from '../detect';
 import { isOurs } from '../documents';
 import { readFile } from '../read-file';
 
-/** So many YAML files are read to list the clusters, and so many to learn whether there is any. */
+/** So many YAML files are read to list the clusters. */
 const listedMost = 2000;
-const glancedMost = 200;
 
 /** The search gives no more names than this. */
 const namesMost = 20_000;
@@ -39,13 +38,8 @@ export async function workspaceClusters(session: Session): Promise<readonly Work
 /** The saved and the open files that look like topologies, by path. */
 export async function topologyFiles(): Promise<Uri[]> {
   const found: Uri[] = [];
-  for await (const uri of topologiesAmong(listedMost)) found.push(uri);
+  for await (const uri of topologies()) found.push(uri);
   return found.sort((one, other) => one.path.localeCompare(other.path));
-}
-
-/** A short look, which every workspace with a YAML file pays for. */
-export async function hasTopology(): Promise<boolean> {
-  return (await topologiesAmong(glancedMost).next()).done !== true;
 }
 
 /** The text in the editor counts before the saved one. */
@@ -60,12 +54,12 @@ export async function looksLikeTopology(uri: Uri): Promise<boolean> {
   return kind === 'tiup' || kind === 'operator';
 }
 
-async function* topologiesAmong(filesMost: number): AsyncGenerator<Uri> {
+async function* topologies(): AsyncGenerator<Uri> {
   const saved = await workspace.findFiles('**/*.{yaml,yml}', '**/{node_modules,.git}/**', namesMost);
   const open = workspace.textDocuments.filter(isOurs).map(({ uri }) => uri);
   const likely = saved.filter((uri) => likelyPath.test(workspace.asRelativePath(uri, false)));
   const all = new Map([...open, ...likely, ...saved].map((uri) => [uri.toString(), uri]));
-  const waiting = [...all.values()].slice(0, filesMost);
+  const waiting = [...all.values()].slice(0, listedMost);
   while (waiting.length > 0) {
     const batch = waiting.splice(0, batchSize);
     const looks = await Promise.all(batch.map(looksLikeTopology));

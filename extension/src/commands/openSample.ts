@@ -1,18 +1,49 @@
-import { l10n, Range, Uri, window, workspace } from 'vscode';
+import { type ExtensionContext, l10n, Range, Uri, window, workspace } from 'vscode';
+import { exists } from '../new-files';
 
 /** Packed with the extension: nothing is fetched. */
-const sample = 'samples/slip-of-the-hand/topology.yaml';
+const sample = 'samples/one-letter';
+const [topology, plan] = ['topology.yaml', 'topology.plan.yaml'];
 
-/** The host label with a letter too much. */
-const slip = 'h2s';
+/** The key that lacks a letter. */
+const slip = 'replication.location-label';
 
-/** Opens a topology with a mistake as a document of its own, the mistake selected and ready for its quick fix. */
-export async function openSample(extensionUri: Uri): Promise<void> {
-  const bytes = await workspace.fs.readFile(Uri.joinPath(extensionUri, sample));
-  // The first line of a document without a name is its title.
-  const content = `# ${l10n.t('A sample with a mistake')}\n${new TextDecoder().decode(bytes)}`;
-  const document = await workspace.openTextDocument({ language: 'yaml', content });
-  const at = document.positionAt(content.indexOf(slip));
-  await window.showTextDocument(document, { selection: new Range(at, at.translate(0, slip.length)) });
-  void window.showInformationMessage(l10n.t('This host label is one letter off: Ctrl+. (⌘.) fixes it.'));
+/**
+ * Opens a topology with its mistake selected, ready for the quick fix. The topology and its plan are copied into the
+ * extension's own storage, so that they can be edited in a window without a folder.
+ */
+export async function openSample({ extensionUri, globalStorageUri }: ExtensionContext): Promise<void> {
+  const source = Uri.joinPath(extensionUri, sample);
+  const document = await workspace.openTextDocument(
+    Uri.joinPath(await freshCopy(source, globalStorageUri), topology),
+  );
+  const at = document.positionAt(document.getText().indexOf(slip));
+  const selection = new Range(at, at.translate(0, slip.length));
+  await window.showTextDocument(document, { selection, preview: false });
+  void window.showInformationMessage(l10n.t('One letter is missing in this key. Ctrl+. (⌘.) fixes it.'));
+}
+
+/** Returns a folder with the sample as it was packed. A copy that the user has edited stays as it is. */
+async function freshCopy(source: Uri, storage: Uri): Promise<Uri> {
+  for (let count = 1; ; count++) {
+    const name = count === 1 ? 'sample' : `sample-${count}`;
+    const folder = Uri.joinPath(storage, name);
+    if (!(await exists(storage, name))) {
+      for (const file of [plan, topology])
+        await workspace.fs.writeFile(Uri.joinPath(folder, file), await read(source, file));
+      return folder;
+    }
+    if ((await isUnedited(source, folder, topology)) && (await isUnedited(source, folder, plan)))
+      return folder;
+  }
+}
+
+async function isUnedited(source: Uri, copy: Uri, file: string): Promise<boolean> {
+  if (!(await exists(copy, file))) return false;
+  const document = await workspace.openTextDocument(Uri.joinPath(copy, file));
+  return document.getText() === new TextDecoder().decode(await read(source, file));
+}
+
+function read(folder: Uri, file: string): Thenable<Uint8Array> {
+  return workspace.fs.readFile(Uri.joinPath(folder, file));
 }

@@ -68,32 +68,25 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     const { page } = workbench;
     const step = (title: string) => page.locator('.getting-started-step', { hasText: title }).first();
     const steps = [
-      ['import', 'I have a running cluster', 'Import from Clipboard'],
-      ['new', 'I need a new cluster', 'New Topology…'],
-      ['fix', 'Find a mistake, and fix it', 'Open a Sample with a Mistake'],
-      ['survive', 'See what it survives', 'Show Report'],
+      ['fix', 'Find a mistake, and fix it', 'Open a Sample'],
+      ['survive', 'See the verdict', 'Show Report'],
       ['simulate', 'Click to fail a zone or a host', 'Simulate Failure…'],
       ['size', 'Size it', 'Size This Cluster…'],
       ['what-if', 'Try other values', 'Open What If'],
+      ['import', 'I have a running cluster', 'Import from Clipboard'],
+      ['new', 'I need a new cluster', 'New Topology…'],
     ] as const;
     for (const [id, title, button] of steps) {
       await workbench.clickUntil(step(title), step(title).locator('.monaco-button', { hasText: button }));
       await workbench.screenshot(`walkthrough-${id}`);
     }
-    await step('See what it survives').click();
+    await step('See the verdict').click();
     await workbench.clickUntil(
-      step('See what it survives').locator('.monaco-button'),
+      step('See the verdict').locator('.monaco-button'),
       workbench.webview().locator('.topology').first(),
     );
     await workbench.screenshot('walkthrough-report');
-    await step('See what it survives').locator('.codicon-getting-started-step-checked').waitFor();
-    await step('Find a mistake').click();
-    await workbench.clickUntil(
-      step('Find a mistake').locator('.monaco-button'),
-      workbench.page.locator('.view-lines', { hasText: 'h2s' }).first(),
-    );
-    await workbench.screenshot('walkthrough-sample');
-    await workbench.runCommand('View: Revert and Close Editor');
+    await step('See the verdict').locator('.codicon-getting-started-step-checked').waitFor();
     await workbench.closeAll();
   });
 }

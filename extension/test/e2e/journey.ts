@@ -28,7 +28,6 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     writeFileSync(join(editor.workspace, 'workflow.yaml'), 'on: push\njobs:\n  build:\n    runs-on: linux\n');
     await workbench.openFile('workflow.yaml');
     assert.equal(await workbench.page.locator('.editor-actions [aria-label^="Show Report"]').count(), 0);
-    assertSome(await workbench.offeredCommands('Regionwise: S'), /Simulate Failure…/);
   });
 
   await tally.step('a topology is checked as soon as it is open', async () => {

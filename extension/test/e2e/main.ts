@@ -9,6 +9,7 @@ import { closedFiles } from './closed-files';
 import { clusterView } from './cluster-view';
 import { design } from './design';
 import { startEditor } from './editor';
+import { firstMinute } from './first-minute';
 import { following } from './following';
 import { importClipboard } from './import';
 import { journey } from './journey';
@@ -33,6 +34,7 @@ const walks = {
   design,
   importClipboard,
   clusterView,
+  firstMinute,
 };
 
 async function main(): Promise<void> {

@@ -37,10 +37,10 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
       const plan = join(editor.workspace, 'orphan.plan.yaml');
       writeFileSync(plan, '');
       await workbench.openFile('orphan.plan.yaml');
-      await workbench.runCommand('Regionwise: Create Plan…');
+      await workbench.runCommand('Regionwise: Show Report');
       await page.getByPlaceholder('orphan.plan.yaml belongs to no topology').fill('three-zones');
       await workbench.pick('three-zones/topology.yaml', () => workbench.screenshot('cluster-choice'));
-      await workbench.tab('topology.plan.yaml').waitFor();
+      await workbench.webview().locator('.topology').first().waitFor();
       await workbench.closeAll();
       rmSync(plan);
     },

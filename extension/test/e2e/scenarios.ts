@@ -23,7 +23,11 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
 
   await tally.step('a topology offers its scenarios, and the report a second run', async () => {
     await workbench.openFile('scenarios/topology.yaml');
-    await workbench.runCommand('Regionwise: Simulate Scenario…');
+    await workbench.showReport('Failures');
+    await workbench.clickUntil(
+      workbench.webview().getByRole('button', { name: 'Scenarios…' }),
+      page.locator('.quick-input-widget'),
+    );
     await workbench.pick('full-disk.scenario.yaml', () => workbench.screenshot('scenario-choice'));
     await heading('Scenario full-disk');
     await marked(workbench, '10.30.1.12', /full disk for 30 min/);
@@ -71,7 +75,10 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.screenshot('scenario-marks');
     await workbench.closeAll();
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
-    await workbench.runCommand('Regionwise: Simulate Scenario…');
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
+      workbench.tab(/report/),
+    );
     await marked(workbench, 'lost', /✓ met/);
   });
 

@@ -17,7 +17,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     cpSync('samples/three-zones/topology.plan.yaml', join(editor.workspace, 'trial/stock.plan.yaml'));
     await workbench.closeAll();
     await workbench.openFile('trial/stock.yaml');
-    await workbench.runCommand('Regionwise: Open What If');
+    await workbench.showReport('Capacity');
     await answered(/Move a/).waitFor();
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
     await workbench.repeatUntil(() => data.press('PageUp'), answered(/2\.4 → /));

@@ -72,13 +72,21 @@ export class Workbench {
     await this.page.mouse.move(720, 899);
   }
 
-  /** The titles in the palette that start with the words. */
+  /** Opens the report of the cluster at hand, and turns to one of its tabs. */
+  async showReport(tab: string): Promise<void> {
+    await this.runCommand('Regionwise: Show Report');
+    const named = (selected?: true) =>
+      this.webview().getByRole('tab', { name: tab, ...(selected && { selected }) });
+    await this.clickUntil(named(), named(true));
+  }
+
+  /** The titles in the palette that have the words. */
   async offeredCommands(filter: string): Promise<string[]> {
     await this.typeInto('F1', `>${filter}`);
     await this.page.locator('.quick-input-list .monaco-list-row', { hasText: filter }).first().waitFor();
     const offered = await this.page.locator('.quick-input-list .monaco-list-row').allInnerTexts();
     await this.page.keyboard.press('Escape');
-    return offered.filter((title) => title.startsWith(filter));
+    return offered.filter((title) => title.includes(filter));
   }
 
   /** Picks an entry of the list that a command shows; `look` sees the list first. */

@@ -39,7 +39,7 @@ describe('the manifest of the extension', () => {
     );
   });
 
-  it('contributes the commands that the code registers, and keeps only those of the view’s rows from the palette', () => {
+  it('contributes the commands that the code registers, and keeps those from the palette that a row, a lens or a button offers', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
     const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();
@@ -55,10 +55,16 @@ describe('the manifest of the extension', () => {
     ];
     const registered = [...Object.values(commands), ...ofExtension].sort();
     assert.deepEqual(contributed, registered);
-    assert.deepEqual(
-      gated,
-      ofExtension.filter((command) => command.startsWith('regionwise.clusters.')),
-    );
+    const ofRows = ofExtension.filter((command) => command.startsWith('regionwise.clusters.'));
+    const overlapping = [
+      commands.design,
+      commands.createPlan,
+      commands.playScenario,
+      'regionwise.openWhatIf',
+    ];
+    assert.deepEqual(gated, [...ofRows, ...overlapping].sort());
+    for (const { command, category } of contributes.commands)
+      if (!gated.includes(command)) assert.match(category, /TiDB/, command);
   });
 
   it('declares the settings that the server asks for', () => {

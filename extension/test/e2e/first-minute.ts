@@ -1,0 +1,41 @@
+import { strict as assert } from 'node:assert';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import { assertSome, type Workbench } from './workbench';
+
+/** From a window without a folder to a sample that is fixed, sized and failed. */
+export async function firstMinute(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+
+  await tally.step('an empty window has the icon, and "tidb" finds the commands', async () => {
+    await page.goto(editor.url.replace(/\?.*/, '?ew=true'));
+    const sample = page.locator('.sidebar .monaco-button', { hasText: 'Open a Sample' });
+    await workbench.clickUntil(page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }), sample);
+    const offered = await workbench.offeredCommands('TiDB');
+    assertSome(offered, /Show Report/);
+    assert.doesNotMatch(offered.join(), /Design…|Create Plan|Simulate Scenario|What If/);
+    await workbench.screenshot('first-empty');
+    await workbench.clickUntil(sample, workbench.tab('topology.yaml'));
+  });
+
+  await tally.step('the quick fix of the sample turns ✕ into ✓, and its lenses have sizes', async () => {
+    await workbench.lenses(/^✕/);
+    await workbench.screenshot('first-sample');
+    await workbench.quickFix(/location-labels/);
+    await workbench.lenses(/^✓\sSurvives/);
+    await workbench.lenses(/Disk.*of\s2\sTB/);
+  });
+
+  await tally.step('its overview has the verdict, and a zone’s failure a firm answer', async () => {
+    await workbench.runCommand('Regionwise: Show Report');
+    const report = workbench.webview();
+    await report.locator('.panel.open .verdict', { hasText: /✓\sSurvives/ }).waitFor();
+    await workbench.screenshot('first-overview');
+    await workbench.clickUntil(
+      report.locator('.panel.open').getByRole('button', { name: /^Fail .*z3$/, pressed: false }),
+      report.locator('.simulation .verdict', { hasText: /✓.*z3/ }).first(),
+    );
+    await workbench.save();
+    await workbench.closeAll();
+  });
+}
