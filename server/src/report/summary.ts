@@ -32,9 +32,9 @@ export function summaryBlock(summary: Summary, view: View, picture?: Markup, lea
     const more = section.id === 'assumptions' ? chips.folded : undefined;
     return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` }, more);
   });
-  return html`${view.button && html`<div class="actions">${view.button}</div>`}${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}${chips.first}
-${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}${chips.later}
-${picture}${nextSteps(next, view)}${folds}`;
+  return html`${view.button && html`<div class="actions">${view.button}</div>`}${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
+${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}
+${picture}${chips.shown}${nextSteps(next, view)}${folds}`;
 }
 
 /** The first line of an answer, as a heading of that level. */

@@ -47,13 +47,13 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     async () => {
       await report().getByRole('tab', { name: 'Capacity' }).click();
       await report().locator('.panel.open .capacity').waitFor();
-      await answer('data ?', '2 TX');
+      await answer('disks 60 % full', '2 TX');
       await dialog.getByRole('alert').filter({ hasText: /\S/ }).waitFor();
       assert.equal(await dialog.getByRole('textbox').inputValue(), '2 TX');
       await dialog.getByRole('textbox').fill('2 TB');
       await page.keyboard.press('Enter');
       await shown(/Each store needs a disk/);
-      await answer('TiKV disk ?', '1 TB');
+      await answer('TiKV disk not checked', '1 TB');
       await button('Add to topology').waitFor();
       const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
       assert.ok(frame);

@@ -6,17 +6,17 @@ describe('the chips and the buttons of a report', () => {
   const topology = `global: { ssh_prot: 22 }\n${topologyText(3, 1)}`;
   const plan = 'workload: { data: 500 GB, qps: 5k }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
 
-  it('begin with what the verdict lacks, and fold what is more than six', () => {
+  it('begin with what the verdict lacks, and fold what is more than three', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));
     const capacity = page.slice(
       page.indexOf('id="cluster-1-capacity"'),
       page.indexOf('id="cluster-1-findings"'),
     );
     const rows = [...capacity.matchAll(/<p class="acts assumptions.*?<\/p>/g)].map(([row]) => textOf(row));
-    assert.equal(rows[0], 'For a firm answer: TiKV disk ? ✎');
+    assert.match(rows[0] ?? '', /^Assumed: TiKV disk not checked ✎/);
     assert.deepEqual(
       rows.map((row) => row.split('✎').length - 1),
-      [1, 5, 4],
+      [3, 7],
     );
   });
 

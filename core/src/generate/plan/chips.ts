@@ -1,24 +1,163 @@
 /** The assumptions of an answer that a key of the plan can settle. A report shows each as a chip that asks for it. */
 
-import { type Language, translate } from '../../base/messages/message';
+import { assumedFill } from '../../base/facts/assumed-fill';
+import { roleName } from '../../base/facts/roles';
+import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
+import { printBytes, printNumber, printShare, printValue, roundFamily } from '../../base/units/print';
+import { usualLoad } from '../../model/capacity/serving-load';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { usualReplicas } from '../../model/description/tiflash/spread';
+import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { Condition } from '../../model/results/outcome';
 import type { Chip, ChipTopic } from '../../model/results/report';
 import { allQuestions } from './ask';
 import type { PlannedCluster } from './question';
 
-/** The chips for all that the files of a cluster leave open, in the order in which they are best answered. */
+const messages = {
+  hosts: tr('machines in any zone'),
+  sites: tr('Nodes in any zone'),
+  data: tr('disks {share} full'),
+  qps: tr('no queries'),
+  growth: tr('no growth'),
+  compression: tr('compression {share}'),
+  reads: tr('{share} reads'),
+  disk: tr('{name} disk not checked'),
+  machine: tr('{name} with {cores} cores, {memory}'),
+  cores: tr('{name} with {cores} cores'),
+  anyMachine: tr('{name} machine not checked'),
+  headroom: tr('headroom {share}'),
+  cost: tr('simple queries'),
+  autocommit: tr('no autocommit'),
+  cpu: tr('{name} CPU at {share}'),
+  anyCpu: tr('{name} CPU not measured'),
+  noWrites: tr('no writes'),
+  cdc: tr('no load on TiCDC'),
+  hot: tr('hot data not checked'),
+  used: tr('{size} used on each TiKV'),
+  ingest: tr('writes of {rate}'),
+  inserts: tr('{share} inserts'),
+  ceiling: tr('{rows} rows/s a Region'),
+  speed: tr('ordinary SSDs'),
+  tiflash: tr('{count} TiFlash replicas'),
+  sizes: tr('tables of equal size'),
+  trip: tr('{ms} ms between {level}s'),
+  zone: tr('application in any zone'),
+  price: tr('other machines not priced'),
+};
+
+/** A key of the plan, its label, the answers that show it, and the sources of `rests` that it gives besides its own key. */
+type Row = readonly [key: string, label: Message, topics: readonly ChipTopic[], settles?: readonly string[]];
+
+/** Returns the chips for all that the files of a cluster leave open, in the order in which they are best answered. */
 export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
-  return allQuestions(planned, {}).flatMap(({ id, title, isOpen, chip }) =>
-    isOpen && chip !== undefined
-      ? {
-          key: id,
-          label: translate(chip.label, language),
-          question: translate(title, language),
-          settles: [id, ...(chip.settles ?? [])],
-          topics: chip.topics,
-        }
-      : [],
+  const open = new Map(allQuestions(planned, {}).flatMap((one) => (one.isOpen ? [[one.id, one]] : [])));
+  return rowsOf(describeCluster(planned.cluster, planned.plan)).flatMap(
+    ([key, label, topics, settles = []]) => {
+      const title = open.get(key)?.title;
+      if (title === undefined) return [];
+      const question = translate(title, language);
+      return { key, label: render(label, language), question, settles: [key, ...settles], topics };
+    },
   );
+}
+
+/** Returns a row for each key that can have a chip. Its label names the value that the answers use while the key is missing. */
+function rowsOf(cluster: Description): Row[] {
+  const { sheet, subject } = cluster.demand;
+  const { knowsData, knowsQueries } = subject.workload;
+  const mid = (name: string) => sheet.value(name)?.mid ?? 0;
+  const share = (name: string) => ({ share: printShare(mid(name)) });
+  const both = ['capacity', 'failures'] as const;
+  const writes = ['capacity', 'writes'] as const;
+  const growth: Row = ['workload.growth', message(messages.growth), writes];
+  const rate = mid('write_rate');
+  const ingest = message(rate > 0 ? messages.ingest : messages.noWrites, {
+    rate: printValue(rate, 'byteRate'),
+  });
+  return [
+    ['hosts', message(messages.hosts), both],
+    ['sites', message(messages.sites), both],
+    ['workload.data', message(messages.data, { share: printShare(assumedFill.mid) }), both, ['workload']],
+    ['workload.qps', message(messages.qps), both, ['workload']],
+    ...(knowsData ? [growth] : []),
+    ['formulas.compression_ratio', message(messages.compression, share('compression_ratio')), writes],
+    ['workload.reads', message(messages.reads, share('read_share')), writes],
+    ...hardwareRows(cluster),
+    ['objectives.headroom', message(messages.headroom, share('headroom')), ['capacity']],
+    ['workload.hotData', message(messages.hot), ['capacity']],
+    ['observed.storeUsed', message(messages.used, { size: printBytes(mid('storage_per_store')) }), []],
+    // With queries, the write rate follows from them.
+    ['observed.ingest', ingest, knowsQueries ? [] : ['capacity']],
+    ['formulas.insert_share', message(messages.inserts, share('insert_share')), []],
+    [
+      'formulas.hot_region_rows',
+      message(messages.ceiling, { rows: printNumber(mid('hot_region_rows')) }),
+      [],
+    ],
+    ['prices.node', message(messages.price), ['capacity']],
+    ['workload.costPerQuery', message(messages.cost), ['capacity']],
+    ['workload.autocommit', message(messages.autocommit), ['capacity']],
+    ['workload.cdc', message(messages.cdc), ['capacity']],
+    ...(['tidb', 'tikv', 'tiflash'] as const).map((role): Row => {
+      const name = roleName(role);
+      const uses = usualLoad(cluster).filter(({ scope, resource }) => scope === role && resource === 'cpu');
+      const use = Math.max(0, ...uses.map((one) => one.use));
+      const label = message(use > 0 ? messages.cpu : messages.anyCpu, { name, share: printShare(use) });
+      return [`observed.${role}Cpu`, label, both, ['observed']];
+    }),
+    ...Object.entries(usualRoundTripMs).map(
+      ([level, ms]): Row => [`network.${level}`, message(messages.trip, { level, ms: ms.mid }), ['capacity']],
+    ),
+    ['workload.zone', message(messages.zone), ['capacity']],
+    [
+      'hardware.tikv.disks',
+      message(messages.speed),
+      ['writes'],
+      ['hardware.tikv.disks.iops', 'hardware.tikv.disks.bandwidth'],
+    ],
+    ['workload.tables[].tiflash', message(messages.tiflash, { count: usualReplicas }), ['capacity']],
+    ['workload.tables[].row', message(messages.sizes), ['capacity'], ['workload.tables', 'workload']],
+  ];
+}
+
+const machineRoles = ['tikv', 'tiflash', 'tidb', 'pd', 'tiproxy', 'ticdc', 'monitoring'] as const;
+
+/** Returns the rows for the disk, the memory and the cores of each component. A machine's size holds for all that runs on it. */
+function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Row[] {
+  return machineRoles.flatMap((role): Row[] => {
+    const own = nodes.filter((node) => node.role === role);
+    const machines = new Set(own.map(({ machine }) => machine));
+    const roles = new Set(nodes.filter(({ machine }) => machines.has(machine)).map((node) => node.role));
+    const keys = (what: string) => [...roles].map((one) => `hardware.${one}.${what}`);
+    const ofCores = own.every(({ id }) => hardware.get(id)?.cores.length) ? [] : ['hardware', ...keys('cpu')];
+    const [cores, memory] = ['cores', 'memory'].map((what) => sheet.value(`${role}_node_${what}`)?.mid);
+    const args = {
+      name: roleName(role),
+      cores: printNumber(cores ?? 0),
+      memory: printBytes(memory ?? 0, roundFamily(memory ?? 0)),
+    };
+    const isStore = role === 'tikv' || role === 'tiflash';
+    return [
+      [
+        `hardware.${role}.disk`,
+        message(messages.disk, args),
+        ['capacity'],
+        isStore ? ['hardware', `hardware.${role}.disks`] : [],
+      ],
+      [
+        `hardware.${role}.memory`,
+        message(cores && memory ? messages.machine : messages.anyMachine, args),
+        ['capacity'],
+        [...keys('memory'), ...ofCores],
+      ],
+      [
+        `hardware.${role}.cpu`,
+        message(cores ? messages.cores : messages.anyMachine, args),
+        ['capacity'],
+        ['hardware', ...keys('cpu')],
+      ],
+    ];
+  });
 }
 
 /** The chips of one answer, the most telling first. */

@@ -12,7 +12,6 @@ import { orType, type PlannedCluster, type PlanQuestion, unknown, unknownChoice,
 
 const messages = {
   title: tr('How fast is a data disk of TiKV?'),
-  label: tr('disk speed ?'),
   slowest: tr('a cloud volume without added speed'),
   ordinary: tr('an ordinary SSD'),
   fast: tr('a local NVMe disk'),
@@ -51,11 +50,6 @@ export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuest
       hint: orType('20000 IOPS, 500 MB/s'),
       isOpen: true,
       isOptional: true,
-      chip: {
-        label: messages.label,
-        topics: ['writes'],
-        settles: ['hardware.tikv.disks.iops', 'hardware.tikv.disks.bandwidth'],
-      },
       entries: (answer) => {
         const speed = readSpeed(answer);
         if (speed === undefined) return { ok: false, problem: message(messages.noSpeed) };

@@ -15,12 +15,8 @@ const messages = {
   sharedDisk: tr('How large is the data disk that the {name} of a machine share?'),
   disks: tr('How large is each data disk of {name} ({paths})?'),
   diskHint: tr('Choose, or type another size: 3.84 TB'),
-  diskChip: tr('{name} disk ?'),
-  machineChip: tr('{name} machine ?'),
-  podChip: tr('{name} Pod ?'),
   cores: tr('How many cores does a machine of {name} have?'),
   podCores: tr('How many cores does a Pod of {name} have?'),
-  coresChip: tr('{name} cores ?'),
   machine: tr('How large is a machine of {name}?'),
   pod: tr('How large is a Pod of {name}?'),
   shape: tr('{cores} cores, {memory}'),
@@ -95,11 +91,6 @@ function diskQuestion({ role, name }: Component, stores: readonly Instance[]): P
     hint: messages.diskHint,
     isOpen: stores.some(({ resources }) => resources.diskBytes === undefined),
     isOptional: !isStore(role),
-    chip: {
-      label: filled(messages.diskChip, { name }),
-      topics: ['capacity'],
-      settles: isStore(role) ? ['hardware', `hardware.${role}.disks`] : [],
-    },
     entries: (answer) => {
       const size = quantityText(answer);
       if (paths.length === 0) return writes({ path: ['hardware', role, 'disk'], yaml: size });
@@ -131,11 +122,6 @@ function machineQuestion(
     hint: messages.machineHint,
     isOpen: open.length > 0,
     isOptional: isCompanion(role),
-    chip: {
-      label: filled(isPod ? messages.podChip : messages.machineChip, { name }),
-      topics: ['capacity'],
-      settles: [...keysOf('memory', open), ...(knowsCores ? [] : ['hardware', ...keysOf('cpu', open)])],
-    },
     entries: (answer) => {
       const values = readShape(answer);
       if (values === undefined) return { ok: false, problem: message(messages.noShape) };
@@ -161,11 +147,6 @@ function coresQuestion(
     hint: orType('24'),
     isOpen: open.length > 0 && open.every((processes) => processes.some((one) => has(one, 'memory'))),
     isOptional: true,
-    chip: {
-      label: filled(messages.coresChip, { name }),
-      topics: ['capacity'],
-      settles: ['hardware', ...keysOf('cpu', open)],
-    },
     entries: (answer) =>
       writes(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: quantityText(answer) }))),
   };
@@ -192,10 +173,6 @@ function lacking(
           ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
         ];
   return { open, asked, targets, isPod: asked[0]?.[0]?.host === undefined };
-}
-
-function keysOf(what: 'cpu' | 'memory', machines: readonly (readonly Instance[])[]): string[] {
-  return [...new Set(machines.flat().map(({ role }) => `hardware.${role}.${what}`))];
 }
 
 /** A limit in a TiUP file does not say how large the machine is. */

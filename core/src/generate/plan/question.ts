@@ -5,7 +5,6 @@ import type { Result } from '../../base/result';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
-import type { ChipTopic } from '../../model/results/report';
 import { type Choice, choice, type QuestionRow } from '../new/question';
 
 /** A cluster with its plan applied, and that plan. */
@@ -31,14 +30,6 @@ export interface PlanQuestion extends KeyQuestion {
   readonly isOpen: boolean;
   /** It is asked only by its key, not among all that are open. */
   readonly isOptional?: boolean;
-  /** How a report offers it while it is open. `settles` has the sources of `rests` that it gives besides its own key. */
-  readonly chip?:
-    | {
-        readonly label: Template;
-        readonly topics: readonly ChipTopic[];
-        readonly settles?: readonly string[];
-      }
-    | undefined;
 }
 
 /** The answer that writes nothing. */

@@ -12,12 +12,10 @@ import { type Answers, orType, type PlanQuestion, unknown, unknownChoice, writes
 const messages = {
   replicas: tr('How many TiFlash replicas does {table} have?'),
   replicasOfAny: tr('How many TiFlash replicas do the tables in TiFlash have?'),
-  replicasChip: tr('TiFlash tables ?'),
   rows: tr('How many rows does {table} have?'),
   rowsOfAll: tr('How many rows do those tables have together?'),
   row: tr('How large is a row of {table} on average?'),
   rowOfAll: tr('How large is one of their rows on average?'),
-  sizesChip: tr('sizes of tables ?'),
 };
 
 const fields = {
@@ -36,31 +34,19 @@ export function tableQuestions({ demand: { subject } }: Description, answers: An
   if (!workload.knowsData) return [];
   const tables = plan?.workload.tables ?? [];
   const lacksTiflash = shapes.tiflash.count > 0 && !hasTiFlashTables(plan);
-  const chip = { label: messages.replicasChip, topics: ['capacity' as const] };
   if (tables.length === 0) {
     const isSure = (plan?.workload.data ?? subject.measured.dataBytes) !== undefined;
-    return lacksTiflash && isSure ? led(tiflashKey, chip, newTableQuestions(answers)) : [];
+    return lacksTiflash && isSure ? led(tiflashKey, newTableQuestions(answers)) : [];
   }
-  const sizes = {
-    label: messages.sizesChip,
-    topics: ['capacity' as const],
-    settles: ['workload.tables', 'workload'],
-  };
   return [
-    ...led(tiflashKey, chip, lacksTiflash ? ofTables(tables, ['tiflash']) : []),
-    ...led('workload.tables[].row', sizes, ofTables(tables, ['rows', 'row'])),
+    ...led(tiflashKey, lacksTiflash ? ofTables(tables, ['tiflash']) : []),
+    ...led('workload.tables[].row', ofTables(tables, ['rows', 'row'])),
   ];
 }
 
-/** The first question gets the key and the chip. The others follow it. */
-function led(
-  key: string,
-  chip: NonNullable<PlanQuestion['chip']>,
-  questions: readonly PlanQuestion[],
-): PlanQuestion[] {
-  return questions.map((one, at) =>
-    at === 0 ? { ...one, id: key, chip } : { ...one, id: `${key}.${one.id}` },
-  );
+/** The first question gets the key. The others follow it. */
+function led(key: string, questions: readonly PlanQuestion[]): PlanQuestion[] {
+  return questions.map((one, at) => (at === 0 ? { ...one, id: key } : { ...one, id: `${key}.${one.id}` }));
 }
 
 function rowOf(id: string, field: Field, title: Template, more: readonly string[] = []) {

@@ -74,20 +74,10 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       title: tr('How much data does the cluster hold?'),
       choices: [...dataQuestion.choices, unknownChoice()],
       isOpen: !knowsData,
-      chip: {
-        label: tr('data ?'),
-        topics: ['capacity', 'failures'],
-        settles: ['workload'],
-      },
     },
     {
       ...qpsQuestion,
       isOpen: (workload?.qps ?? observed?.qps) === undefined,
-      chip: {
-        label: tr('QPS ?'),
-        topics: ['capacity', 'failures'],
-        settles: ['workload'],
-      },
     },
     {
       ...growthQuestion,
@@ -95,7 +85,6 @@ export function workloadQuestions({ cluster, plan }: PlannedCluster, answers: An
       hint: tr('Choose, or type a share a year or an amount: 30 %, 5 GB/day'),
       isOpen: hasData && workload?.growth === undefined,
       isOptional: observed?.ingest !== undefined,
-      chip: knowsData ? { label: tr('growth ?'), topics: ['capacity', 'writes'] } : undefined,
     },
   ];
 }

@@ -1,9 +1,7 @@
 /** The questions about where PD, TiDB and the other processes without labels are. */
 
 import { groupBy } from '../../base/collections/maps';
-import { roleName } from '../../base/facts/roles';
-import { filled, localized, message, render, type Template, tr, verbatim } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { filled, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -11,7 +9,7 @@ import { standings } from '../../input/cluster/location';
 import { takesSites } from '../../input/formats/operator/domains';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
-import { placedRoles, zonesBySubnet } from '../../rules/labels/subnet-zones';
+import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { choice } from '../new/question';
 import {
   type Answers,
@@ -24,10 +22,6 @@ import {
 
 const messages = {
   hosts: tr('In which {level} are the machines of PD and TiDB?'),
-  hostsChip: tr('{level}s of {nodes} ?'),
-  hostChip: tr('{level} of {nodes} ?'),
-  nodes: tr('{count} {name}'),
-  sitesChip: tr('zones of the Nodes ?'),
   zones: tr('{count} zones'),
   named: tr('the plan calls them {names}'),
   subnet: tr('With the stores of their subnet'),
@@ -89,13 +83,6 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     // A subnet is evidence, and the order of the file is not.
     suggested: bySubnet.length === 0 ? 'each' : 'subnet',
     isOpen: true,
-    chip: {
-      label: filled(hosts.length === 1 ? messages.hostChip : messages.hostsChip, {
-        level,
-        nodes: nodesOn(cluster, new Map(hosts)),
-      }),
-      topics: isWidest ? ['failures', 'capacity'] : [],
-    },
     entries: (answer) => {
       const places = answer === 'subnet' ? bySubnet : answer === 'in-turn' ? inTurn : [];
       return writes(...places.map(({ host, zone }) => entry(host, zone)));
@@ -132,24 +119,6 @@ function turnsOf(
   );
 }
 
-/** `3 PD and 2 TiDB`. */
-function nodesOn({ instances }: Cluster, hosts: ReadonlyMap<string, unknown>) {
-  const there = groupBy(
-    instances.filter(({ host }) => hosts.has(host?.value ?? '')),
-    ({ role }) => role,
-  );
-  const counts = placedRoles.flatMap((role) => {
-    const count = there.get(role)?.length;
-    return count === undefined ? [] : message(messages.nodes, { count, name: roleName(role) });
-  });
-  return localized((language) =>
-    joinList(
-      counts.map((one) => render(one, language)),
-      language,
-    ),
-  );
-}
-
 /** No verdict depends on the names. */
 function zonesChoice(count: number) {
   const names = ['zone-a', 'zone-b', 'zone-c'].slice(0, count).join(', ');
@@ -166,7 +135,6 @@ function sitesQuestions(cluster: Cluster): PlanQuestion[] {
       suggested: unknown,
       hint: messages.sitesHint,
       isOpen: true,
-      chip: { label: messages.sitesChip, topics: ['failures', 'capacity'] },
       entries: (answer) => {
         const names = [...new Set(answer.split(/[\s,，、]+/).filter((name) => name !== ''))];
         const bad = names.find((name) => !isName(name));

@@ -96,7 +96,7 @@ export type ChipTopic = 'failures' | 'capacity' | 'writes';
 export interface Chip {
   /** The id of its question: `workload.reads`. */
   readonly key: string;
-  /** What is assumed, in a few words: `80 % reads`, or `data ?` where nothing is. */
+  /** The value that is in use, in a few words: `80 % reads`. */
   readonly label: string;
   readonly question: string;
   /** The `rests` of conditions and the measurements that its answer gives. */

@@ -12,26 +12,23 @@ const given = {
 };
 
 describe('the chips for a firm answer', () => {
-  const workload = 'data ?, QPS ?';
-  const machines = 'TiKV disk ?, TiKV machine ?, TiDB machine ?';
-  /** The chips below the headlines, page after page. The reader answers all of a page. */
+  const workload = 'workload.data, workload.qps';
+  const machines = 'tikv.disk, tikv.memory, tidb.memory';
+  /** The keys that a verdict lacks, page after page. The reader answers all of a page. */
   const pages: Record<keyof typeof pasted, string[]> = {
-    tiup: [`${workload}, zones of 3 PD and 3 TiDB ?`, machines],
-    'shared machines': [workload, 'TiKV disk ?, TiKV machine ?'],
-    'zones and racks': [`${workload}, zones of 5 PD and 3 TiDB ?`, machines],
-    'one subnet': [`${workload}, zones of 3 PD and 3 TiDB ?`, machines],
+    tiup: [`hosts, ${workload}`, machines],
+    'shared machines': [workload, 'tikv.disk, tikv.memory'],
+    'zones and racks': [`hosts, ${workload}`, machines],
+    'one subnet': [`hosts, ${workload}`, machines],
     'no labels': [workload, machines],
-    'all components': [
-      `${workload}, zones of 3 PD, 3 TiDB and 2 TiFlash ?, TiCDC load ?`,
-      `${machines}, TiCDC machine ?`,
-    ],
-    TidbCluster: [`${workload}, zones of the Nodes ?`, 'TiKV cores ?, TiDB Pod ?'],
-    'Operator v2': [workload, 'TiKV Pod ?, TiDB Pod ?'],
-    'Operator v2 without zones': [workload, 'TiKV Pod ?, TiDB Pod ?'],
-    'TidbCluster without zones': [workload, 'TiKV cores ?, TiDB Pod ?'],
-    'no PD': ['zones of 3 TiDB ?'],
+    'all components': [`hosts, ${workload}, workload.cdc`, `${machines}, ticdc.memory`],
+    TidbCluster: [`sites, ${workload}`, 'tikv.cpu, tidb.memory'],
+    'Operator v2': [workload, 'tikv.memory, tidb.memory'],
+    'Operator v2 without zones': [workload, 'tikv.memory, tidb.memory'],
+    'TidbCluster without zones': [workload, 'tikv.cpu, tidb.memory'],
+    'no PD': ['hosts'],
     'only stores': [],
-    import: ['zones of 3 PD and 3 TiDB ?'],
+    import: ['hosts'],
   };
   /** Where no key of the plan can help, the next step says what the file lacks. */
   const steps: Partial<typeof pages> = {
@@ -46,7 +43,7 @@ describe('the chips for a firm answer', () => {
       let page = read(files);
       const seen: string[] = [];
       while (page.ranked.needed.length > 0 && seen.length < 4) {
-        seen.push(page.ranked.needed.map(({ label }) => label).join(', '));
+        seen.push(page.ranked.needed.map(({ key }) => key.replace('hardware.', '')).join(', '));
         for (const { key } of page.ranked.needed) ({ files } = answered(files, key, given));
         page = read(files);
       }

@@ -28,41 +28,46 @@ describe('a chip', () => {
     ['workload: { data: 1 TB }\n', 'compression 40 %', { 'formulas.compression_ratio': '3' }, /up to 100 %/],
     [
       'hardware:\n  tikv:\n    disk: 2 TB # NVMe\n    cpu: 8\n',
-      'disk speed ?',
+      'ordinary SSDs',
       { [speed]: '500 MB/s, 20,000 IOPS' },
       `hardware:\n  tikv:\n    disks: [{ size: 2 TB, ${fast} }] # NVMe\n    cpu: 8\n`,
     ],
     [
       'hardware:\n  default: { disks: [{ size: 1 TB, iops: 9000 }] }\nhosts:\n  10.1.1.1: { disk: 2 TB }\n',
-      'disk speed ?',
+      'ordinary SSDs',
       { [speed]: '20000 IOPS, 500 MB/s' },
       `hardware:\n  default: { disks: [{ size: 1 TB, iops: 9000, bandwidth: 500 MB/s }] }\nhosts:\n  10.1.1.1: { disks: [{ size: 2 TB, ${fast} }] }\n`,
     ],
     [
       '',
-      'disk speed ?',
+      'ordinary SSDs',
       { [speed]: '20000 IOPS, 500 MB/s' },
       `hardware:\n  tikv:\n    disks: [{ ${fast} }]\n`,
       'TidbCluster',
     ],
     [
       'hardware: { tikv: { disks: [{ iops: 9000 }] } }\n',
-      'disk speed ?',
+      'ordinary SSDs',
       { [speed]: '20000 IOPS, 500 MB/s' },
       'hardware: { tikv: { disks: [{ iops: 9000, bandwidth: 500 MB/s }] } }\n',
       'TidbCluster',
     ],
-    ['hardware: { tikv: { disk: 1 TB } }\n', 'disk speed ?', { [speed]: '-5 IOPS, 1 MB/s' }, /Type the IOPS/],
+    [
+      'hardware: { tikv: { disk: 1 TB } }\n',
+      'ordinary SSDs',
+      { [speed]: '-5 IOPS, 1 MB/s' },
+      /Type the IOPS/,
+    ],
     [
       'workload:\n  data: 1 TB\n  tables:\n    - name: a # big\n    - { name: b }\n',
-      'TiFlash tables ?',
+      '2 TiFlash replicas',
       { [tiflash]: '2', [`${tiflash}.1.tiflash`]: '0' },
       'workload:\n  data: 1 TB\n  tables:\n    - name: a # big\n      tiflash: 2\n    - { name: b, tiflash: 0 }\n',
       'all components',
     ],
     [
       'workload: { data: 1 TB, tables: [{ name: a, rows: 1e9 }] }\n',
-      'sizes of tables ?',
+      'tables of equal size',
       { 'workload.tables[].row': '220 B' },
       'workload: { data: 1 TB, tables: [{ name: a, rows: 1e9, row: 220 B }] }\n',
     ],
@@ -74,13 +79,13 @@ describe('a chip', () => {
     ],
     [
       'objectives: { p99: 50 ms }\n',
-      'zone of the application ?',
+      'application in any zone',
       { 'workload.zone': 'z2' },
       'objectives: { p99: 50 ms }\nworkload:\n  zone: z2\n',
     ],
     [
       'prices: { tikv: 1 USD/h, tidb: 1 USD/h, pd: 1 USD/h, tiflash: 1 USD/h }\n',
-      'price of other machines ?',
+      'other machines not priced',
       { 'prices.node': '2 USD/h' },
       'prices: { tikv: 1 USD/h, tidb: 1 USD/h, pd: 1 USD/h, tiflash: 1 USD/h, node: 2 USD/h }\n',
       'all components',
@@ -107,8 +112,7 @@ describe('a chip', () => {
 describe('the zones of PD and TiDB, where all machines are in one subnet', () => {
   it('take one answer if each component has its machines in the zones in turn', () => {
     const files = pasted['one subnet']();
-    const key = chipsIn(files).find(({ label }) => label.startsWith('zones of'))?.key ?? '';
-    const { text } = answered(files, key, { hosts: 'in-turn' });
+    const { text } = answered(files, 'hosts', { hosts: 'in-turn' });
     assert.deepEqual(
       [...text.matchAll(/10\.1\.1\.(\d+):\s+labels:\s+zone: (\w+)/g)].map(
         ([, host, zone]) => `${host} ${zone}`,
@@ -116,4 +120,26 @@ describe('the zones of PD and TiDB, where all machines are in one subnet', () =>
       ['18 z1', '28 z2', '38 z3', '19 z1', '29 z2', '39 z3'],
     );
   });
+});
+
+describe('the labels of the chips', () => {
+  it('name the values that are in use', () => {
+    const labels = (plan: string) => chipsIn(planned(plan)).map(({ label }) => label);
+    assert.deepEqual(labels('').slice(1, 5), [
+      'disks 60 % full',
+      'no queries',
+      'TiKV disk not checked',
+      'TiKV with 16 cores, 64 GB',
+    ]);
+    const sized = labels('workload: { data: 1 TB, qps: 9k }\nhardware: { tikv: { cpu: 24 } }\n');
+    for (const label of ['no growth', 'compression 40 %', '80 % reads', 'TiKV with 24 cores, 64 GB'])
+      assert.ok(sized.includes(label), `${label} is not in ${sized}`);
+  });
+
+  for (const [name, files] of Object.entries(pasted))
+    it(`have no question mark and no empty figure in ${name}`, () => {
+      const plan = { path: 'topology.plan.yaml', text: 'workload: { data: 1 TB, qps: 9k }\n' };
+      const labels = [files(), [...files(), plan]].flatMap(chipsIn).map(({ label }) => label);
+      assert.doesNotMatch(labels.join(), /\?|NaN|\b0 (%|B|cores)/);
+    });
 });

@@ -7,26 +7,21 @@ import { actButton, type View } from '../links';
 import { html, type Markup } from '../markup';
 
 const messages = {
-  needed: tr('For a firm answer:'),
   assumed: tr('Assumed:'),
   answer: tr('Add to the plan…'),
 };
 
-/** Chips that move only figures stay in view up to this many in all. */
-const shownMost = 6;
+/** So many chips fit in one row. */
+const shownMost = 3;
 
-/** The chips of an answer by where they stand: below its headline, below its notes, and in the fold of its assumptions. */
-export function chipRows(view: View): Record<'first' | 'later' | 'folded', Markup | undefined> {
+/** Returns the row of an answer's most telling chips, and the others for the fold of its assumptions. */
+export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefined> {
   const { needed = [], turning = [], others = [] }: Partial<RankedChips> = view.chips ?? {};
-  const room = Math.max(0, shownMost - needed.length - turning.length);
-  return {
-    first: chipRow(needed, 'needed', view),
-    later: chipRow([...turning, ...others.slice(0, room)], 'assumed', view),
-    folded: chipRow(others.slice(room), 'assumed', view),
-  };
+  const all = [...needed, ...turning, ...others];
+  return { shown: chipRow(all.slice(0, shownMost), view), folded: chipRow(all.slice(shownMost), view) };
 }
 
-function chipRow(chips: readonly Chip[], kind: 'needed' | 'assumed', view: View): Markup | undefined {
+function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
   const buttons = chips.flatMap(
     ({ key, label, question }) =>
       actButton(
@@ -36,10 +31,10 @@ function chipRow(chips: readonly Chip[], kind: 'needed' | 'assumed', view: View)
         'assumed',
       ) ?? [],
   );
-  const title = translate(messages[kind], view.language);
+  const title = translate(messages.assumed, view.language);
   return buttons.length === 0
     ? undefined
-    : html`<p class="acts assumptions ${kind}-chips" role="group" aria-label="${title}"><small>${title}</small>${buttons}</p>`;
+    : html`<p class="acts assumptions" role="group" aria-label="${title}"><small>${title}</small>${buttons}</p>`;
 }
 
 /** The button of a next step that asks for `keys` of the plan. Undefined if no chip asks for any of them. */

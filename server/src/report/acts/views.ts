@@ -8,12 +8,10 @@ import { editsDigest } from './fix-digest';
 
 const addNodes = tr('Add to topology');
 
-/** The overview has the chips that the verdicts of `survive` and `size` rest on. */
+/** The overview has the chips of both `survive` and `size`. */
 export function overviewView({ chips = [], survive, size }: ClusterReport, view: View): View {
-  const own = rankChips(chips, survive?.outcome.conditions ?? [], []);
-  const { needed } = rankChips(chips, size?.outcome.conditions ?? [], []);
-  const turning = [...new Set([...needed, ...own.turning])].filter((chip) => !own.needed.includes(chip));
-  return { ...view, chips: { ...own, turning } };
+  const conditions = [survive, size].flatMap((answer) => answer?.outcome.conditions ?? []);
+  return { ...view, chips: rankChips(chips, conditions, ['capacity']) };
 }
 
 /** For `run`, or without one for the verdict of `survive`. */
