@@ -12,7 +12,7 @@ export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts
 export { simulateSummary } from './summaries/simulate';
 export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';
-export { sizeSummary } from './summaries/size';
+export { roleTable, sizeSummary } from './summaries/size';
 export {
   atHorizon,
   budgetScope,

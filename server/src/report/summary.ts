@@ -27,14 +27,18 @@ export function summaryBlock(summary: Summary, view: View, picture?: Markup, lea
   // The page names the cluster and its file itself.
   const about = summary.explanation ?? subject.slice(1, -1).join(' · ');
   const chips = chipRows(view);
-  const folds = sections.map((section, at) => {
-    const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
-    const more = section.id === 'assumptions' ? chips.folded : undefined;
-    return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` }, more);
-  });
   return html`${view.button && html`<div class="actions">${view.button}</div>`}${headline(outcome)}${about && html`<p class="about">${prose(about)}</p>`}
 ${tiles(figures)}${[table, comparison].map((one) => one && tableBlock(one, view, 'answer'))}${lead}${list(notes, view, 'notes')}
-${picture}${chips.shown}${nextSteps(next, view)}${folds}`;
+${picture}${chips.shown}${nextSteps(next, view)}${sectionFolds(sections, view)}`;
+}
+
+/** Returns one fold for each section. That of the assumptions also has the chips that are not in view. */
+export function sectionFolds(sections: readonly Section[], view: View): Markup[] {
+  return sections.map((section, at) => {
+    const before = sections.slice(0, at).filter(({ id }) => id === section.id).length;
+    const more = section.id === 'assumptions' ? chipRows(view).folded : undefined;
+    return sectionFold(section, { ...view, id: `${view.id}-${section.id}-${before}` }, more);
+  });
 }
 
 /** The first line of an answer, as a heading of that level. */
@@ -88,7 +92,8 @@ function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | 
   return items.length === 0 ? undefined : html`<ul class="${kind}">${items.map(item)}</ul>`;
 }
 
-function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup | undefined {
+/** Returns the first step in a box, and the further ones folded. */
+export function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
   const step = ({ title, setup = [], commands, unless, keys = [] }: NextStep) =>

@@ -50,9 +50,11 @@ export function glanceAtSize(
     outcome: withLasting(outcome, described, orders, horizon),
     profile,
     uses,
-    needs: orders.map(({ component, present, count: { mid } }) => ({
+    needs: orders.map(({ component, present, short, outOfService, count: { mid } }) => ({
       component,
       present,
+      short,
+      ...(outOfService && { outOfService }),
       count: { mid },
       byMonth: [{ month: horizon, count: mid }],
     })),

@@ -58,8 +58,9 @@ export interface SizeGlance
   extends Warned,
     Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
   /** `byMonth` has at least the horizon. */
-  readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth'> & {
-    readonly count: Pick<Interval, 'mid'>;
+  readonly needs: readonly (Pick<Need, 'component' | 'present' | 'byMonth' | 'short' | 'outOfService'> & {
+    readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
+    readonly safeCount?: number | undefined;
   })[];
 }
 

@@ -9,7 +9,7 @@ import { partNames } from '../../model/budgets/part-names';
 import { type Budget, type BudgetPart, budgetMark } from '../../model/results/budget';
 import { statusMarks } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
-import type { SizeResult } from '../../model/results/size-result';
+import type { SizeGlance, SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section } from '../summary';
@@ -103,7 +103,7 @@ export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
 
 /** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */
 export function useCell(
-  result: SizeResult,
+  result: SizeGlance,
   resource: Budget['resource'],
   component: Component,
   language: Language,

@@ -19,7 +19,7 @@ import { printLikelihood, recommendedShare } from '../../model/results/design-re
 import type { NextStep } from '../../model/results/next-step';
 import { shortageMark } from '../../model/results/outcome';
 import { type Component, resourceNames } from '../../model/results/resource';
-import type { Figure, Need, SizeResult } from '../../model/results/size-result';
+import type { Figure, Need, SizeGlance, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { serviceCosts } from './design/bill';
@@ -161,16 +161,19 @@ function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: strin
   return isSame ? [bottleneck] : [bottleneck, curve];
 }
 
-/** CPU, memory and disk are today's, of the node that has the least room. */
-function needsTable(result: SizeResult, language: Language): Table {
-  const { needs, uses, budgetsToday, costPerMonth: total } = result;
+/** Returns one row for each role, without prices. CPU, memory and disk are today's, of the node that has the least room. */
+export function roleTable(result: SizeGlance, language: Language): Table & { components: Component[] } {
+  const { needs, uses, budgetsToday } = result;
   const format = formatIn(language);
-  const money = (text: string): Cell[] => (total === null ? [] : [text]);
-  const costOf = (component: Component) => money(printNumber(Math.round(costIn(result, component))));
-  const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
-  const useCells = (component: Component): Cell[] => {
+  const components = [
+    ...new Set([...needs.map((need) => need.component), ...budgetsToday.flatMap((one) => one.components)]),
+  ];
+  const row = (component: Component): Cell[] => {
+    const need = needs.find((one) => one.component === component);
     const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
     return [
+      componentName(component, language),
+      ...(need === undefined ? ['', ''] : countCells(need, language)),
       cpu === undefined
         ? ''
         : { text: render(printShare(cpu.use), language), status: cpu.month === 0 ? 'failed' : undefined },
@@ -178,25 +181,28 @@ function needsTable(result: SizeResult, language: Language): Table {
       useCell(result, 'disk', component, language),
     ];
   };
-  const uncounted = [...new Set(budgetsToday.flatMap(({ components }) => components))].filter((component) =>
-    needs.every((need) => need.component !== component),
-  );
+  const columns = [
+    left(format(messages.role)),
+    right(format(messages.has)),
+    left(format(messages.needs)),
+    right('CPU'),
+    ...[messages.memory, messages.disk].map((head) => left(format(head))),
+  ];
+  return { columns, rows: components.map(row), components };
+}
+
+/** Returns the table of the roles with the bill. */
+function needsTable(result: SizeResult, language: Language): Table {
+  const { needs, costPerMonth: total } = result;
+  const { columns, rows, components } = roleTable(result, language);
+  const format = formatIn(language);
+  const money = (text: string): Cell[] => (total === null ? [] : [text]);
+  const costOf = (component: Component) => money(printNumber(Math.round(costIn(result, component))));
+  const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
   return {
-    columns: [
-      left(format(messages.role)),
-      right(format(messages.has)),
-      left(format(messages.needs)),
-      right('CPU'),
-      ...[messages.memory, messages.disk].map((head) => left(format(head))),
-      ...(total === null ? [] : [right(format(messages.cost))]),
-    ],
+    columns: [...columns, ...(total === null ? [] : [right(format(messages.cost))])],
     rows: [
-      ...needs.map((need) => [
-        ...countCells(need, language),
-        ...useCells(need.component),
-        ...costOf(need.component),
-      ]),
-      ...uncounted.map((one) => [componentName(one, language), '', '', ...useCells(one), ...costOf(one)]),
+      ...components.map((component, at) => [...(rows[at] ?? []), ...costOf(component)]),
       ...serviceCosts(result, format).map(({ name, cost }) => [name, '', '', '', '', '', cost]),
       ...(total === null
         ? []
@@ -215,11 +221,11 @@ function needsTable(result: SizeResult, language: Language): Table {
   };
 }
 
-function countCells(need: Need, language: Language): Cell[] {
-  const { component, present, outOfService, count, safeCount, short } = need;
-  const range = count.low === count.high ? undefined : `${printNumber(count.low)}–${printNumber(count.high)}`;
+function countCells(need: SizeGlance['needs'][number], language: Language): Cell[] {
+  const { present, outOfService, count, safeCount = 0, short } = need;
+  const { low = count.mid, high = count.mid } = count;
+  const range = low === high ? undefined : `${printNumber(low)}–${printNumber(high)}`;
   return [
-    componentName(component, language),
     outOfService === undefined
       ? printNumber(present)
       : {
