@@ -37,6 +37,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       reports.analysed(params.uri);
     },
     (uri, lenses) => besideOutcome(outcomes, uri, lenses),
+    () => outcomes.simulated(),
   );
   const outcomes: Outcomes = new Outcomes({
     follows: (uri) => reports.follows(uri),

@@ -14,6 +14,7 @@ import {
   workspace,
 } from 'vscode';
 import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient';
+import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import { listFolderRequest, type ReadFileAnswer, readFileRequest } from '../../server/src/protocol/files';
 import {
   commands,
@@ -55,6 +56,7 @@ export class Session implements Disposable {
     private readonly createClient: CreateClient,
     private readonly onStatus: (status: StatusParams) => void,
     private readonly chooseLenses: (uri: Uri, lenses: CodeLens[]) => CodeLens[],
+    private readonly simulated: () => readonly SimulatedDown[],
   ) {}
 
   /** Starts the server, or waits for the start that is under way. A failed start may be tried again. */
@@ -203,6 +205,11 @@ export class Session implements Disposable {
           for (const lens of lenses ?? [])
             if (!lens.isResolved && !shown.includes(lens)) void this.resolve(lens);
           return shown;
+        },
+        // The hover of a machine counts what is down in the simulation on show.
+        sendRequest: (type, params, token, next) => {
+          const isHover = typeof type !== 'string' && type.method === 'textDocument/hover';
+          return next(type, isHover && params ? { ...params, simulated: this.simulated() } : params, token);
         },
         provideHover: async (document, position, token, next) => {
           const hover = await next(document, position, token);

@@ -5,7 +5,7 @@ import {
   commands as editorCommands,
   languages,
   Range,
-  type Uri,
+  Uri,
   workspace,
 } from 'vscode';
 import { commands, settingsSection } from '../../server/src/protocol/requests';
@@ -19,7 +19,10 @@ export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => voi
   return Disposable.from(
     changes,
     outcomes.onDidChange(() => changes.fire()),
-    editorCommands.registerCommand(clearCommand, clear),
+    // The palette names no topology, and ends all simulations.
+    editorCommands.registerCommand(clearCommand, (uri: unknown) => {
+      for (const each of uri instanceof Uri ? [uri] : outcomes.topologies()) clear(each);
+    }),
     languages.registerCodeLensProvider('yaml', {
       onDidChangeCodeLenses: changes.event,
       provideCodeLenses: ({ uri }) => {

@@ -17,7 +17,7 @@ import {
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
-import { runName } from '../../server/src/protocol/run-name';
+import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
 import { moveMarks } from './marks';
 
 /** The colour of each outcome, from the editor's theme. */
@@ -83,6 +83,17 @@ export class Outcomes implements Disposable {
     return this.drawn.get(uri.toString())?.failure;
   }
 
+  /** The failure on show, if it takes parts down so that more can be added to it. */
+  downIn(uri: Uri): Shown | undefined {
+    const drawn = this.drawn.get(uri.toString());
+    return drawn && !drawn.outdated && takesDown(drawn.failure) ? drawn.failure : undefined;
+  }
+
+  /** The topologies that have a simulation. */
+  topologies(): Uri[] {
+    return [...this.drawn.values()].map(({ uri }) => uri);
+  }
+
   /** The verdict of the outcome that is on show for a topology. */
   captionOf(uri: Uri): RunCaption | undefined {
     const drawn = this.drawn.get(uri.toString());
@@ -97,6 +108,7 @@ export class Outcomes implements Disposable {
         uri: uri.toString(),
         cluster: failure.cluster,
         caption,
+        fail: takesDown(failure) ? failedParts(failure) : undefined,
         down: [...files.values()].flatMap(({ lines }) => lines.flatMap(({ down = [] }) => down)),
       }));
   }
@@ -190,7 +202,13 @@ export class Outcomes implements Disposable {
     const colour = new ThemeColor(colours[state]);
     const made = window.createTextEditorDecorationType({
       rangeBehavior: DecorationRangeBehavior.ClosedClosed,
-      after: { color: colour, margin: '0 0 0 2.5em' },
+      // Italics and a dashed line set a simulation apart from the notes on the real cluster.
+      after: {
+        color: colour,
+        margin: '0 0 0 2.5em',
+        fontStyle: 'italic',
+        textDecoration: 'underline dashed',
+      },
       overviewRulerColor: colour,
       isWholeLine: state === 'failed',
       ...(state === 'failed' ? { opacity: '0.65' } : {}),
@@ -205,7 +223,9 @@ function option(document: TextDocument, { line, text, hover }: OutcomeLine, fail
   const end = document.validatePosition(new Position(line, Number.MAX_SAFE_INTEGER));
   return {
     range: new Range(end.with({ character: Math.max(0, end.character - 1) }), end),
-    hoverMessage: new MarkdownString().appendText(`${fail}: `).appendMarkdown(hover),
+    hoverMessage: new MarkdownString()
+      .appendText(`${l10n.t('Simulated: {0}', fail)} · `)
+      .appendMarkdown(hover),
     renderOptions: { after: { contentText: text } },
   };
 }

@@ -1,3 +1,8 @@
+import {
+  type LossVerdict,
+  type LossVerdictParams,
+  lossVerdictRequest,
+} from '../../server/src/protocol/loss-verdict';
 import type { ReportPage } from '../../server/src/protocol/report-page';
 import {
   type ReportTab,
@@ -148,7 +153,7 @@ export class ReportHost {
       this.frame = { html: '', clicks: this.frame.clicks + 1 };
       [this.shown, this.tab] = [runAfter(this.shown, message), undefined];
       this.outdate('run');
-      void this.refresh();
+      void this.refresh('headline first');
       this.editor.draw(this.shown);
     } else if (message.type === 'simulate') {
       const { type: _, ...run } = message;
@@ -169,18 +174,35 @@ export class ReportHost {
     return path === undefined ? this.uri : this.page?.files?.[path];
   }
 
-  private async refresh(): Promise<void> {
+  private async refresh(order?: 'headline first'): Promise<void> {
     this.cancel();
     this.isDue = !this.editor.isVisible();
     if (this.isDue) return;
     this.running = new AbortController();
     const { signal } = this.running;
+    // If this request fails, the whole answer says why.
+    if (order !== undefined) this.sendHeadline(signal).catch(() => undefined);
     const answer = await this.ask(signal).catch((error: unknown) => ({ error }));
     if (signal.aborted) return;
     this.running = undefined;
     if (answer === null || 'error' in answer) this.refuse(this.editor.explain(answer?.error));
     else this.take(answer);
     this.catchUp();
+  }
+
+  /** Shows the judge's verdict on a crash while its simulation is under way. */
+  private async sendHeadline(signal: AbortSignal): Promise<void> {
+    const { uri, shown } = this;
+    if (shown?.fail === undefined || (shown.how ?? 'crash') !== 'crash' || shown.writes) return;
+    const params: LossVerdictParams = {
+      uri,
+      fail: shown.fail,
+      ...(shown.cluster && { cluster: shown.cluster }),
+    };
+    const early = await this.editor.request<LossVerdict>(lossVerdictRequest, params, signal);
+    if (early === null || this.running?.signal !== signal || this.status.stale !== 'run' || !this.frame)
+      return;
+    this.editor.post({ type: 'report', uri, clicks: this.frame.clicks, stale: 'run', early });
   }
 
   private async ask(signal: AbortSignal): Promise<Answer | null> {

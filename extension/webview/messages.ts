@@ -1,4 +1,5 @@
 /** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
+import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
 import { type ReportTab, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 import { type ActMessage, readAct } from './acts/message';
@@ -78,6 +79,8 @@ export interface ReportUpdate {
   readonly clicks: number;
   /** A newer page to take the answer from. */
   readonly html?: string | undefined;
+  /** The headline of the run that is under way. Its figures are still to come. */
+  readonly early?: LossVerdict;
   /** The tab to open at its top. */
   readonly tab?: ReportTab | undefined;
   /** The answer on show is of another run, or of earlier texts. */

@@ -6,42 +6,64 @@ import { inPlayground } from './playground';
 /** Each click makes a set of parts that was not simulated before. The first only warms up. */
 const parts = ['zone z1', ...[1, 2, 3, 4, 5].map((host) => `host h2-${host}`)];
 
-/** From a click in the playground's drawing to the new picture. */
+/** In ms from the click until each is painted. */
+interface Times {
+  readonly headline: number;
+  readonly whole: number;
+}
+
+/** From a click in the playground's drawing to the new headline, and to the new picture. */
 export function measureClicks(): Promise<Figure[]> {
   return inPlayground(async (open) => {
-    const figure = async (stores: number, aim: number): Promise<Figure> => {
-      const values = await clickTimes(await open([{ name: 'topology.yaml', text: rackedText(stores / 30) }]));
-      return {
-        name: `a click in the drawing of ${stores} stores, to the new picture`,
-        unit: 'ms',
-        aim,
-        values,
-      };
+    const figures = async (stores: number, aim: number): Promise<Figure[]> => {
+      const times = await clickTimes(await open([{ name: 'topology.yaml', text: rackedText(stores / 30) }]));
+      const click = `a click in the drawing of ${stores} stores`;
+      return [
+        {
+          name: `${click}, to the headline`,
+          unit: 'ms',
+          aim: 100,
+          values: times.map(({ headline }) => headline),
+        },
+        { name: `${click}, to the new picture`, unit: 'ms', aim, values: times.map(({ whole }) => whole) },
+      ];
     };
-    return [await figure(30, 150), await figure(150, 300)];
+    return [...(await figures(30, 150)), ...(await figures(150, 300))];
   });
 }
 
-async function clickTimes(report: FrameLocator): Promise<number[]> {
-  const values: number[] = [];
+async function clickTimes(report: FrameLocator): Promise<Times[]> {
+  const times: Times[] = [];
   for (const title of parts) {
     const button = report.locator(`.panel.open [title="${title}"][aria-pressed=false]`);
     await button.waitFor();
     const timer = await report.locator('main').evaluateHandle(timeNextClick);
     await button.click();
-    values.push(await timer.evaluate(({ elapsed }) => elapsed));
+    times.push(await timer.evaluate(({ elapsed }) => elapsed));
   }
-  return values.slice(1);
+  return times.slice(1);
 }
 
-/** Runs in the frame. The time is in ms, from the click until the answer is painted. */
-function timeNextClick(): { elapsed: Promise<number> } {
-  const elapsed = new Promise<number>((resolve) =>
-    addEventListener('click', ({ timeStamp: fromMs }) =>
+/** Runs in the frame. Where no early headline comes, the headline shows with the whole answer. */
+function timeNextClick(main: Element): { elapsed: Promise<Times> } {
+  const elapsed = new Promise<Times>((resolve) =>
+    addEventListener('click', ({ timeStamp: fromMs }) => {
+      let headline: number | undefined;
+      const observer = new MutationObserver(() => {
+        if (main.querySelector('.verdict.early') === null) return;
+        observer.disconnect();
+        requestAnimationFrame(() => setTimeout(() => (headline = performance.now() - fromMs)));
+      });
+      observer.observe(main, { subtree: true, attributeFilter: ['class'] });
       document.addEventListener('swap', () =>
-        requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs))),
-      ),
-    ),
+        requestAnimationFrame(() =>
+          setTimeout(() => {
+            const whole = performance.now() - fromMs;
+            resolve({ headline: headline ?? whole, whole });
+          }),
+        ),
+      );
+    }),
   );
   return { elapsed };
 }

@@ -29,6 +29,8 @@ export interface Value {
   readonly status?: OutcomeStatus | undefined;
   /** Fainter words that go with it. */
   readonly note?: string | undefined;
+  /** It qualifies the answer and adds no news. A page may fold it away. */
+  readonly isCaveat?: boolean;
   /** The line of a file that it is about, from 0. A page links to it. */
   readonly source?: { readonly path: string; readonly line: number } | undefined;
 }

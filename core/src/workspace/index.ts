@@ -23,5 +23,6 @@ export { planPath } from './plans';
 export { type SettingsByPath, settingsAmong, settled } from './settings';
 export { unanswerable } from './unanswerable';
 export { unfilled } from './unfilled';
+export { unreadParts } from './unread';
 export { refusingFile, unreadFiles, unreadHeadline } from './unread-files';
 export { type AnalysedFile, analyseFile } from './workspace';

@@ -1,6 +1,5 @@
-import { Disposable, EventEmitter, commands as editorCommands, l10n, Uri, window } from 'vscode';
+import { Disposable, EventEmitter, commands as editorCommands, l10n, window } from 'vscode';
 import { commands } from '../../../server/src/protocol/requests';
-import { failedParts } from '../../../server/src/protocol/run-name';
 import { revealSource } from '../../webview/reveal-source';
 import type { Session } from '../client';
 import type { Outcomes } from '../outcomes';
@@ -19,10 +18,7 @@ export class ClusterView implements Disposable {
   private readonly subscription: Disposable;
   private roots: Row[] = [];
 
-  constructor(
-    session: Session,
-    private readonly outcomes: Outcomes,
-  ) {
+  constructor(session: Session, outcomes: Outcomes) {
     const view = window.createTreeView<Row>(viewId, {
       showCollapseAll: true,
       treeDataProvider: {
@@ -47,7 +43,7 @@ export class ClusterView implements Disposable {
       this.changes,
       view.onDidChangeVisibility(follow),
       editorCommands.registerCommand(rowCommands.goTo, goTo),
-      editorCommands.registerCommand(rowCommands.fail, (row: Row) => this.fail(row)),
+      editorCommands.registerCommand(rowCommands.fail, fail),
       editorCommands.registerCommand(rowCommands.simulate, async (row: Row) => {
         await goTo(row);
         await editorCommands.executeCommand(commands.playScenario, uriOf(row));
@@ -75,19 +71,13 @@ export class ClusterView implements Disposable {
     if (changed.length > 0) this.changes.fire(changed);
     return true;
   }
+}
 
-  /** Adds the row to the crash that is on show. For a cluster, the command asks what fails. */
-  private async fail(row: Row): Promise<void> {
-    const { uri, cluster } = row.cluster;
-    const shown = this.outcomes.failureOf(Uri.parse(uri));
-    const isCrash = (shown?.how ?? 'crash') === 'crash' && (shown?.cluster ?? cluster) === cluster;
-    const isMarked = this.outcomes.simulated().some((run) => run.uri === row.file.uri.toString());
-    const before = shown && isCrash && isMarked ? failedParts(shown) : [];
-    const { fail } = row.content;
-    await goTo(row);
-    const parts = fail && [...new Set([...before, fail])].join(',');
-    await editorCommands.executeCommand(commands.simulateFailure, uri, parts, cluster);
-  }
+/** Adds the row to what is down. For a cluster, the command asks what fails. */
+async function fail(row: Row): Promise<void> {
+  const { uri, cluster } = row.cluster;
+  await goTo(row);
+  await editorCommands.executeCommand(commands.simulateFailure, uri, row.content.fail, cluster);
 }
 
 function uriOf({ file, cluster, content: { at } }: Row): string {

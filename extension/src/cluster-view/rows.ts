@@ -65,7 +65,12 @@ export function treeItem(row: Row, isAlone: boolean): TreeItem {
   const item = new TreeItem(label);
   item.id = row.id;
   item.description = isCluster ? [detail, row.cluster.detail].filter(Boolean).join(' · ') : detail;
-  item.tooltip = [label, verdict ?? detail, ...(isCluster ? [row.cluster.path] : [])]
+  item.tooltip = [
+    label,
+    ...(isCluster
+      ? [verdict ?? detail, row.cluster.path]
+      : [kind === 'scenario' && verdict ? '' : detail, verdict]),
+  ]
     .filter(Boolean)
     .join('\n');
   item.iconPath = iconOf(row);
@@ -80,9 +85,9 @@ export function treeItem(row: Row, isAlone: boolean): TreeItem {
   return item;
 }
 
-function iconOf({ file, content: { kind, status } }: Row): ThemeIcon {
+function iconOf({ file, content: { kind, status, isSimulated } }: Row): ThemeIcon {
   if (kind === 'cluster' && !file.isCurrent) return new ThemeIcon('loading~spin');
   if (status === undefined) return new ThemeIcon(kindIcons[kind]);
   const [icon, colour] = statusIcons[status];
-  return new ThemeIcon(icon, new ThemeColor(colour));
+  return new ThemeIcon(isSimulated ? 'flame' : icon, new ThemeColor(colour));
 }

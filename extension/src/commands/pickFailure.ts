@@ -7,38 +7,52 @@ import {
   kindsFor,
 } from '../../../server/src/protocol/failure-menu';
 import { readFailure } from '../../../server/src/protocol/read-failure';
-import type { Run } from '../../../server/src/protocol/requests';
+import type { Shown } from '../../../server/src/protocol/requests';
+import { downIn, isDown, type Part, runWith } from '../../webview/drawing/down';
 import { asText } from './pick';
 
 interface Row extends QuickPickItem {
   readonly part?: FailurePart;
+  /** A part that is down, and that this row brings back. */
+  readonly back?: Part;
   readonly typed?: string;
   readonly leadsTo?: 'several' | 'scenarios';
 }
 
 /**
- * One part crashes with one click. Several parts and the kind of failure are behind the first row. `title` names the
- * topology, which may be out of sight. Nothing where the reader gives up.
+ * Returns the run after the reader's choice. One click fails a part in addition to those of `shown`, or brings it back.
+ * Several parts and the kind of failure are behind a row of their own. `title` names the topology, which may be out of sight.
+ * Returns `nothing` where the last part is back, and undefined where the reader gives up.
  */
 export async function pickFailure(
   menu: FailureMenu,
   title: string,
   wanted: unknown,
-): Promise<Run | 'scenarios' | undefined> {
+  shown: Shown | undefined,
+): Promise<Shown | 'scenarios' | 'nothing' | undefined> {
   const { words } = menu;
   const options = { title, ignoreFocusOut: true };
   const clusters = clustersIn(menu);
   const cluster =
     clusters.length === 0
       ? undefined
-      : (clusters.find((id) => id === wanted) ??
+      : (clusters.find((id) => id === (wanted ?? menu.down[0]?.cluster)) ??
         (await window.showQuickPick(clusters, { ...options, placeHolder: words.whichCluster })));
   if (cluster === undefined && clusters.length > 0) return undefined;
-  const rows = rowsOf(menu.parts.filter((part) => part.cluster === cluster));
-  const first = await pickOne(title, words, rows);
-  if (first?.leadsTo === undefined) return readFailure(first?.part?.path ?? first?.typed, cluster);
+  const parts = menu.parts.filter((part) => part.cluster === cluster);
+  const down = downIn(menu, cluster);
+  const running = parts.filter((part) => !isDown(part, down));
+  const first = await pickOne(title, words, down, rowsOf(running));
+  if (first?.back !== undefined) {
+    const fail = down.filter((part) => part !== first.back).map(({ path }) => path);
+    return fail.length === 0 ? 'nothing' : { ...shown, fail };
+  }
+  if (first?.leadsTo === undefined) {
+    const added = readFailure(first?.part?.path ?? first?.typed, cluster);
+    return added && runWith(menu, shown, added);
+  }
   if (first.leadsTo === 'scenarios') return 'scenarios';
-  const failed = await pickSeveral(title, words, rows);
+  const failed = await pickSeveral(title, words, rowsOf(parts), down);
   if (failed === undefined) return undefined;
   const kinds = kindsFor(menu, failed).map(({ how, label, detail }) => ({ how, label, description: detail }));
   const kind = await window.showQuickPick(kinds, {
@@ -61,14 +75,21 @@ function rowsOf(parts: readonly FailurePart[]): Row[] {
 function pickOne(
   title: string,
   words: FailureMenu['words'],
+  down: FailureMenu['down'],
   parts: readonly Row[],
 ): Promise<Row | undefined> {
+  const back = down.map((part) => ({
+    label: `$(close) ${asText(part.label)}`,
+    description: words.bringBack,
+    back: part,
+  }));
   const rows: readonly Row[] = [
     { label: words.several, leadsTo: 'several' },
     { label: words.scenarios, description: words.scenariosDetail, leadsTo: 'scenarios' },
+    ...(back.length === 0 ? [] : [{ label: words.down, kind: QuickPickItemKind.Separator }, ...back]),
     ...parts,
   ];
-  const list = createList(title, words.whatFails, rows);
+  const list = createList(title, back.length === 0 ? words.whatFails : words.whatElse, rows);
   list.onDidChangeValue((value) => {
     const typed = value.trim();
     const row = { label: asText(typed), description: words.asTyped, alwaysShow: true, typed };
@@ -82,9 +103,14 @@ function pickSeveral(
   title: string,
   words: FailureMenu['words'],
   rows: readonly Row[],
+  down: readonly Part[],
 ): Promise<FailurePart[] | undefined> {
   const list = createList(title, words.whichParts, rows);
   list.canSelectMany = true;
+  // The rows come coarse to fine, so a zone that is down is ticked in place of its machines.
+  const ticked: FailurePart[] = [];
+  for (const { part } of rows) if (part && isDown(part, down) && !isDown(part, ticked)) ticked.push(part);
+  list.selectedItems = rows.filter(({ part }) => part && ticked.includes(part));
   return show(list, () => {
     const rows = list.selectedItems.length > 0 ? list.selectedItems : list.activeItems;
     const parts = rows.flatMap(({ part }) => part ?? []);

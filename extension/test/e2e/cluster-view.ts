@@ -21,12 +21,13 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
     );
     await row(/^cluster\s*\w.* · v8\.5\.0/).waitFor();
     const machine = row(/^10\.8\.3\.1/);
+    await machine.getByText('do not take down').waitFor();
     await workbench.repeatUntil(
       async () => {
         await machine.hover();
         await machine.getByRole('button', { name: 'Fail' }).click();
       },
-      row(/^10\.8\.3\.1\s*down/),
+      row(/^10\.8\.3\.1\s*Simulated: down/),
     );
   });
 

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { audit, withoutColours } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
@@ -13,6 +14,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('every component has its outcome on its line', async () => {
     rmSync(join(editor.workspace, '.vscode'), { recursive: true, force: true });
     await workbench.closeAll();
+    await workbench.runCommand('Regionwise: Clear Simulation');
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z3');
@@ -23,17 +25,41 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.screenshot('outcomes');
   });
 
-  await tally.step('the verdict and the drawing are in view without scrolling', async () => {
-    const report = workbench.webview();
-    for (const part of ['.simulation .verdict', '.simulation .cards']) {
-      await report.locator(part).waitFor();
-      const isSeen = await report.locator(part).evaluate((element) => {
-        const { top, bottom } = element.getBoundingClientRect();
-        return top >= 0 && bottom <= innerHeight;
-      });
-      assert.ok(isSeen, part);
-    }
-  });
+  await tally.step(
+    'one headline and the drawing are in view without scrolling, and axe has no objection',
+    async () => {
+      const report = workbench.webview();
+      for (const part of ['.panel.open .verdict', '.simulation .cards']) {
+        await report.locator(part).waitFor();
+        const isSeen = await report.locator(part).evaluate((element) => {
+          const { top, bottom } = element.getBoundingClientRect();
+          return top >= 0 && bottom <= innerHeight;
+        });
+        assert.ok(isSeen, part);
+      }
+      const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
+      assert.deepEqual(frame && (await audit(frame, withoutColours)), []);
+    },
+  );
+
+  await tally.step(
+    'a machine may not go down beside the zone, and the palette adds it and brings it back',
+    async () => {
+      const lines = readFileSync(join(editor.workspace, 'three-zones/topology.yaml'), 'utf8').split('\n');
+      await workbench.goTo(lines.findIndex((line) => line.includes('host: 10.1.1.1')) + 1, 14);
+      assert.match(await workbench.hover('Can I take this down now'), /No\..*Down in the simulation: z3/s);
+      await workbench.screenshot('take-down');
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await page.getByPlaceholder('What else fails?').waitFor();
+      await workbench.screenshot('failure-list');
+      await workbench.pick('h1 (10.1.1.11)');
+      await workbench.lenses(/Simulated:\sz3\sand\sh1\sdown/);
+      await workbench.screenshot('outcomes-added');
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await workbench.pick('h1');
+      await workbench.lenses(/Simulated:\ssurvives/);
+    },
+  );
 
   await tally.step('an edit leaves the outcomes at their lines', async () => {
     await workbench.goTo(1, 1);
@@ -98,7 +124,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('the lens of a simulation clears it, and the cluster’s verdict returns', async () => {
     const lens = (words: string | RegExp) => page.locator('.codelens-decoration a', { hasText: words });
     await workbench.goTo(1, 1);
-    await workbench.clickUntil(lens('Clear'), lens('Simulate'));
+    await workbench.clickUntil(lens('Clear'), lens('Simulate…'));
     assert.equal(await markOf(workbench, 'replicas: 6'), '');
     await workbench.closeAll();
   });

@@ -13,6 +13,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step(
     'several parts fail from the palette of a plan, and the report has the command too',
     async () => {
+      await workbench.runCommand('Regionwise: Clear Simulation');
       await workbench.openFile('three-zones/topology.plan.yaml');
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await workbench.pick('Several parts');
@@ -24,7 +25,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
       await heading(/z3.*h1/);
       await workbench.tab('topology.plan.yaml').click({ button: 'middle' });
       await workbench.runCommand('Regionwise: Simulate Failure…');
-      await page.getByPlaceholder('What fails?').press('Escape');
+      await page.getByPlaceholder('What else fails?').press('Escape');
     },
   );
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { Shown } from '../../../server/src/protocol/requests';
-import { afterClick, type Part, runAfter } from '../../webview/drawing/down';
+import { afterClick, type Part, runAfter, runWith } from '../../webview/drawing/down';
 
 describe('a click in the drawing', () => {
   // h1 has the stores a and b.
@@ -40,4 +40,26 @@ describe('the run after a click', () => {
   ];
   for (const [name, shown, change, wanted] of rows)
     it(name, () => assert.deepEqual(runAfter(shown, { ...click, ...change }), wanted));
+});
+
+describe('a part from the list or the side bar', () => {
+  const about = { label: '', detail: '', group: '', hasStores: true, cluster: 'a' };
+  const parts = Object.entries({ z1: ['1', '2'], h1: ['1'], h3: ['3'] }).map(([path, nodes]) => ({
+    ...about,
+    path,
+    nodes,
+  }));
+  for (const [down, added, cluster, expected] of [
+    [[], 'h3', 'a', { fail: 'h3', cluster: 'a' }],
+    [['z1'], 'h3', 'a', { fail: ['z1', 'h3'], how: 'power' }],
+    [['h1', 'h3'], 'z1', 'a', { fail: ['h3', 'z1'], how: 'power' }],
+    [['z1'], 'h1', 'a', { fail: ['z1'], how: 'power' }],
+    [['z1'], 'typed,z1', undefined, { fail: ['z1', 'typed'], how: 'power' }],
+    [['z1'], 'h3', 'b', { fail: 'h3', cluster: 'b' }],
+  ] as const)
+    it(`${added} of cluster ${cluster}, while ${down.join() || 'nothing'} is down`, () => {
+      const menu = { parts, down: parts.filter(({ path }) => down.some((one) => one === path)) };
+      const run = { fail: added, ...(cluster && { cluster }) };
+      assert.deepEqual(runWith(menu, { fail: down, how: 'power' }, run), expected);
+    });
 });

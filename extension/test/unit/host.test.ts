@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { mock } from 'node:test';
+import { lossVerdictRequest } from '../../../server/src/protocol/loss-verdict';
 import type { Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
 import { type Answer, ReportHost } from '../../webview/host';
@@ -24,14 +25,17 @@ const replies: Readonly<Record<string, (html: string) => Answer | null | Promise
  */
 async function run(steps: string): Promise<{ page: string; requests: number }> {
   const open: { readonly html: string; readonly reply: (answer: unknown) => void }[] = [];
+  const verdicts: (() => void)[] = [];
   let [edits, requests, clicks, isVisible] = [0, -1, 0, true];
   let [html, marks] = ['', ['']];
   const host = new ReportHost(
     {
-      request: <Reply>(_: string, params: { readonly uri: string } & Shown) =>
+      request: <Reply>(method: string, params: { readonly uri: string } & Shown) =>
         new Promise<Reply>((resolve) => {
-          requests += 1;
           const name = [params.uri + edits, ...failedParts(params)].join('+');
+          if (method === lossVerdictRequest)
+            return void verdicts.push(() => resolve({ headline: name } as Reply));
+          requests += 1;
           open.push({ html: name, reply: (answer) => resolve(answer as Reply) });
         }),
       load: (page) => {
@@ -40,7 +44,12 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
       post: (update) => {
         if (!('clicks' in update) || update.clicks !== clicks) return;
         html = update.html ?? html;
-        marks = [update.stale && 'stale', update.tab, update.notice?.sentence].flatMap((mark) => mark ?? []);
+        marks = [
+          update.stale && 'stale',
+          update.early?.headline,
+          update.tab,
+          update.notice?.sentence,
+        ].flatMap((mark) => mark ?? []);
       },
       explain: (error) => String(error ?? 'no cluster'),
       showNothing: (sentence) => {
@@ -71,6 +80,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
       isVisible = word === 'on';
       host.catchUp();
     },
+    verdict: () => verdicts.shift()?.(),
     last: (kind) => answer(open.pop(), kind),
     first: (kind) => answer(open.shift(), kind),
   };
@@ -107,6 +117,12 @@ describe('the host of a report', () => {
     ['fail z1, fail h7, last page, last page', 'a0+z1+h7', 2],
     ['fail z1, back z1, last page, last page', 'a0', 2],
     ['menu z2, last page', 'a0+z2, failures', 1],
+    // The headline comes first, but never that of an earlier click, and never after the whole answer.
+    ['fail z1, verdict', 'a0, stale, a0+z1', 1],
+    ['fail z1, fail h7, verdict', 'a0, stale', 2],
+    ['fail z1, fail h7, verdict, verdict', 'a0, stale, a0+z1+h7', 2],
+    ['fail z1, last page, verdict', 'a0+z1', 1],
+    ['fail z1, type, verdict', 'a0, stale', 1],
     // Edits.
     ['type', 'a0, stale', 0],
     ['type, type, type, pause, last page', 'a3', 1],

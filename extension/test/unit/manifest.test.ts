@@ -44,6 +44,7 @@ describe('the manifest of the extension', () => {
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
     const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();
     const ofExtension = [
+      'regionwise.clearSimulation',
       'regionwise.clusters.fail',
       'regionwise.clusters.goTo',
       'regionwise.clusters.simulate',

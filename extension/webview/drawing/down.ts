@@ -1,5 +1,6 @@
-/** What a click in the drawing does to the parts that are down. The page finds the change, and its host applies it. */
-import type { Shown } from '../../../server/src/protocol/requests';
+/** What a click in the drawing, a row of the list of failures or a row of the side bar does to the parts that are down. */
+import type { FailureMenu } from '../../../server/src/protocol/failure-menu';
+import type { Run, Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
 import type { DownMessage } from '../messages';
 
@@ -27,6 +28,31 @@ export function afterClick(clicked: Part, down: readonly Part[], all: readonly P
   for (const part of all.toSorted((a, b) => b.nodes.length - a.nodes.length))
     if (!isHit(part) && isDown(part, down) && !isDown(part, staying)) staying.push(part);
   return staying;
+}
+
+/** Returns the parts of the menu that are down in this cluster. */
+export function downIn(
+  { down }: Pick<FailureMenu, 'down'>,
+  cluster: string | undefined,
+): FailureMenu['down'] {
+  return down.filter((part) => part.cluster === undefined || (cluster ?? part.cluster) === part.cluster);
+}
+
+/** Returns the run on show with the parts of `added`. In another cluster, `added` begins a new run. */
+export function runWith(
+  menu: Pick<FailureMenu, 'parts' | 'down'>,
+  shown: Shown | undefined,
+  added: Run,
+): Shown {
+  let down: readonly Part[] = downIn(menu, added.cluster);
+  if (down.length === 0) return added;
+  const parts = menu.parts.filter(({ cluster }) => cluster === menu.down[0]?.cluster);
+  for (const path of failedParts(added)) {
+    // What was typed may be spelled otherwise than the menu has it.
+    const part = parts.find((one) => one.path === path) ?? { path, nodes: [path] };
+    if (!isDown(part, down)) down = afterClick(part, down, []);
+  }
+  return { ...shown, fail: [...new Set(down.map(({ path }) => path))] };
 }
 
 /**

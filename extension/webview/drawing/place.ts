@@ -30,7 +30,7 @@ function bringTo(part: HTMLElement, topPx: number): void {
   const [title, main] = [part.closest('.topology')?.previousElementSibling, part.closest('main')];
   if (!(title instanceof HTMLElement) || main === null) return;
   const top = scrollY + part.getBoundingClientRect().top - topPx;
-  if (top < 0) title.style.paddingTop = `${-top}px`;
+  if (top < 0) title.style.paddingTop = `${(Number.parseFloat(title.style.paddingTop) || 0) - top}px`;
   else main.style.minHeight = `${top + innerHeight}px`;
   scrollTo({ top, behavior: 'instant' });
 }

@@ -1,4 +1,5 @@
 /** Runs inside the page of the report: takes in what its host sends. */
+import type { LossVerdict } from '../../../server/src/protocol/loss-verdict';
 import { swapEvent } from '../../../server/src/protocol/page-events';
 import { connectClicks } from '../drawing/clicks';
 import { holdPlace } from '../drawing/place';
@@ -14,11 +15,13 @@ export function connectUpdates(uri: string, send: (message: PageMessage) => void
   connectClicks((message, button) => {
     [clicks, clicked] = [clicks + 1, button];
     send(message);
+    document.querySelector('.verdict.early')?.classList.remove('early');
     if (!document.querySelector('main[data-stale]')) showStatus({ stale: 'run' });
   });
   window.addEventListener('message', ({ data }: MessageEvent<ReportUpdate | null>) => {
     if (data?.type !== 'report' || data.uri !== uri || data.clicks !== clicks) return;
-    const { html, tab } = data;
+    const { html, tab, early } = data;
+    if (early !== undefined && clicked?.checkVisibility()) showHeadline(early, clicked);
     if (html !== undefined) {
       // The reader may have turned to another tab since the click.
       swap(html, tab === undefined && clicked?.checkVisibility() ? clicked : undefined);
@@ -28,6 +31,18 @@ export function connectUpdates(uri: string, send: (message: PageMessage) => void
     if (tab !== undefined) turnTo(tab);
   });
   send({ type: 'ready', uri });
+}
+
+/** Puts a headline in the place of the one on show. The rest stays faded until the next page replaces all of it. */
+function showHeadline({ status, mark, headline }: LossVerdict, clicked: HTMLElement): void {
+  const verdict = clicked.closest('.panel')?.querySelector('.verdict');
+  const [sign, words] = verdict?.children ?? [];
+  if (!verdict || sign === undefined || words === undefined) return;
+  const returnToPlace = clicked.matches('[data-fail]') ? holdPlace(clicked) : undefined;
+  Object.assign(sign, { className: `sign ${status}`, textContent: mark });
+  words.textContent = headline;
+  verdict.classList.add('early');
+  returnToPlace?.();
 }
 
 function swap(html: string, clicked: HTMLElement | undefined): void {

@@ -8,7 +8,7 @@ import type { AnswerOf, AskedOf } from './work/works';
 const pauseMs = 150;
 
 /** What editors ask for by themselves. */
-type Unasked = 'verdict' | 'survival' | 'plan' | 'costs' | 'safeCounts';
+type Unasked = 'takeDowns' | 'verdict' | 'survival' | 'plan' | 'costs' | 'safeCounts';
 
 /** A request without its path and language. */
 type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;

@@ -89,6 +89,8 @@ export const workTexts = {
   verdict: tr('the verdict'),
   survival: tr('what the cluster survives'),
   failure: tr('the simulation'),
+  lossVerdict: tr('the simulation'),
+  takeDowns: tr('what the cluster survives'),
   report: tr('the report'),
   plan: tr('the objectives of the plan'),
   change: tr('the change plan'),

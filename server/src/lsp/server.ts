@@ -10,6 +10,7 @@ import type {
 import { clustersRequest } from '../protocol/clusters';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import { type ImportAnswer, importRequest } from '../protocol/import';
+import { lossVerdictRequest } from '../protocol/loss-verdict';
 import { type PlanQuestionsAnswer, planQuestionsRequest } from '../protocol/plan-questions';
 import { type ReportActionAnswer, reportActionRequest } from '../protocol/report-action';
 import {
@@ -80,6 +81,7 @@ import { expectations } from './requests/expectations';
 import { explain } from './requests/explain';
 import { failureChoices } from './requests/failure-choices';
 import { importText } from './requests/import';
+import { lossVerdict } from './requests/loss-verdict';
 import { newPlan } from './requests/new-plan';
 import { newScenario } from './requests/new-scenario';
 import { newTopology } from './requests/new-topology';
@@ -240,6 +242,7 @@ function answer(session: Session): void {
     simulateRequest,
     by(simulateRequest, nothing, simulateFailure),
   );
+  connection.onRequest(lossVerdictRequest, by(lossVerdictRequest, nothing, lossVerdict));
   connection.onRequest<DesignAnswer | null, void>(designRequest, by(designRequest, nothing, design));
   connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, by(whatIfRequest, nothing, whatIf));
   connection.onRequest<ImportAnswer | null, void>(importRequest, by(importRequest, nothing, importText));

@@ -34,6 +34,8 @@ export interface SimulatedDown {
   readonly cluster?: string | undefined;
   /** As `OutcomeLine` has them. */
   readonly down: readonly string[];
+  /** The parts that it takes down, as `--fail` takes them. Absent for a scenario, an operation, a partition and a bad disk. */
+  readonly fail?: readonly string[] | undefined;
   readonly caption?: RunCaption | undefined;
 }
 
@@ -66,8 +68,10 @@ export interface TreeRow {
   readonly detail: string;
   /** The verdict of a cluster. A part has `failed` if all of it is down, and `warning` if some of it is. */
   readonly status?: 'ok' | 'warning' | 'failed' | 'unknown';
-  /** The verdict in full, with its mark. */
+  /** The verdict in full, with its mark. A machine or a Pod has lines that say whether it can be taken down now. */
   readonly verdict?: string;
+  /** The status comes from a simulation alone. */
+  readonly isSimulated?: boolean;
   /** As `Run` takes it. Absent where the row cannot fail, or is down already. */
   readonly fail?: string;
   /** From 0, in one of the answer's `files`. */

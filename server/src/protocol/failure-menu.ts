@@ -1,5 +1,10 @@
 /** What *Simulate Failure…* asks, in the language of the document. */
-import type { DomainsAnswer } from './requests';
+import type { DomainsAnswer, DomainsParams, Run } from './requests';
+
+export interface MenuParams extends DomainsParams {
+  /** The failure on show, whose parts the menu then has in `down`. */
+  readonly shown?: Run | undefined;
+}
 
 /** The whole answer of `regionwise/domains`. */
 export interface MenuAnswer extends DomainsAnswer {
@@ -10,6 +15,8 @@ export interface MenuAnswer extends DomainsAnswer {
 export interface FailureMenu {
   /** Each thing that can fail, once, coarse to fine. */
   readonly parts: readonly FailurePart[];
+  /** The parts that are down in the failure on show. */
+  readonly down: readonly Pick<FailurePart, 'path' | 'label' | 'nodes' | 'cluster'>[];
   /** The first is the usual one. */
   readonly kinds: readonly FailureKind[];
   readonly words: Readonly<Record<MenuWord, string>>;
@@ -18,6 +25,9 @@ export interface FailureMenu {
 export type MenuWord =
   | 'whichCluster'
   | 'whatFails'
+  | 'whatElse'
+  | 'down'
+  | 'bringBack'
   | 'several'
   | 'whichParts'
   | 'tickOne'
@@ -36,6 +46,8 @@ export interface FailurePart {
   readonly detail: string;
   /** The heading that it is listed under: `Zones`, `Machines`. */
   readonly group: string;
+  /** The ids of the nodes that fail with it. */
+  readonly nodes: readonly string[];
   readonly hasStores: boolean;
   /** TiFlash's bucket on S3, which fails in only one way. */
   readonly isBucket?: true;

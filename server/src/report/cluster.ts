@@ -4,16 +4,15 @@ import { type Language, type Template, tr, translate } from '#core/base';
 import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
 import { headroomNotes, surviveSummary } from '#core/present';
 import { type ReportTab, reportTabs } from '../protocol/requests';
-import { capacityView, failuresView, overviewView } from './acts/views';
+import { capacityView, overviewView } from './acts/views';
 import { capacitySection, unsizedSection } from './capacity/section';
-import { comparisonSection } from './comparison';
 import { drawing } from './drawing';
+import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
-import { askButton, placeLink, type View } from './links';
+import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 import { presentLook } from './present-look';
 import { instanceName } from './role-names';
-import { simulationSection } from './simulation';
 import { fold, headline, statusSign, summaryBlock } from './summary';
 
 export const tabNames: Readonly<Record<ReportTab, Template>> = {
@@ -74,7 +73,9 @@ export function clusterSection(
   const viewOf = (tab: ReportTab) => ({ ...view, id: `${id}-${tab}` });
   const panels: Readonly<Record<ReportTab, Markup>> = {
     overview: overview(cluster, view),
-    failures: failures(cluster, viewOf('failures')),
+    failures: failuresSection(cluster, outcomes.failures, viewOf('failures'), () =>
+      clusterDrawing(cluster, viewOf('failures')),
+    ),
     capacity:
       size !== undefined
         ? capacitySection(size, cluster.input, capacityView(cluster, viewOf('capacity')))
@@ -148,20 +149,6 @@ function objectiveList({ objectives }: ClusterReport, language: Language): Marku
   return (
     items && html`<h4>${translate(messages.objectives, language)}</h4><ul class="objectives">${items}</ul>`
   );
-}
-
-function failures(cluster: ClusterReport, view: View): Markup {
-  const { id, language } = view;
-  const { survive, simulations = [], compared, input } = cluster;
-  const [first] = simulations;
-  const runs = simulations.map((run, at) =>
-    simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${at + 1}` }, run)),
-  );
-  const survival =
-    survive === undefined
-      ? headline(outcomesOf(cluster, language).failures)
-      : html`<div class="actions">${askButton('scenarios', language)}</div>${summaryBlock({ ...surviveSummary(survive, { language, input }), ...(first && { next: [] }) }, first ? view : failuresView(cluster, view), first ? undefined : clusterDrawing(cluster, view))}`;
-  return html`${first && compared && comparisonSection([first, compared], view)}${runs}<div class="survival">${survival}</div>`;
 }
 
 function clusterDrawing(cluster: ClusterReport, view: View): Markup {

@@ -78,10 +78,11 @@ ${withFailed} .card:has([data-state=failed]):not(:has([data-node]:not([data-stat
 .topology figcaption { margin-top: 8px; font-size: 12px; }
 .topology:not(.live) .if-live, .live .if-saved { display: none; }
 .down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; margin-right: auto; font-size: 13px; }
-.down button { padding: 1px 10px; border: 1px solid var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
+.down .real { margin-left: 8px; color: var(--red); font-weight: 600; }
+.down button { padding: 1px 10px; border: 1px dashed var(--red); border-radius: 12px; background: color-mix(in srgb, var(--red) 8%, var(--bg)); line-height: 20px; overflow-wrap: anywhere; }
 .down button:disabled { cursor: default; }
 .down button:enabled::after { content: " ×"; }
-[data-stale=run] .panel :is(.down, .verdict, .about, .tiles, .answer, .notes, .legend, .chart, .moment, .next, details) { opacity: .35; }
+[data-stale=run] .panel :is(.down, .verdict:not(.early), .about, .tiles, .answer, .notes, .legend, .chart, .moment, .next, details) { opacity: .35; }
 .key { display: inline-block; margin-left: 10px; }
 .key .store { width: 14px; height: 14px; font-size: 9px; line-height: 12px; vertical-align: middle; }
 .key [data-state=low] { --fill: 100%; }

@@ -1,3 +1,4 @@
+import { listed } from '#core/answers';
 import {
   formatIn,
   joinList,
@@ -9,14 +10,9 @@ import {
   tr,
   translate,
 } from '#core/base';
-import {
-  type ClusterReport,
-  componentNames,
-  hasKnownDisks,
-  type SimulateResult,
-  type TopologyNode,
-} from '#core/model';
+import { type ClusterReport, componentNames, hasKnownDisks, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
+import { withCaveatsFolded } from './caveats';
 import { lineChart, type Tick } from './chart';
 import { partNumbers } from './choice';
 import { allCurves, type Curve, changes, failedRequests, fullestDisk } from './curves';
@@ -39,7 +35,9 @@ const messages = {
   play: tr('Play'),
   pause: tr('Pause'),
   cluster: tr('The cluster at {time}'),
-  down: tr('Down:'),
+  down: tr('Simulated as down:'),
+  simulated: tr('Simulated: {what}'),
+  real: tr('Down in the real cluster: {names}'),
   back: tr('Bring back {domain}'),
 };
 
@@ -70,11 +68,11 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
   const picture = html`<div${result.writes && html` class="written"`}>${isAboutWrites ? pictures.toReversed() : pictures}</div>`;
   const heading =
     view.down === undefined
-      ? html`<h3>${title}</h3>`
-      : html`<h3 class="unseen">${title}</h3>${downList(view.down, cluster.topology, language)}`;
+      ? html`<h3>${format(messages.simulated, { what: title ?? '' })}</h3>`
+      : html`<h3 class="unseen">${title}</h3>${downList(view.down, cluster, language)}`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar">${heading}${buttons}</div>
-${summaryBlock(summary, view, picture)}</div>`;
+${summaryBlock(withCaveatsFolded(summary), view, picture)}</div>`;
 }
 
 /** The month in which the headline of a growth asks for nodes. */
@@ -168,12 +166,19 @@ function timeline(
 }
 
 /** The parts that are down. An editor enables the buttons, which bring them back. */
-function downList(parts: readonly DownPart[], topology: TopologyNode, language: Language): Markup {
+function downList(
+  parts: readonly DownPart[],
+  { topology, survive }: ClusterReport,
+  language: Language,
+): Markup {
   const format = formatIn(language);
   const numbers = partNumbers(instancesIn(topology));
   const chips = parts.map(({ path, name: domain, ids }) => {
     const nodes = ids.flatMap((id) => numbers.get(id) ?? []).join(' ');
     return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${domain}</button>`;
   });
-  return html`<p class="down">${format(messages.down)}${chips}</p>`;
+  const real =
+    survive?.down &&
+    html` <span class="real">${format(messages.real, { names: listed(survive.down, 3) })}</span>`;
+  return html`<p class="down">${format(messages.down)}${chips}${real}</p>`;
 }

@@ -101,7 +101,7 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .toolbar { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; margin: 14px 0 -14px; }
 .toolbar h3 { margin: 0 auto 0 0; color: var(--faint); font-weight: 400; }
 .actions { float: right; margin: 3px 0 0 12px; }
-.comparison + .simulation, .simulation + * { margin-top: 48px; }
+.comparison + .simulation, .simulation + .simulation { margin-top: 48px; }
 
 .verdict { display: flex; gap: 10px; margin: 20px 0 2px; font-size: 21px; font-weight: 650; line-height: 30px; letter-spacing: -.01em; text-wrap: pretty; }
 .verdict .sign { font-size: 16px; margin-top: 1px; }
@@ -109,7 +109,7 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .tiles, .answers { display: grid; gap: 10px; margin-top: 14px; }
 .tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
 .simulation .tiles { margin-top: 10px; }
-.assumptions + div > .timeline > h4:first-child { margin-top: 12px; }
+.simulation + details { margin-top: 0; }
 .simulation h4 + .tiles, h4 + .tiles { margin-top: 0; }
 .tiles > div, .answers a { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
 .tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }

@@ -26,9 +26,9 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
     await part('host h2-1').waitFor();
     await report.locator('body').evaluate((body) => body.classList.add('first'));
     for (const [title, answer] of [
-      ['zone z1', /Down:\s+zone z1/],
-      ['host h2-1', /Down:\s+zone z1\s+h2-1/],
-      ['host h2-1', /Down:\s+zone z1(?!\s+h2-1)/],
+      ['zone z1', /as down:\s+zone z1/],
+      ['host h2-1', /as down:\s+zone z1\s+h2-1/],
+      ['host h2-1', /as down:\s+zone z1(?!\s+h2-1)/],
     ] as const) {
       const before = await part(title).boundingBox();
       await part(title).click();
@@ -48,7 +48,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       for (let click = 0; click < 100; click++) zone.click();
     });
     await part(`host ${markup}`).click();
-    await current(/Down:\s+zone z1\s+<img/);
+    await current(/as down:\s+zone z1\s+<img/);
     assert.equal(await report.locator('[data-part-down]').count(), 2);
     assert.equal(await report.locator('img').count(), 0);
   });
@@ -67,7 +67,7 @@ export async function swaps(page: Page, tally: Tally): Promise<void> {
       await notice.filter({ hasText: /topology\.yaml, line \d+/ }).waitFor();
       await part(`host ${markup}`).click();
       await append('"');
-      await current(/Down:\s+zone z1(?!\s+<img)/);
+      await current(/as down:\s+zone z1(?!\s+<img)/);
       assert.equal(await notice.textContent(), '');
       assert.equal(await name.first().inputValue(), 'orders');
       await report.locator('.panel.open .command', { hasText: 'orders' }).first().waitFor();

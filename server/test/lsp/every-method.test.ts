@@ -114,7 +114,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const document = client.open(readFileSync('samples/six-stores/topology.yaml', 'utf8'));
     const lenses = await client.ask<lsp.CodeLens[]>('textDocument/codeLens', document);
     const resolved = await Promise.all(lenses.map((lens) => client.request<lsp.CodeLens>(method, lens)));
-    assert.match(resolved.map(({ command }) => command?.title).join(), /^✕ Machine loss: 20 % offline,/);
+    assert.match(resolved.map(({ command }) => command?.title).join(), /^✕ Machine loss risks 20 % of data,/);
   },
   async 'textDocument/codeAction'() {
     const document = client.open(misspelt);
@@ -194,6 +194,11 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const { domains } = await client.request<custom.DomainsAnswer>(method, { uri });
     const zones = domains.filter(({ level }) => level === 'zone').map(({ path }) => path);
     assert.deepEqual(zones, ['zone=z1', 'zone=z2', 'zone=z3']);
+  },
+  async 'regionwise/lossVerdict'(method) {
+    const verdict = await client.request<{ headline: string }>(method, { uri, fail: ['zone=z1', 'zone=z2'] });
+    assert.match(verdict.headline, /^All .* offline/);
+    assert.equal(await client.request(method, { uri, fail: 'zone=z9' }), null);
   },
   async 'regionwise/topology'(method) {
     for (const asked of [uri, client.openAt(scenario, files.get(scenario) ?? '')])

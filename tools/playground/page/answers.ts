@@ -2,7 +2,13 @@ import type { LSPClient } from '@codemirror/lsp-client';
 import type { Actions } from '../../../extension/webview/acts/actions';
 import { type Answer, type ReportEditor, ReportHost } from '../../../extension/webview/host';
 import type { PageMessage, PageUpdate, ReportUpdate } from '../../../extension/webview/messages';
-import { type ScenariosAnswer, type Shown, scenariosRequest } from '../../../server/src/protocol/requests';
+import {
+  type Run,
+  type ScenariosAnswer,
+  type Shown,
+  scenariosRequest,
+} from '../../../server/src/protocol/requests';
+import { failedParts, takesDown } from '../../../server/src/protocol/run-name';
 import {
   type SaveScenarioAnswer,
   type SaveScenarioParams,
@@ -18,6 +24,16 @@ interface Elements {
   readonly frames: HTMLElement;
   /** What goes wrong with a question. */
   readonly message: HTMLElement;
+}
+
+/** Adds the part that was chosen in the menu to those that are down. Any other run takes their place. */
+function withFailure(shown: Shown | undefined, run: Run): Shown {
+  const isAdded =
+    shown !== undefined &&
+    takesDown(shown) &&
+    takesDown(run) &&
+    (run.cluster ?? shown.cluster) === shown.cluster;
+  return isAdded ? { ...shown, ...run, fail: failedParts({ fail: [shown, run].flatMap(failedParts) }) } : run;
 }
 
 /** The playground's side of the report: its frame, the menu of failures, and the lines of the editors. */
@@ -96,7 +112,8 @@ export class Answers implements ReportEditor {
     const { host, menu } = this;
     const uri = message.type === 'reveal' && host.uriOf(message.path);
     if (uri) this.editors.reveal(uri, message);
-    if (message.type === 'another' || message.type === 'scenarios') menu.focus();
+    if (message.type === 'another') menu.focus((run) => void host.simulate(withFailure(host.shown, run)));
+    if (message.type === 'scenarios') menu.focus();
     if (message.type === 'compare') menu.focus((compared) => void host.simulate({ ...host.shown, compared }));
     if (message.type === 'save') void this.save();
   }

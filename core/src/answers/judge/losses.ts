@@ -9,6 +9,7 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import { type FailureDomain, type FailureLevel, membersAmong } from '../../model/description/failures/levels';
 import { whereabouts } from '../../model/description/failures/whereabouts';
+import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
 import type { Models } from './after-loss';
@@ -148,6 +149,23 @@ export function afterNamedLoss(
     perhaps: membersAmong(where, perhaps),
   }));
   return models && afterLoss(models, failed);
+}
+
+/**
+ * Returns the nodes of the failed domain with the most TiKV, if all Regions have a quorum while only that one is down.
+ * The other domains are then enough to end the outage. Returns none if those have as many stores.
+ */
+export function canStayDown(cluster: Description, domains: readonly FailedDomain[]): readonly Node[] {
+  const storesIn = (some: readonly FailedDomain[]) =>
+    new Set(some.flatMap(({ nodes }) => nodes.filter(({ role }) => role === 'tikv'))).size;
+  const [largest] = domains.toSorted((a, b) => storesIn([b]) - storesIn([a]));
+  if (largest === undefined) return [];
+  const others = storesIn(domains) - storesIn([largest]);
+  const isEnough =
+    others > 0 &&
+    others < storesIn([largest]) &&
+    afterNamedLoss(cluster, [largest])?.quorums.mostOffline === 0;
+  return isEnough ? largest.nodes : [];
 }
 
 /** Returns the losses that the plan wants to survive, or else those of one machine. None with `survive: none`. */

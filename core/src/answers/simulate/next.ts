@@ -9,6 +9,7 @@ import { shellWord } from '../actions/shell';
 import { lowSpace, obstacleOf } from '../diagnosis/advice/obstacle';
 import { stepsFrom } from '../diagnosis/advice/reached';
 import type { Trouble, TroubleObstacle } from '../diagnosis/advice/trouble';
+import { canStayDown } from '../judge/losses';
 import { type Ending, regionsAtEnd } from './ending';
 import { growthLimit, isReached } from './growth';
 import { recoveredOf } from './recovery';
@@ -34,6 +35,9 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     })),
     service: last.service,
     noQuorum: last.noQuorum,
+    // The judge knows where the copies are only before PD has moved any between two failures.
+    canStayDown:
+      last.noQuorum > 0 && script.steps.length === 1 ? canStayDown(script.start, last.domains) : [],
     lost: last.lost,
     missing: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
     obstacles: [

@@ -98,7 +98,7 @@ export function outageOf(
 /** Its duration is the downtime that applications see, where the outage is all of that. */
 export function outageHeadline(
   { what, share, fromMs, toMs }: Omit<OutageResult, 'sentence'>,
-  { longestMs }: ClientResult,
+  longestMs: ClientResult['longestMs'],
 ): Message {
   const ownMs = (toMs ?? fromMs) - fromMs;
   const isAll = longestMs !== null && longestMs >= ownMs && longestMs <= ownMs + returnMostMs;

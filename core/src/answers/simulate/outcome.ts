@@ -1,10 +1,12 @@
 /** The conditions of `simulate`'s verdict. */
 
-import { roleName } from '../../base/facts/roles';
-import { type Message, message, tr, type Wording } from '../../base/messages/message';
+import { type Role, roleName } from '../../base/facts/roles';
+import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printDuration, printShare } from '../../base/units/print';
+import type { Description } from '../../model/description/describe';
+import type { FailedDomain } from '../../model/description/failures/failure-domain';
 import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -16,6 +18,9 @@ import { roomAssumptions } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
 import { limitChecks } from '../conditions/limits';
 import { lossChecks } from '../conditions/loss-checks';
+import { afterNamedLoss } from '../judge/losses';
+import { withOutageFirst } from '../judge/outage-first';
+import { perhapsFailed } from '../survive/unknown-location';
 import { afterPlay, undecidedRoles } from './after-play';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
@@ -55,6 +60,7 @@ const messages = {
     short: tr('Service returns after the failure'),
   },
   survives: tr('Survives the loss of {failure}'),
+  survivesThis: tr('Survives this loss'),
   recovers: { ...tr('Service returns by itself within {time}'), short: tr('Service returns within {time}') },
   usually: {
     ...tr('Service returns by itself after {usual}, at most {time}'),
@@ -76,10 +82,7 @@ export function simulateOutcome(
   const { script } = ending;
   const { expect } = result;
   const cluster = script.start;
-  const good = [
-    ...lossOf(ending).map((failure) => message(messages.survives, { failure })),
-    returnHeadline(result),
-  ];
+  const good = [...lossOf(ending), returnHeadline(result)];
   const after = afterPlay(ending, result);
   const losses = lossChecks(cluster, [
     { after, survives: good, breaks: (breach) => headlinesOf(breach, after, ending, result, good) },
@@ -107,6 +110,25 @@ export function simulateOutcome(
   ];
   const isAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
   return verdictOf(checks, isAboutWrites ? writes.headlines : good);
+}
+
+/**
+ * Returns the verdict on domains that go down for good, as far as the judge knows it without a simulation: all but the times.
+ * Undefined where the failures of the cluster cannot be worked out.
+ */
+export function lossOutcome(
+  cluster: Description,
+  domains: readonly FailedDomain[],
+): Unrendered<AnswerOutcome> | undefined {
+  const after = afterNamedLoss(cluster, domains);
+  if (after === undefined) return undefined;
+  const survives = [survivesLoss(cluster, domains), message(messages.survivesThis)];
+  const roles = (['pd', 'tidb', 'tiproxy', 'tikv'] as const).filter(
+    (role) => perhapsFailed(domains, role).length > 0,
+  );
+  const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, roles);
+  const outcome = verdictOf(lossChecks(cluster, [{ after, survives, breaks }]), survives);
+  return withOutageFirst({ outcome }, cluster).outcome;
 }
 
 /** Returns the condition `writes`. Refused writes make the headline, unless an outage is their cause. */
@@ -141,15 +163,32 @@ function returnHeadline(result: Simulated): Message {
   return message(usual.text === time.text ? messages.recovers : messages.usually, { usual, time });
 }
 
-/** Returns the headlines of a breach that failed or is unknown. */
+/** Returns the headlines of a breach that failed or is unknown, with what only the simulation knows of it. */
 function headlinesOf(
-  { what, status, cause, amount }: Breach,
-  { quorums }: AfterLoss,
+  breach: Breach,
+  after: AfterLoss,
   ending: Ending,
   { client, outage }: Simulated,
   good: readonly Message[],
 ): readonly Message[] {
+  const { what, status, cause } = breach;
   const { script, stage } = ending;
+  const recovered = status === 'unknown' && cause !== 'unknown-cores' && recoveryHeadline(ending);
+  if (recovered && (what !== 'quorums' || after.quorums.onlyIf === undefined)) return [recovered];
+  if (status === 'failed' && cause !== 'unwritable' && outage?.what === what)
+    return [outageHeadline(outage, client.longestMs)];
+  const isAllUp = stage.periods.every(({ serving }) => serving.length >= script.start.nodes.length);
+  if (status === 'failed' && what === 'load' && isAllUp) return [message(messages.overloadedAllUp)];
+  return lossHeadlines(breach, after, good, undecidedRoles(ending));
+}
+
+/** Returns the headlines of such a breach that lasts. `unplaced` are the roles with nodes of unknown location. */
+function lossHeadlines(
+  { what, status, cause, amount }: Breach,
+  { quorums }: AfterLoss,
+  good: readonly Message[],
+  unplaced: readonly Role[],
+): readonly Message[] {
   if (cause === 'unknown-cores') return [message(messages.cores)];
   if (status === 'unknown' && what === 'quorums' && quorums.onlyIf !== undefined) {
     const headlines = [...(quorums.mostOffline > 0 ? [] : good), message(messages.quorums)];
@@ -158,21 +197,17 @@ function headlinesOf(
     );
   }
   if (status === 'unknown') {
-    const recovered = recoveryHeadline(ending);
-    if (recovered !== undefined) return [recovered];
-    const roles = listOf(undecidedRoles(ending).map(roleName));
+    const roles = listOf(unplaced.map(roleName));
     return [
       ...good.map((headline) => message(messages.ifElsewhere, { headline, roles })),
       message(messages.places, { roles }),
     ];
   }
   if (cause === 'unwritable') return [message(messages.unwritable)];
-  if (what === 'quorums' || what === 'pd' || what === 'tidb' || what === 'tiproxy') {
-    const share = what === 'quorums' ? Math.max(amount, quorums.offline) : 1;
-    return [outageHeadline(outage?.what === what ? outage : { what, share, fromMs: 0, toMs: null }, client)];
-  }
-  const isAllUp = stage.periods.every(({ serving }) => serving.length >= script.start.nodes.length);
-  return [message(isAllUp ? messages.overloadedAllUp : messages.overloaded)];
+  if (what !== 'quorums' && what !== 'pd' && what !== 'tidb' && what !== 'tiproxy')
+    return [message(messages.overloaded)];
+  const share = what === 'quorums' ? Math.max(amount, quorums.offline) : 1;
+  return [outageHeadline({ what, share, fromMs: 0, toMs: null }, null)];
 }
 
 /** Requests succeed again, without anybody having to act. */
@@ -200,11 +235,16 @@ function requestCheck(
   };
 }
 
-/** `zone z3` or `h1 and h2`, where parts go down together and nothing else happens. */
-function lossOf({ script, failures: [failure, other] }: Ending): Wording[] {
+/** Returns the good headline that names the parts, where they go down together and nothing else happens. */
+function lossOf({ script, failures: [failure, other] }: Ending): Message[] {
   const isLoss = failure?.how.kind === 'crash' || failure?.how.kind === 'power';
-  if (!isLoss || script.file !== undefined || other !== undefined) return [];
-  const naming = { withLevel: failure.domains.length === 1, among: script.cluster.nodes };
-  const names = new Set(failure.domains.map(({ path }) => partName(path, naming)));
-  return [listOf([...names])];
+  return isLoss && script.file === undefined && other === undefined
+    ? [survivesLoss(script.cluster, failure.domains)]
+    : [];
+}
+
+function survivesLoss({ nodes }: Description, domains: readonly FailedDomain[]): Message {
+  const naming = { withLevel: domains.length === 1, among: nodes };
+  const names = new Set(domains.map(({ path }) => partName(path, naming)));
+  return message(messages.survives, { failure: listOf([...names]) });
 }

@@ -20,6 +20,7 @@ import { clientOf } from '../../simulator/simulation/client';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { thinned } from '../../simulator/simulation/shares';
 import { withSetup } from '../diagnosis/advice/next-steps';
+import { companionLosses } from '../judge/companions';
 import { withOutageFirst } from '../judge/outage-first';
 import { undecidedRoles } from './after-play';
 import { assumptionsOf } from './assumptions';
@@ -74,6 +75,10 @@ export function resultOf(
   const s3 = onS3(ending, client);
   const cause = restartCause(stage);
   const outage = outageOf(ending, unavailable);
+  const widest = stage.periods
+    .map(({ domains }) => domains)
+    .reduce((most, some) => (nodesIn(some).length > nodesIn(most).length ? some : most), []);
+  const companions = companionLosses(script.cluster.nodes, widest, outage === undefined);
   const details = [
     ...(cause ? [cause] : []),
     ...operationMessages(ending),
@@ -117,6 +122,7 @@ export function resultOf(
     events: timeline(ending, stores, client.recoveredMs),
     ...(drAutoSync && { drAutoSync }),
     ...(s3 && { tiflash: s3.tiflash }),
+    ...(companions.length > 0 && { companions }),
     ...(recovery && { recovery }),
     curve: ending.curve.map(({ tMs, underReplicated, usedBytes }) => ({
       tMs,

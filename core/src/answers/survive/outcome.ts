@@ -37,9 +37,14 @@ const messages = {
   outage: { ...tr('Losing one {level} can stop the cluster'), short: tr('{level} loss stops service') },
   partial: {
     ...tr('Losing one {level} can take {share} of the data offline'),
-    short: tr('{level} loss: {share} offline'),
+    short: tr('{level} loss risks {share} of data'),
   },
-  oneMore: tr('With {count} TiKV down, losing one more {level} can take {share} of the data offline'),
+  isDown: tr('1 {role} is down'),
+  areDown: tr('{count} {role} are down'),
+  oneMoreLevel: tr('{down}. Losing one more {level} would {harm}'),
+  oneMore: { ...tr('{down}. One more would {harm}'), short: tr('{down}, no spare') },
+  takeOffline: tr('take {share} of the data offline'),
+  stop: tr('stop the cluster'),
   loss: {
     ...tr('Losing one {level} can destroy {share} of the data'),
     short: tr('{level} loss destroys data'),
@@ -121,7 +126,7 @@ export function levelChecks(cluster: Description, levels: readonly LossLevel[]):
         breaks: (breach: Breach) =>
           breach.status === 'unknown'
             ? doubts(cluster, breach, losses, after, level)
-            : [...withDownStores(cluster, breach, level), harm(cluster, breach, after, level)],
+            : (onTopOfOutage(cluster, breach, level) ?? [harm(cluster, breach, after, level)]),
       }));
     }),
   );
@@ -133,11 +138,20 @@ export function lossName(cluster: Description, { level, ofPods }: FailureLevel):
   return survivalWanted(cluster).unit === 'machine' && arePodsApart(cluster) ? 'Node' : 'Pod';
 }
 
-/** Returns a headline that names the stores which are down already, where one more loss takes Regions offline. */
-function withDownStores(cluster: Description, { cause, amount }: Breach, level: string): Message[] {
-  const count = [...absentNodes(cluster).silent].filter(({ role }) => role === 'tikv').length;
-  if (count === 0 || cause !== 'offline') return [];
-  return [message(messages.oneMore, { count, level, share: printShare(amount) })];
+/** Returns headlines that begin with the nodes that are down already, where one more loss breaks their quorum. */
+function onTopOfOutage(
+  cluster: Description,
+  { cause, amount }: Breach,
+  level: string,
+): Message[] | undefined {
+  const role = cause === 'offline' ? 'tikv' : cause === 'no-majority' ? 'pd' : undefined;
+  const count = [...absentNodes(cluster).silent].filter((node) => node.role === role).length;
+  if (role === undefined || count === 0) return undefined;
+  const down = message(count === 1 ? messages.isDown : messages.areDown, { count, role: roleName(role) });
+  const harm = message(amount < 1 ? messages.takeOffline : messages.stop, { share: printShare(amount) });
+  return [messages.oneMoreLevel, messages.oneMore].map((template) =>
+    message(template, { down, level, harm }),
+  );
 }
 
 function harm(

@@ -19,6 +19,7 @@ import { Explainer } from '../diagnosis/explainer';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { findRegion, findStore } from '../diagnosis/subject';
+import { canStayDown } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { dumpSteps, leaderlessOn } from './dump-steps';
 import { whyOutcome } from './outcome';
@@ -198,7 +199,7 @@ class Question {
         ? []
         : withSetup([
             ...(domains.length === 0 ? dumpSteps(this.whole, findings.leaderless) : []),
-            ...stepsFrom(reached),
+            ...stepsFrom({ ...reached, canStayDown: canStayDown(this.whole, domains) }),
           ]),
       ...part,
       assumptions,

@@ -3,6 +3,7 @@ import { roleName } from '../../base/facts/roles';
 import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
+import { isDownState } from '../../input/cluster/shown';
 import { idsIn } from '../../model/results/absences';
 import { bucketPath } from '../../model/results/bucket';
 import { diskFill, isInS3 } from '../../model/results/disk-fill';
@@ -25,6 +26,8 @@ export interface Outcome {
 
 const messages = {
   down: tr('✕ down'),
+  real: tr('✕ down in the real cluster'),
+  takesOver: tr('↑ takes over changefeeds'),
   allOffline: tr('✕ down · its Regions have no quorum'),
   someOffline: tr('✕ down · some Regions have no quorum'),
   inState: tr('✕ {state}'),
@@ -49,6 +52,13 @@ const messages = {
   serves: tr('keeps serving'),
 };
 
+/** The marks of the last nodes of a companion. */
+const lastCompanions = {
+  ticdc: tr('✕ down · changefeeds stop'),
+  monitoring: tr('✕ down · no metrics or alerts'),
+  alertmanager: tr('✕ down · no alerts'),
+};
+
 /** Where the verdict warns of the repair, a store that ends above this share has the warning on its line. */
 const nearlyFull = 0.75;
 
@@ -70,7 +80,8 @@ export function outcomesOf(
   const isDown = ({ address, after }: SimulatedStore) =>
     failed.has(address) || after.state === 'Down' || after.state === 'Disconnected';
   const mostOffline = Math.max(0, ...result.stores.filter(isDown).map(({ noQuorum = 0 }) => noQuorum));
-  const downMark = ({ role, noQuorum = 0 }: SimulatedStore) => {
+  const downMark = ({ role, before, noQuorum = 0 }: SimulatedStore) => {
+    if (isDownState(before.state)) return format(messages.real);
     if (role !== 'tikv') {
       const all = result.stores.filter((one) => one.role === role);
       const left = all.filter((one) => !isDown(one)).length;
@@ -127,7 +138,7 @@ export function outcomesOf(
 /** PD members count, and TiDB and TiProxy share the connections of those that fail. One that stays up tells its worst time. */
 function serverOutcomes(
   instances: readonly Instance[],
-  { absences, perhapsFailed }: SimulateResult,
+  { absences, perhapsFailed, companions }: SimulateResult,
   format: Format,
 ): (instance: Instance) => Outcome {
   const stated = (id: string, state: OutcomeState, text: string): Outcome => {
@@ -147,8 +158,18 @@ function serverOutcomes(
       const members = all.filter((each) => !outside.has(each.id));
       return { count: members.length, left: members.filter((each) => !failed.has(each.id)).length };
     };
-    const name = ['pd', 'tidb', 'tiproxy'].includes(role) ? roleName(role) : undefined;
+    const name = ['pd', 'tidb', 'tiproxy', 'ticdc'].includes(role) ? roleName(role) : undefined;
+    const companion = companions?.find((one) => one.role === role);
+    if (companion?.takeOver.includes(id))
+      return { id, state: 'grows', text: format(messages.takesOver), detail: companion.sentence };
     if (end.failed.has(id)) {
+      if (companion !== undefined && countAt(end).left === 0)
+        return {
+          id,
+          state: 'failed',
+          text: format(lastCompanions[companion.role]),
+          detail: companion.sentence,
+        };
       return stated(
         id,
         'failed',

@@ -1,5 +1,6 @@
 /** A cluster as the rows of a tree view: its failure domains, machines, Pods and scenarios. */
 
+import { type TakeDown, takeDownLines } from '../../answers/survive/take-down';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';
@@ -22,6 +23,8 @@ export interface PartRow {
   /** `failed` if all of it is down, `warning` if some of it is. Of scenarios: whether their expectations are met. */
   readonly status?: OutcomeStatus;
   readonly verdict?: string;
+  /** The status comes from a simulation alone. */
+  readonly isSimulated?: boolean;
   /** As `--fail` takes it. Absent where the row cannot fail, or is down already. */
   readonly fail?: string;
   readonly at?: Position & { readonly path: string };
@@ -35,6 +38,8 @@ export interface TreeOptions {
   /** The ids of the instances that a simulation has taken down. */
   readonly down: readonly string[];
   readonly scenarios: readonly TreeScenario[];
+  /** Whether each machine or Pod can be taken down now, by the ids of its nodes. */
+  readonly takeDowns?: ReadonlyMap<string, TakeDown> | undefined;
 }
 
 export interface TreeScenario {
@@ -60,12 +65,14 @@ const messages = {
   down: tr('down'),
   oneDown: tr('{name} is down'),
   someDown: tr('{down} of {count} nodes are down'),
+  simulated: tr('Simulated: {what}'),
+  keepUp: tr('do not take down'),
   leaving: tr('leaving'),
   gone: tr('removed'),
   disk: tr('disk {share}'),
 };
 
-interface Facts {
+interface Facts extends Pick<TreeOptions, 'takeDowns'> {
   readonly description: Description;
   readonly seen: ReadonlyMap<string, SeenNode>;
   readonly down: ReadonlySet<string>;
@@ -78,6 +85,7 @@ export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: T
   const description = describeCluster(cluster, plan);
   const seen = seenNodes(cluster, description);
   const facts: Facts = {
+    ...options,
     description,
     seen: new Map(seen.map((node) => [node.id, node])),
     down: new Set([...options.down, ...seen.filter(({ state }) => state === 'down').map(({ id }) => id)]),
@@ -123,12 +131,20 @@ function partRow(
   const fail = isDown ? undefined : domains.find((path) => resolveFailure(facts.description, path).ok);
   // A store's entry has the labels that the row is named after.
   const first = instances.find(({ role }) => role === 'tikv') ?? instances[0];
-  const loss = down.length === 0 ? [] : [lossText(row.children, down, instances.length, facts.language)];
+  const format = formatIn(facts.language);
+  const real = down.filter(({ id }) => facts.seen.get(id)?.state === 'down');
+  const what = lossText(row.children, down, instances.length, facts.language);
+  const loss =
+    down.length === 0 ? [] : [real.length < down.length ? format(messages.simulated, { what }) : what];
+  const takeDown = row.children.length === 0 ? facts.takeDowns?.get(first?.id ?? '') : undefined;
+  const warning = takeDown?.status === 'failed' ? [format(messages.keepUp)] : [];
   return {
     ...row,
     label: sanitizeLine(row.label),
-    detail: sanitizeLine([...loss, ...details].join(' · ')),
+    detail: sanitizeLine([...loss, ...warning, ...details].join(' · ')),
     ...(down.length > 0 && { status: isDown ? 'failed' : 'warning' }),
+    ...(down.length > 0 && real.length === 0 && { isSimulated: true }),
+    ...(takeDown && { verdict: takeDownLines(takeDown, facts.language).map(sanitizeLine).join('\n') }),
     ...(fail !== undefined && { fail }),
     ...(first && { at: { path: first.path, ...first.at } }),
   };

@@ -263,6 +263,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly drAutoSync?: DrAutoSyncResult;
   /** Only with TiFlash on S3. */
   readonly tiflash?: TiflashResult;
+  /** What becomes of TiCDC and monitoring. Absent where there is nothing to say. */
+  readonly companions?: readonly CompanionLoss[];
   /** After `do: recover`: the shares of the Regions that may lack confirmed writes, and that came back empty. */
   readonly recovery?: { readonly forced: number; readonly emptied: number };
   /** Fill and missing copies over time, for the curves of the report. */
@@ -270,6 +272,13 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   /** The share of a disk from which on PD puts nothing more there; absent where the amount of data is assumed, and so its fill. */
   readonly lowSpaceRatio?: number;
   readonly assumptions: readonly Words[];
+}
+
+export interface CompanionLoss {
+  readonly role: 'ticdc' | 'monitoring' | 'alertmanager';
+  /** The ids of the nodes that take over the work. */
+  readonly takeOver: readonly string[];
+  readonly sentence: Words;
 }
 
 export interface ExpectationResult {

@@ -93,7 +93,7 @@ export function summaryOf(
     subject: [...parts.subject, result.path],
     notes: [
       ...(now === undefined ? [...warning, ...notes] : [...outage, ...notes, ...warning]),
-      ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
+      ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes, isCaveat: true }]),
     ],
     next: now?.next ?? (keepsSteps ? next : [fix]),
     sections: [...sections, assumed].filter(

@@ -129,6 +129,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
       ...(writes?.notes ?? []).map((text) => ({ text })),
       ...(result.tiflash?.notes ?? []).map((text) => ({ text })),
+      ...(result.companions ?? []).map(({ sentence }) => ({ text: sentence })),
       ...notesOf(result, language),
       ...rest.map(({ label, ...value }) => ({ ...value, text: label + colon + value.text })),
     ],
@@ -252,13 +253,13 @@ function lossValue(result: SimulateResult, language: Language): Value {
     : { text: format(messages.none) };
 }
 
-/** Nothing where no copy had to be made. */
 /** The failure takes no copy. A store that is down or leaving already can still wait for its repair. */
 function unplayedRepair(result: SimulateResult, language: Language): Value {
   const status = markOf(result, 'repair');
   return { text: formatIn(language)(status === undefined ? messages.notNeeded : messages.earlier), status };
 }
 
+/** Returns undefined where no copy had to be made. */
 function repairValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;
@@ -359,7 +360,9 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
   const movesData = Boolean(repair?.bytes) || operations.some(({ bytes }) => bytes > 0);
   const isAssumed = movesData && lowSpaceRatio === undefined && repair?.range !== undefined;
   return [
-    ...(roles === '' ? [] : [{ text: format(messages.unplaced, { roles }), status: 'unknown' as const }]),
+    ...(roles === ''
+      ? []
+      : [{ text: format(messages.unplaced, { roles }), status: 'unknown' as const, isCaveat: true }]),
     ...(verdict.cause === undefined ? [] : [{ text: verdict.cause, status: 'warning' as const }]),
     ...operations
       .flatMap(({ subject, blockedBy }) =>
@@ -371,6 +374,6 @@ function notesOf(result: SimulateResult, language: Language): Value[] {
       ? expectations
       : [{ text: format(messages.met, counts) }, ...unmet.slice(0, expectationsMost - 1)]),
     ...fullestDiskNote(result, language),
-    ...(isAssumed ? [{ text: format(messages.assumedData) }] : []),
+    ...(isAssumed ? [{ text: format(messages.assumedData), isCaveat: true }] : []),
   ];
 }

@@ -39,7 +39,7 @@ describe('size with nodes that are out of service', () => {
   const leaving = { '10.0.1.1': 'Offline' };
   const tooFew = (nodes: string) =>
     `failed: Bring back or replace ${nodes} now: those in service are too few`;
-  const atRisk = 'failed: With 1 TiKV down, losing one more machine can take 6.3 % of the data offline';
+  const atRisk = 'failed: 1 TiKV is down. Losing one more machine would take 6.3 % of the data offline';
   const rows = [
     [{}, 'data: 4 TB', 'ok: The nodes are enough for today’s workload'],
     [store, 'data: 4 TB', tooFew('1 TiKV')],

@@ -72,11 +72,11 @@ const table: Record<string, readonly [Given, string[]]> = {
   'what a simulation took down is marked, and cannot fail again': [
     { text: zones, down: ['b:20160', 'c:20160'], language: 'zh-cn' },
     [
-      '▲ z1 | h2 宕机 · 1 PD · 2 TiKV | zone=z1 | 3',
+      '▲ z1 | 模拟：h2 宕机 · 1 PD · 2 TiKV | zone=z1 | 3',
       '  h1 | a · PD · TiKV | zone=z1/host=h1 | 3',
-      '  ✕ h2 | 宕机 · b · TiKV | - | 4',
-      '✕ z2 | 宕机 · 1 TiKV | - | 5',
-      '  ✕ h3 | 宕机 · c · TiKV | - | 5',
+      '  ✕ h2 | 模拟：宕机 · b · TiKV | - | 4',
+      '✕ z2 | 模拟：宕机 · 1 TiKV | - | 5',
+      '  ✕ h3 | 模拟：宕机 · c · TiKV | - | 5',
       '位置未知 | 1 PD | - | 1',
       '  p | PD | machine=p | 1',
     ],
@@ -99,10 +99,10 @@ const table: Record<string, readonly [Given, string[]]> = {
   'Pods fail one by one': [
     { text: manifest, down: ['shop-pd-0', 'shop-tikv-1'] },
     [
-      '▲ Pods | 2 of 3 nodes are down · 1 PD · 2 TiKV | - | 5',
-      '  ✕ shop-pd-0 | down · PD | - | 4',
+      '▲ Pods | Simulated: 2 of 3 nodes are down · 1 PD · 2 TiKV | - | 5',
+      '  ✕ shop-pd-0 | Simulated: down · PD | - | 4',
       '  shop-tikv-0 | TiKV | store=shop-tikv-0 | 5',
-      '  ✕ shop-tikv-1 | down · TiKV | - | 5',
+      '  ✕ shop-tikv-1 | Simulated: down · TiKV | - | 5',
     ],
   ],
 };

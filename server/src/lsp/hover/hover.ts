@@ -10,6 +10,7 @@ import {
 } from '#core/editor';
 import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
+import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
@@ -22,6 +23,7 @@ import { findingHover } from './finding';
 import { plain } from './markdown';
 import { ownFileHover } from './own-file';
 import { settingHover } from './setting';
+import { takeDownHover } from './take-down';
 
 /** A part of a hover: Markdown, or nothing to say here. */
 type HoverPart = (
@@ -29,11 +31,13 @@ type HoverPart = (
   document: OpenDocument,
   position: Position,
   token: CancellationToken,
+  simulated: readonly SimulatedDown[],
 ) => string[] | Promise<string[]>;
 
 /** What may be said of a place, in the order in which it is shown. */
 const parts: readonly HoverPart[] = [
   findingHover,
+  takeDownHover,
   settingHover,
   topologyHoverPart,
   sizingHover,
@@ -46,12 +50,12 @@ const parts: readonly HoverPart[] = [
 /** `textDocument/hover`: why a finding matters, what a setting does, how a verdict comes about. */
 export async function hover(
   session: Session,
-  { textDocument, position }: HoverParams,
+  { textDocument, position, simulated = [] }: HoverParams & Pick<ClustersParams, 'simulated'>,
   token: CancellationToken,
 ): Promise<Hover | null> {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return null;
-  const text = await Promise.all(parts.map((part) => part(session, document, position, token)));
+  const text = await Promise.all(parts.map((part) => part(session, document, position, token, simulated)));
   const value = sanitize(text.flat().join('\n\n---\n\n'));
   return value === '' ? null : { contents: { kind: 'markdown', value } };
 }

@@ -7,6 +7,7 @@ import type {
   ClustersAnswer,
   ClustersParams,
   JudgedScenarios,
+  SimulatedDown,
   TreeRow,
   WorkspaceCluster,
 } from '../../protocol/clusters';
@@ -64,16 +65,24 @@ async function clustersOf(
       Object.assign(files, verdict?.files);
       scenarios.push({ path: own, detail, ...verdict });
     }
-    const shown = simulated.filter(
-      (run) => isDescribedIn(cluster, documents.pathOf(run.uri)) && isWanted(cluster, run.cluster),
-    );
+    const shown = runsOn(session, cluster, simulated);
     const down = shown.flatMap((run) => run.down);
     if (token.isCancellationRequested) return undefined;
-    const asked = { path, language, cluster: index, down, scenarios };
+    const about = { path, language, cluster: index };
+    const fail = shown.flatMap((run) => run.fail ?? []);
+    const takeDowns = await longWork.do({
+      work: 'takeDowns',
+      asked: { ...about, fail },
+      document,
+      purpose: 'tree',
+      token,
+    });
+    if (token.isCancellationRequested) return undefined;
+    const asked = { ...about, down, scenarios, takeDowns };
     const row = await longWork.do({ work: 'tree', asked, document, token });
     const caption = shown[0]?.caption;
     return row && caption
-      ? { ...row, status: caption.status, detail: caption.text, verdict: caption.lens }
+      ? { ...row, status: caption.status, detail: caption.text, verdict: caption.lens, isSimulated: true }
       : row;
   };
 
@@ -91,6 +100,17 @@ async function clustersOf(
     });
   }
   return { clusters: found, files, ...(withTrees && { judged, hasUnjudged }) };
+}
+
+/** Returns those of the simulations on show that are about this cluster. */
+export function runsOn(
+  { documents }: Session,
+  cluster: Cluster,
+  simulated: readonly SimulatedDown[],
+): SimulatedDown[] {
+  return simulated.filter(
+    (run) => isDescribedIn(cluster, documents.pathOf(run.uri)) && isWanted(cluster, run.cluster),
+  );
 }
 
 /** A scenario that cannot be simulated fails. Nothing where the question was given up. */

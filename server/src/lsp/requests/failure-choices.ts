@@ -1,8 +1,11 @@
-import { type Language, type Template, tr, translate } from '#core/base';
+import { type Language, sanitizeLine, type Template, tr, translate } from '#core/base';
+import type { Analysis } from '#core/check';
 import { type Cluster, clusterId } from '#core/input';
-import type { FailureMenu, MenuAnswer, MenuWord } from '../../protocol/failure-menu';
-import type { DomainsParams, FailureChoice } from '../../protocol/requests';
+import type { FailureMenu, MenuAnswer, MenuParams, MenuWord } from '../../protocol/failure-menu';
+import type { FailureChoice, Run } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
+import { downParts } from '../work/down-parts';
+import { isWanted } from '../work/failure';
 import { partOnly } from '../work/part-only';
 import { failureKinds } from './failure-kinds';
 import { domainsIn, failureParts, roleCounts } from './failure-parts';
@@ -10,6 +13,9 @@ import { domainsIn, failureParts, roleCounts } from './failure-parts';
 const messages: Readonly<Record<MenuWord, Template>> = {
   whichCluster: tr('Which cluster?'),
   whatFails: tr('What fails?'),
+  whatElse: tr('What else fails?'),
+  down: tr('Down in the simulation'),
+  bringBack: tr('choose it to bring it back'),
   several: tr('Several parts, or another kind of failure…'),
   whichParts: tr('Which parts fail together?'),
   tickOne: tr('Tick at least one part, then press Enter.'),
@@ -21,15 +27,28 @@ const messages: Readonly<Record<MenuWord, Template>> = {
 };
 
 /** `regionwise/domains`: what can fail in a document's clusters, coarse to fine, and the questions that choose from it. */
-export function failureChoices(session: Session, { uri }: DomainsParams): MenuAnswer {
+export function failureChoices(session: Session, { uri, shown }: MenuParams): MenuAnswer {
   const document = session.documents.get(uri);
   if (document === undefined) return { domains: [] };
-  const { clusters } = session.documents.read(document);
+  const { clusters, analysis } = session.documents.read(document);
   const language = languageOf(session, uri);
   const domains = domainsOf(clusters);
   const problem = partOnly(clusters, language);
   if (problem !== undefined) return { domains, problem };
-  return { domains, ...(domains.length > 0 && { menu: menuOf(clusters, language) }) };
+  if (domains.length === 0) return { domains };
+  const down = shown === undefined ? [] : partsDown(clusters, analysis, shown);
+  return { domains, menu: { ...menuOf(clusters, language), down } };
+}
+
+/** Returns the parts of a failure, in the first cluster that has any of them. A part that has left the files is dropped. */
+function partsDown(clusters: readonly Cluster[], { plans }: Analysis, shown: Run): FailureMenu['down'] {
+  for (const cluster of clusters.filter((one) => !one.fragment && isWanted(one, shown.cluster))) {
+    const parts = downParts(cluster, plans.get(cluster), shown).filter(({ ids }) => ids.length > 0);
+    const own = clusters.filter(({ fragment }) => !fragment).length > 1 && { cluster: clusterId(cluster) };
+    if (parts.length > 0)
+      return parts.map(({ path, name, ids }) => ({ path, label: sanitizeLine(name), nodes: ids, ...own }));
+  }
+  return [];
 }
 
 function domainsOf(clusters: readonly Cluster[]): FailureChoice[] {
@@ -44,7 +63,7 @@ function domainsOf(clusters: readonly Cluster[]): FailureChoice[] {
   return domains.filter(({ detail }) => detail !== '');
 }
 
-function menuOf(clusters: readonly Cluster[], language: Language): FailureMenu {
+function menuOf(clusters: readonly Cluster[], language: Language): Omit<FailureMenu, 'down'> {
   const whole = clusters.filter(({ fragment }) => !fragment);
   const words = Object.entries(messages).map(([word, template]) => [word, translate(template, language)]);
   return {

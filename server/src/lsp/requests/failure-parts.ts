@@ -25,7 +25,16 @@ import type { FailurePart } from '../../protocol/failure-menu';
 import { roleName } from '../../report/role-names';
 
 /** Roles that a person wants to know of when they fall, in this order. */
-const shownRoles: readonly Role[] = ['tikv', 'tiflash', 'pd', 'tidb', 'tiproxy'];
+const shownRoles: readonly Role[] = [
+  'tikv',
+  'tiflash',
+  'pd',
+  'tidb',
+  'tiproxy',
+  'ticdc',
+  'monitoring',
+  'alertmanager',
+];
 
 /** The levels of `listDomains` whose domains are single processes. */
 const processLevels = ['store', 'pd', 'tidb', 'tiflash', 'tiproxy'];
@@ -46,6 +55,8 @@ const groups = {
   pods: trAs('each', 'Pods'),
   processes: tr('Processes on shared machines'),
 };
+
+const reallyDown = tr('down in the real cluster');
 
 const bucket = { group: tr('Object storage'), detail: tr('TiFlash’s bucket') };
 
@@ -77,8 +88,15 @@ export function failureParts(clusters: readonly Cluster[], language: Language): 
     const parts = [...named.values()].flat().map(({ domain: { path, nodes }, label, group, within }) => ({
       path,
       label: sanitizeLine(label),
-      detail: sanitizeLine([...roleCounts(nodes), ...(within === undefined ? [] : [within])].join(' · ')),
+      detail: sanitizeLine(
+        [
+          ...(nodes.every(({ isDown }) => isDown) ? [translate(reallyDown, language)] : []),
+          ...roleCounts(nodes),
+          ...(within === undefined ? [] : [within]),
+        ].join(' · '),
+      ),
       group: sanitizeLine(group),
+      nodes: nodes.map(({ id }) => id),
       hasStores: nodes.some(({ role }) => role === 'tikv' || role === 'tiflash'),
       ...own,
     }));
@@ -89,7 +107,15 @@ export function failureParts(clusters: readonly Cluster[], language: Language): 
 function bucketPart(language: Language): FailurePart {
   const format = formatIn(language);
   const [detail, group] = [format(bucket.detail), format(bucket.group)];
-  return { path: bucketPath, label: partName(bucketPath), detail, group, hasStores: false, isBucket: true };
+  return {
+    path: bucketPath,
+    label: partName(bucketPath),
+    detail,
+    group,
+    nodes: [bucketPath],
+    hasStores: false,
+    isBucket: true,
+  };
 }
 
 /** A zone stays beside its only machine: nodes of unknown location may stand in the zone, but not on the machine. */

@@ -5,9 +5,9 @@ import type { RunCaption } from '../../protocol/run-caption';
 import { runName, takesDown } from '../../protocol/run-name';
 
 const messages = {
-  down: tr('{name} down: {verdict}'),
-  downWithReason: tr('{name} down · {verdict}'),
-  other: tr('{name}: {verdict}'),
+  simulated: tr('Simulated: {what}'),
+  down: tr('{name} down · {verdict}'),
+  other: tr('{name} · {verdict}'),
   many: tr('{count} parts'),
   clear: tr('Clear'),
 };
@@ -30,10 +30,8 @@ export function captionOf(
   const parts = count > namedMost ? format(messages.many, { count }) : joinList(failedNames, language);
   const name = sanitizeLine(run.fail === undefined ? runName(run) : parts);
   const verdict = short.replace(firstCapital, (letter) => letter.toLowerCase());
-  const down = /[:：]/.test(verdict) ? messages.downWithReason : messages.down;
   const isNamed = count > 0 && run.fail !== undefined && failedNames.every((part) => short.includes(part));
-  const text = sanitizeLine(
-    isNamed ? short : format(takesDown(run) ? down : messages.other, { name, verdict }),
-  );
+  const what = isNamed ? verdict : format(takesDown(run) ? messages.down : messages.other, { name, verdict });
+  const text = sanitizeLine(format(messages.simulated, { what }));
   return { name, status, text, lens: `${statusMarks[status]} ${text}`, clear: format(messages.clear) };
 }

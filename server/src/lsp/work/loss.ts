@@ -21,5 +21,7 @@ export function reportLoss(session: Session, why: string, lost: readonly Order<W
 
 /** Asked for by the editor, and not by the user. */
 function isForLens(work: Work): boolean {
-  return ['verdict', 'survival', 'plan', 'difference', 'costs', 'safeCounts', 'tree'].includes(work);
+  return ['verdict', 'survival', 'plan', 'difference', 'costs', 'safeCounts', 'tree', 'takeDowns'].includes(
+    work,
+  );
 }

@@ -3,25 +3,17 @@ import type { Analysis } from '#core/check';
 import { reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
-import {
-  bucketPath,
-  describeCluster,
-  isBucket,
-  partName,
-  type ReportData,
-  resolveFailure,
-  type SimulateResult,
-} from '#core/model';
+import type { ReportData, SimulateResult } from '#core/model';
 import { filesAbout, planPath, withJoining } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
-import { failedParts, takesDown } from '../../protocol/run-name';
-import type { DownPart } from '../../report/links';
+import { takesDown } from '../../protocol/run-name';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
 import { messages } from '../messages';
 import type { Asked } from './asked';
+import { downParts } from './down-parts';
 import { Lately } from './lately';
 
 export interface ReportAsked extends Asked {
@@ -85,7 +77,7 @@ export function* report(
       : one,
   );
   const { sentence, ok } = result.verdict;
-  const down = shown && takesDown(shown) ? downParts(analysis, cluster, shown) : undefined;
+  const down = shown && takesDown(shown) ? downParts(cluster, analysis.plans.get(cluster), shown) : undefined;
   return {
     ...about,
     html: reportPage({ ...data, clusters }, { ...options, down }, shown),
@@ -101,19 +93,6 @@ function brokenFile(
   const own = files.filter(({ path }) => paths.includes(path));
   const [error, refusal] = [firstSyntaxError(own), syntaxRefusal(own)];
   return error && refusal && { sentence: render(refusal, language), path: error.path, line: error.line - 1 };
-}
-
-function downParts({ plans }: Analysis, cluster: Cluster, shown: Shown): DownPart[] {
-  const description = describeCluster(cluster, plans.get(cluster));
-  return failedParts(shown).map((path) => {
-    const found = resolveFailure(description, path);
-    if (found.ok && found.result.some(isBucket)) return { path, name: partName(path), ids: [bucketPath] };
-    const nodes = found.ok ? found.result.flatMap((domain) => domain.nodes) : [];
-    // A machine goes by its name alone.
-    const withLevel = new Set(nodes.map(({ machine }) => machine)).size > 1;
-    const name = partName(path, { withLevel, among: description.nodes });
-    return { path, name, ids: nodes.map(({ id }) => id) };
-  });
 }
 
 function linesOf(

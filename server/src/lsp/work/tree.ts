@@ -9,7 +9,7 @@ import { toRange } from '../convert';
 import { subjectsOf } from './subjects';
 import { type VerdictAsked, verdict } from './verdict';
 
-export interface TreeAsked extends VerdictAsked, Pick<TreeOptions, 'down' | 'scenarios'> {}
+export interface TreeAsked extends VerdictAsked, Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
 
 /** A cluster with the verdict of its first lens, and its parts. */
 export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, TreeRow | undefined> {

@@ -1,10 +1,12 @@
 import { change, difference } from './change';
 import { costs, design } from './design';
 import { failure } from './failure';
+import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
 import { report } from './report';
 import { safeCounts } from './safe-counts';
 import { survival } from './survival';
+import { takeDowns } from './take-downs';
 import { tree } from './tree';
 import { verdict } from './verdict';
 import { whatIf } from './what-if';
@@ -18,6 +20,8 @@ export const works = {
   verdict,
   survival,
   failure,
+  lossVerdict,
+  takeDowns,
   report,
   plan,
   change,

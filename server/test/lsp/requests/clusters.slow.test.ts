@@ -41,7 +41,7 @@ describe('regionwise/clusters', () => {
   it('gives a closed file the verdict of its lens', async () => {
     const tree = await treeOf({ uri: 'file:///six-stores/topology.yaml' });
     assert.equal(tree?.status, 'failed');
-    assert.match(tree?.detail ?? '', /^Machine loss: 20 % offline/);
+    assert.match(tree?.detail ?? '', /^Machine loss risks 20 % of data/);
   });
 
   it('leads to the scenarios of a cluster', async () => {
@@ -73,7 +73,10 @@ describe('regionwise/clusters', () => {
       withoutReport: true,
     });
     const tree = await treeOf({ uri, simulated: [{ uri, down: [], caption }] });
-    assert.deepEqual([tree?.status, tree?.detail], ['failed', 'z1 and z2 down: all of the data is offline']);
+    assert.deepEqual(
+      [tree?.status, tree?.detail],
+      ['failed', 'Simulated: z1 and z2 down · all of the data is offline'],
+    );
   });
 
   it('marks what a simulation of this cluster took down, and of no other', async () => {

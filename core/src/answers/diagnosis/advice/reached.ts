@@ -5,6 +5,7 @@ import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failure-domain';
+import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/service';
@@ -25,6 +26,8 @@ export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' |
   readonly hindsight?: Pick<Trouble, 'away' | 'together' | 'isRecovered'>;
   /** PD's ids of stores that have left the cluster and still hold voters. */
   readonly removed?: readonly number[];
+  /** Failed nodes that can stay down while all Regions regain a quorum, as `canStayDown` gives them. */
+  readonly canStayDown?: readonly Node[];
   /** PD's ids of the stores that matter; all where it is absent. */
   readonly about?: ReadonlySet<number>;
 }
@@ -49,6 +52,10 @@ export function troubleOf(reached: Reached): Trouble {
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
     stores,
     noQuorum,
+    notForQuorum: [
+      ...cluster.nodes.filter(({ role }) => role === 'tiflash'),
+      ...(reached.canStayDown ?? []),
+    ].map(({ id }) => id),
     lost,
     missing,
     obstacles: obstacles.map((obstacle) => furtherStore(cluster, stores, obstacle)),

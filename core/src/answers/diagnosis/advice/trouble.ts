@@ -25,6 +25,8 @@ export interface Trouble extends Access {
   readonly isRecovered?: boolean;
   /** Share of Regions without a quorum. */
   readonly noQuorum: number;
+  /** The silent stores that a quorum can do without. Default: none. */
+  readonly notForQuorum?: readonly string[];
   /** Share of Regions without any copy left. */
   readonly lost: number;
   /** Share of Regions that keep their quorum and stay one copy short. */

@@ -53,8 +53,12 @@ export function withDomainsBack(advice: readonly Advice[], trouble: Trouble): re
   if (found === undefined) return advice;
   const dead = new Set(idsOf(trouble.deadNodes));
   const servers = idsOf(found.nodes.filter((node) => !isStore(node) && dead.has(node.id)));
-  const title =
-    trouble.pd === 'lost' ? messages.forPd : trouble.noQuorum > 0 ? messages.forQuorum : messages.start;
+  const isForQuorum =
+    trouble.noQuorum > 0 &&
+    found.nodes.some(
+      ({ id, role }) => role === 'tikv' && asked.includes(id) && !trouble.notForQuorum?.includes(id),
+    );
+  const title = trouble.pd === 'lost' ? messages.forPd : isForQuorum ? messages.forQuorum : messages.start;
   const whole: Advice = {
     title: message(title, { domains: found.domains }),
     commands: [bringBack([...new Set([...asked, ...servers])], forgottenStores(trouble))],

@@ -1,6 +1,6 @@
 /** The steps that start failed nodes again: PD members, stores and TiDB servers. */
 
-import { message, tr } from '../../../../base/messages/message';
+import { message, type Template, tr } from '../../../../base/messages/message';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { bringBack, idsOf, showNodes } from '../../../actions/processes';
 import { type Case, forAny } from '../advice';
@@ -51,16 +51,18 @@ export const quorums: Case = ({ trouble, names }) => {
   if (trouble.noQuorum === 0) return [];
   const silent = silentStores(trouble).flatMap(({ address, isRemoved }) => (isRemoved ? [] : address));
   const unless = message(messages.keep);
-  if (silent.length > 0) {
+  const needed = silent.filter((address) => !trouble.notForQuorum?.includes(address));
+  const others = silent.filter((address) => !needed.includes(address));
+  const step = (title: Template, stores: readonly string[]) => ({
+    title: message(title, { stores: names(stores) }),
+    commands: [bringBack(stores, forgottenStores(trouble))],
+    bringsBack: stores,
+  });
+  if (needed.length > 0)
     return [
-      {
-        title: message(messages.quorum, { stores: names(silent) }),
-        commands: [bringBack(silent, forgottenStores(trouble))],
-        bringsBack: silent,
-        unless,
-      },
+      { ...step(messages.quorum, needed), unless },
+      ...(others.length > 0 ? [step(messages.missing, others)] : []),
     ];
-  }
   if (trouble.pd === 'lost') return [];
   if (trouble.stores.some(({ isRemoved }) => isRemoved)) {
     const commands = recoversOnline(trouble) ? [pdCommand('unsafe remove-failed-stores show')] : [];

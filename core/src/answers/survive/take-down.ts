@@ -1,0 +1,130 @@
+/** Answers "Can I take this down now?" for each machine and Pod, with the judge of all other losses. */
+
+import { groupBy } from '../../base/collections/maps';
+import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
+import { rendered, type Words } from '../../base/messages/rendered';
+import { podsInTurn } from '../../input/formats/operator/domains';
+import { absentNodes } from '../../model/description/absent-nodes';
+import type { Description } from '../../model/description/describe';
+import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import { membersAmong } from '../../model/description/failures/levels';
+import type { Node } from '../../model/description/nodes';
+import { partName } from '../../model/results/names';
+import type { OutcomeStatus } from '../../model/results/outcome';
+import { statusMarks } from '../../model/results/outcome';
+import { type Check, trouble, verdictOf } from '../../model/results/verdict';
+import type { Breach } from '../conditions/breaches';
+import { lossChecks } from '../conditions/loss-checks';
+import { listed } from '../conditions/name-lists';
+import { wideDomains } from '../diagnosis/advice/whole-domains';
+import { companionLosses } from '../judge/companions';
+import { acceptedModels, judgingLosses, modelsToJudge } from '../judge/losses';
+import { survivalModels } from '../judge/model';
+
+export interface TakeDown {
+  readonly status: OutcomeStatus;
+  /** `Yes`, `No: PD has no majority`. */
+  readonly answer: Words;
+  /** Whole sentences: what becomes of TiCDC and monitoring, what counts as down, and what is assumed. */
+  readonly notes: readonly Words[];
+}
+
+const messages = {
+  question: tr('Can I take this down now? {mark} {answer}.'),
+  yes: tr('Yes'),
+  no: tr('No. Without it, {why}'),
+  unknown: tr('Cannot tell, because {why}'),
+  guessed: tr('the zones are only assumed'),
+  allUp: tr('No file shows another node as down.'),
+  down: tr('Already down: {names}.'),
+  simulated: tr('Down in the simulation: {names}.'),
+};
+
+/**
+ * Returns the answers by the ids of the nodes, in steps of some milliseconds. What the files show as down counts as failed,
+ * and so do the `simulated` domains. A machine that is down gets no answer.
+ */
+export function* judgingTakeDowns(
+  cluster: Description,
+  simulated: readonly FailedDomain[],
+  language: Language,
+): Generator<void, Map<string, TakeDown>> {
+  const answers = new Map<string, TakeDown>();
+  const models =
+    modelsToJudge(cluster, 'sample') && acceptedModels(survivalModels(cluster, simulated))?.sample;
+  if (models === undefined) return answers;
+  const [{ where }] = models;
+  const silent = [...absentNodes(cluster).silent];
+  const down = new Set([...silent, ...simulated.flatMap(({ nodes }) => nodes)]);
+  const machines = [...groupBy(cluster.nodes, ({ machineName }) => machineName)]
+    .filter(([, nodes]) => nodes.some((node) => !down.has(node)))
+    .map(([path, nodes]) => ({
+      path,
+      nodes,
+      ...membersAmong(where, nodes),
+      perhaps: membersAmong(where, []),
+    }));
+  const nodesOn = new Map(machines.map(({ path, nodes }) => [path, nodes]));
+  const counted = countedAsDown(cluster, silent, simulated);
+  const survives = [message(messages.yes)];
+  const breaks = ({ status, why }: Breach) => [
+    message(status === 'failed' ? messages.no : messages.unknown, { why }),
+  ];
+  for (const { domains, after } of yield* judgingLosses(models, machines)) {
+    const checks = lossChecks(cluster, [{ after, survives, breaks }]);
+    const guess = guessCheck(cluster, simulated, down, domains[0].stores.length > 0);
+    const { status, conditions, assumes } = verdictOf([...checks, ...guess], survives);
+    // A condition has its reason in full, and a headline would be cut.
+    const answer = conditions.find((one) => one.status === status)?.reason ?? message(messages.yes);
+    for (const { path } of domains) {
+      const nodes = nodesOn.get(path) ?? [];
+      const own = companionLosses(
+        cluster.nodes,
+        [...simulated, { path, nodes, perhaps: [] }],
+        status !== 'failed',
+      )
+        .filter(({ role }) => nodes.some((node) => node.role === role))
+        .map(({ sentence }) => sentence);
+      const notes = [...own, ...counted, ...(assumes === undefined ? [] : [assumes])];
+      const found = rendered<TakeDown>({ status, answer, notes }, language);
+      for (const { id } of nodes) answers.set(id, found);
+    }
+  }
+  return answers;
+}
+
+/** Returns the question with its answer, and then the notes. */
+export function takeDownLines({ status, answer, notes }: TakeDown, language: Language): string[] {
+  return [formatIn(language)(messages.question, { mark: statusMarks[status], answer }), ...notes];
+}
+
+/** A machine is known by its address. The zones matter only beside a zone that is down, or beside another store. */
+function guessCheck(
+  cluster: Description,
+  simulated: readonly FailedDomain[],
+  down: ReadonlySet<Node>,
+  hasStore: boolean,
+): Check[] {
+  const needsZones =
+    wideDomains(simulated).length > 0 || (hasStore && [...down].some(({ role }) => role === 'tikv'));
+  if (!needsZones || podsInTurn(cluster.demand.subject.cluster).length === 0) return [];
+  return [
+    {
+      what: 'zones',
+      trouble: trouble('unknown', message(messages.unknown, { why: message(messages.guessed) })),
+    },
+  ];
+}
+
+function countedAsDown(
+  { nodes }: Description,
+  silent: readonly Node[],
+  simulated: readonly FailedDomain[],
+): Message[] {
+  const parts = simulated.map(({ path }) => partName(path, { among: nodes }));
+  const sentences = [
+    ...(silent.length > 0 ? [message(messages.down, { names: listed(silent.map(({ name }) => name)) })] : []),
+    ...(parts.length > 0 ? [message(messages.simulated, { names: listed(parts) })] : []),
+  ];
+  return sentences.length > 0 ? sentences : [message(messages.allUp)];
+}
