@@ -22,6 +22,7 @@ import type { Detected } from './detect';
 import { besideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
+import { SectionNotes } from './section-notes';
 import { simulate } from './simulate';
 import { showLogCommand, TopologyStatus } from './status';
 import { whenTopologyAppears } from './watch';
@@ -29,6 +30,7 @@ import { whenTopologyAppears } from './watch';
 /** What both hosts share: everything but how the server is reached. */
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
   const status = new TopologyStatus();
+  const notes = new SectionNotes();
   const session: Session = new Session(
     context,
     createClient,
@@ -36,7 +38,11 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       status.update(params);
       reports.analysed(params.uri);
     },
-    (uri, lenses) => besideOutcome(outcomes, uri, lenses),
+    (document, lenses) => {
+      // The outcome of a simulation takes the place of the notes.
+      notes.show(document, outcomes.captionOf(document.uri) === undefined ? lenses : []);
+      return besideOutcome(outcomes, document.uri, lenses);
+    },
     () => outcomes.simulated(),
   );
   const outcomes: Outcomes = new Outcomes({
@@ -68,6 +74,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   context.subscriptions.push(
     session,
     status,
+    notes,
     reports,
     outcomes,
     imports,
@@ -76,7 +83,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     registerRulePages(session),
     registerOutcomeLens(outcomes, (uri) => reports.clear(uri)),
     atHand,
-    onCluster(commands.showReport, (uri, tab) => reports.open(uri, { tab: readTab(tab) })),
+    onCluster(commands.showReport, (uri, tab) =>
+      reports.open(uri, { tab: tab === 'bill' ? tab : readTab(tab) }),
+    ),
     onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),
     onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
     onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),

@@ -9,7 +9,7 @@ import {
   l10n,
   MarkdownString,
   ProgressLocation,
-  type Uri,
+  type TextDocument,
   window,
   workspace,
 } from 'vscode';
@@ -27,6 +27,7 @@ import {
 import { askForValues } from './ask-values';
 import { offerLog } from './commands/waysOut';
 import { documentSelector } from './documents';
+import { LensCommands } from './lens-commands';
 import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
 import { syncOnlyOurs } from './synchronization';
@@ -47,6 +48,7 @@ export type CreateClient = (
  */
 export class Session implements Disposable {
   readonly output: LogOutputChannel = window.createOutputChannel('Regionwise', { log: true });
+  private readonly lensCommands = new LensCommands();
   private started: Promise<BaseLanguageClient> | undefined;
   /** The progress token of the newest request of each method. */
   private readonly newest = new Map<string, string>();
@@ -55,7 +57,7 @@ export class Session implements Disposable {
     private readonly context: ExtensionContext,
     private readonly createClient: CreateClient,
     private readonly onStatus: (status: StatusParams) => void,
-    private readonly chooseLenses: (uri: Uri, lenses: CodeLens[]) => CodeLens[],
+    private readonly chooseLenses: (document: TextDocument, lenses: CodeLens[]) => CodeLens[],
     private readonly simulated: () => readonly SimulatedDown[],
   ) {}
 
@@ -158,6 +160,7 @@ export class Session implements Disposable {
 
   dispose(): void {
     void this.stop();
+    this.lensCommands.dispose();
     this.output.dispose();
   }
 
@@ -200,12 +203,15 @@ export class Session implements Disposable {
           askForValues(await next(document, position, context, token)),
         provideCodeLenses: async (document, token, next) => {
           const lenses = await next(document, token);
-          const shown = this.chooseLenses(document.uri, lenses ?? []);
+          if (token.isCancellationRequested) return lenses;
+          const shown = this.chooseLenses(document, lenses ?? []);
           // The status bar has the verdict of a lens, also of one that is not shown.
           for (const lens of lenses ?? [])
             if (!lens.isResolved && !shown.includes(lens)) void this.resolve(lens);
-          return shown;
+          return shown.map((lens) => this.lensCommands.keep(lens));
         },
+        resolveCodeLens: async (lens, token, next) =>
+          this.lensCommands.keep((await next(lens, token)) ?? lens),
         // The hover of a machine counts what is down in the simulation on show.
         sendRequest: (type, params, token, next) => {
           const isHover = typeof type !== 'string' && type.method === 'textDocument/hover';

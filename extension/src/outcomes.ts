@@ -1,15 +1,11 @@
 import {
   type DecorationOptions,
-  DecorationRangeBehavior,
   type Disposable,
   EventEmitter,
   l10n,
   MarkdownString,
-  Position,
-  Range,
   type TextDocument,
   type TextEditorDecorationType,
-  ThemeColor,
   Uri,
   window,
   workspace,
@@ -18,6 +14,7 @@ import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import type { OutcomeLine, Shown } from '../../server/src/protocol/requests';
 import type { RunCaption } from '../../server/src/protocol/run-caption';
 import { failedParts, runName, takesDown } from '../../server/src/protocol/run-name';
+import { behindLine, lookBehindLine } from './behind-line';
 import { moveMarks } from './marks';
 
 /** The colour of each outcome, from the editor's theme. */
@@ -199,17 +196,9 @@ export class Outcomes implements Disposable {
   private typeOf(state: OutcomeLine['state']): TextEditorDecorationType {
     const known = this.types.get(state);
     if (known !== undefined) return known;
-    const colour = new ThemeColor(colours[state]);
     const made = window.createTextEditorDecorationType({
-      rangeBehavior: DecorationRangeBehavior.ClosedClosed,
       // Italics and a dashed line set a simulation apart from the notes on the real cluster.
-      after: {
-        color: colour,
-        margin: '0 0 0 2.5em',
-        fontStyle: 'italic',
-        textDecoration: 'underline dashed',
-      },
-      overviewRulerColor: colour,
+      ...lookBehindLine(colours[state], { fontStyle: 'italic', textDecoration: 'underline dashed' }),
       isWholeLine: state === 'failed',
       ...(state === 'failed' ? { opacity: '0.65' } : {}),
     });
@@ -218,14 +207,9 @@ export class Outcomes implements Disposable {
   }
 }
 
-/** On the last character of the line: an empty range at its end would move down with a line break typed there. */
 function option(document: TextDocument, { line, text, hover }: OutcomeLine, fail: string): DecorationOptions {
-  const end = document.validatePosition(new Position(line, Number.MAX_SAFE_INTEGER));
-  return {
-    range: new Range(end.with({ character: Math.max(0, end.character - 1) }), end),
-    hoverMessage: new MarkdownString()
-      .appendText(`${l10n.t('Simulated: {0}', fail)} · `)
-      .appendMarkdown(hover),
-    renderOptions: { after: { contentText: text } },
-  };
+  const hoverMessage = new MarkdownString()
+    .appendText(`${l10n.t('Simulated: {0}', fail)} · `)
+    .appendMarkdown(hover);
+  return { ...behindLine(document, line, text), hoverMessage };
 }

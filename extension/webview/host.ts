@@ -5,7 +5,8 @@ import {
 } from '../../server/src/protocol/loss-verdict';
 import type { ReportPage } from '../../server/src/protocol/report-page';
 import {
-  type ReportTab,
+  type ReportPlace,
+  readTab,
   reportRequest,
   type Shown,
   type SimulateAnswer,
@@ -49,7 +50,7 @@ export type Answer = ReportPage & Partial<Pick<SimulateAnswer, 'lines' | 'captio
 export interface Showing {
   readonly shown?: Shown | undefined;
   /** The page turns to it, and opens at its top. */
-  readonly tab?: ReportTab | undefined;
+  readonly tab?: ReportPlace | undefined;
   /** Where the run has just been simulated. */
   readonly answer?: Answer | undefined;
 }
@@ -64,7 +65,7 @@ export class ReportHost {
   page: Answer | undefined;
   private status: Pick<ReportUpdate, 'stale' | 'notice'> = {};
   /** The tab that the next answer turns to. */
-  private tab: ReportTab | undefined;
+  private tab: ReportPlace | undefined;
   /** The page that the frame was loaded with. */
   private loaded = '';
   /** What the frame has, and the clicks that were heard from it. Nothing until its script runs. */
@@ -211,7 +212,7 @@ export class ReportHost {
     if (run?.html) return run;
     signal.throwIfAborted();
     // The part that fails may be gone from the text for now. The run stays, because it may come back.
-    const params = { uri, tab };
+    const params = { uri, tab: readTab(tab) };
     const page = await editor.request<ReportPage>(reportRequest, params, signal);
     return page && { ...page, ...(run?.problem !== undefined && { problem: run.problem }) };
   }

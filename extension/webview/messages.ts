@@ -1,7 +1,7 @@
 /** What the page of the report and the extension tell each other, checked on receipt: a page is not trusted. */
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
-import { type ReportTab, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
+import { type ReportPlace, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 import { type ActMessage, readAct } from './acts/message';
 
 /** A click on something that has a place in the source. */
@@ -82,7 +82,7 @@ export interface ReportUpdate {
   /** The headline of the run that is under way. Its figures are still to come. */
   readonly early?: LossVerdict;
   /** The tab to open at its top. */
-  readonly tab?: ReportTab | undefined;
+  readonly tab?: ReportPlace | undefined;
   /** The answer on show is of another run, or of earlier texts. */
   readonly stale?: 'run' | 'files';
   /** Why the answer is not the one that was asked for. */

@@ -15,6 +15,7 @@ export { figureParagraphs, memoryHover } from './hover/sizing';
 export { storeDoubts } from './hover/store-doubts';
 export { type Derivation, derivationOf } from './hover/survival-derivation';
 export { costLens } from './lenses/cost';
+export type { LensSafeCount } from './lenses/figure';
 export { lensSafeCounts, type SizeRow, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';
 export { outcomeLines } from './outcomes/outcome-lines';

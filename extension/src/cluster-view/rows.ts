@@ -1,5 +1,6 @@
 import { l10n, ThemeColor, ThemeIcon, TreeItem, TreeItemCollapsibleState } from 'vscode';
 import type { TreeRow, WorkspaceCluster } from '../../../server/src/protocol/clusters';
+import { commands } from '../../../server/src/protocol/requests';
 import type { ClusterFile } from './cluster-files';
 
 /** The commands of the rows. Each takes a `Row`. */
@@ -26,6 +27,7 @@ const statusIcons = {
 
 const kindIcons: Readonly<Record<TreeRow['kind'], string>> = {
   cluster: 'question',
+  verdict: 'question',
   domain: 'layers',
   machine: 'server',
   pod: 'package',
@@ -60,7 +62,7 @@ export function rowsBelow(parent: Row): Row[] {
 
 /** `isAlone`: the workspace has one cluster, which is then unfolded. */
 export function treeItem(row: Row, isAlone: boolean): TreeItem {
-  const { kind, label, detail, verdict, fail, at, children } = row.content;
+  const { kind, label, detail, verdict, fail, at, tab, children } = row.content;
   const isCluster = kind === 'cluster';
   const item = new TreeItem(label);
   item.id = row.id;
@@ -81,6 +83,8 @@ export function treeItem(row: Row, isAlone: boolean): TreeItem {
   ].join(' ');
   if (isCluster && isAlone) item.collapsibleState = TreeItemCollapsibleState.Expanded;
   else if (isCluster || children.length > 0) item.collapsibleState = TreeItemCollapsibleState.Collapsed;
+  else if (tab)
+    item.command = { title: label, command: commands.showReport, arguments: [row.cluster.uri, tab] };
   else item.command = { title: label, command: rowCommands.goTo, arguments: [row] };
   return item;
 }

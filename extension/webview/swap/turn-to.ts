@@ -1,8 +1,12 @@
-import type { ReportTab } from '../../../server/src/protocol/requests';
+import type { ReportPlace } from '../../../server/src/protocol/requests';
 
-/** Opens a tab at its top: of the cluster with the simulation, else of the open one. */
-export function turnTo(tab: ReportTab): void {
+/** Opens a tab at its top, or the bill: of the cluster with the simulation, else of the open one. */
+export function turnTo(place: ReportPlace): void {
+  const tab = place === 'bill' ? 'overview' : place;
   const simulated = tab === 'failures' ? document.querySelector('.simulation')?.closest('.cluster') : null;
   const cluster = simulated ?? document.querySelector('.cluster.open:not(#clusters)') ?? document;
   cluster.querySelector<HTMLElement>(`[role=tab][data-tab=${tab}]`)?.click();
+  const bill = place === 'bill' ? cluster.querySelector('details[id$="-bill"]') : null;
+  bill?.setAttribute('open', '');
+  bill?.scrollIntoView({ block: 'nearest' });
 }

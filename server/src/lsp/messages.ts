@@ -1,4 +1,4 @@
-import { type Template, tr } from '#core/base';
+import { type Template, tr, trAs } from '#core/base';
 import type { Origin } from '#core/input';
 
 /** What the language server itself says; all else comes from the core. */
@@ -27,6 +27,11 @@ export const messages = {
   ),
   lineElsewhere: tr('line {line} of {file}'),
   notFilledIn: tr('? Template is not filled in'),
+  capacity: tr('Capacity'),
+  capacityEnough: tr('Enough capacity'),
+  enough: tr('Enough'),
+  survival: tr('Survival'),
+  survives: trAs('verdict', 'Survives'),
   capacityShort: tr('Capacity falls short'),
   capacityUnknown: tr('Capacity is unknown'),
   tooLarge: tr('? Too large to judge'),

@@ -1,3 +1,4 @@
+import type { ReportTab } from './requests';
 import type { RunCaption } from './run-caption';
 
 /** Asks for the clusters of a file, which need not be open. A cluster of several files is listed with the first of them. */
@@ -63,7 +64,7 @@ export interface WorkspaceCluster {
 
 /** A cluster, one of its failure domains, or its scenarios. */
 export interface TreeRow {
-  readonly kind: 'cluster' | 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
+  readonly kind: 'cluster' | 'verdict' | 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
   readonly detail: string;
   /** The verdict of a cluster. A part has `failed` if all of it is down, and `warning` if some of it is. */
@@ -72,6 +73,8 @@ export interface TreeRow {
   readonly verdict?: string;
   /** The status comes from a simulation alone. */
   readonly isSimulated?: boolean;
+  /** Of a `verdict`, which is that of survival or of capacity: the tab of the report that explains it. */
+  readonly tab?: ReportTab;
   /** As `Run` takes it. Absent where the row cannot fail, or is down already. */
   readonly fail?: string;
   /** From 0, in one of the answer's `files`. */

@@ -14,6 +14,9 @@ export const reportTabs = ['overview', 'failures', 'capacity', 'findings'] as co
 
 export type ReportTab = (typeof reportTabs)[number];
 
+/** Where a report opens: on a tab, or at the unfolded bill in the overview. */
+export type ReportPlace = ReportTab | 'bill';
+
 /** The tab that an argument of a command names; nothing for any other value. */
 export function readTab(value: unknown): ReportTab | undefined {
   return reportTabs.find((tab) => tab === value);
@@ -323,7 +326,7 @@ export interface TopologyQuestion {
 
 /** Commands that lenses and quick fixes carry. The server runs them, unless the client says `runsCommands`. */
 export const commands = {
-  /** `[uri: string, tab?: ReportTab]`; without the first, the document of the active editor, or one that the reader chooses. */
+  /** `[uri: string, place?: ReportPlace]`; without the first, the document of the active editor, or one that the reader chooses. */
   showReport: 'regionwise.showReport',
   /** `[code: string]`; without it, the reader chooses among the codes found in the active document. */
   explainRule: 'regionwise.explainRule',

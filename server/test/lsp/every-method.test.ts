@@ -148,7 +148,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const textDocument = { uri: client.openAt('file:///hints/topology.yaml', text) };
     const range = { start: { line: 0, character: 0 }, end: { line: 1, character: 0 } };
     assert.deepEqual(await client.request(method, { textDocument, range }), [
-      { position: { line: 0, character: 47 }, label: '25 % of 64 GiB', paddingLeft: true },
+      { position: { line: 0, character: 47 }, label: '· 25 % of memory', paddingLeft: true },
     ]);
   },
   async 'textDocument/documentLink'(method) {
@@ -188,7 +188,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
   async 'regionwise/clusters'(method) {
     const answer = await client.request<ClustersAnswer>(method, { uri: deployed.at, withTrees: true });
     const { label, children = [] } = answer.clusters[0]?.tree ?? {};
-    assert.deepEqual([label, children[0]?.fail], ['deployed', 'zone=z1']);
+    assert.deepEqual([label, children.find(({ kind }) => kind === 'domain')?.fail], ['deployed', 'zone=z1']);
   },
   async 'regionwise/domains'(method) {
     const { domains } = await client.request<custom.DomainsAnswer>(method, { uri });

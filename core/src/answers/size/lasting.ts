@@ -41,6 +41,13 @@ function isUnknown({ demand }: Description, orders: readonly Order[]): boolean {
   );
 }
 
+/** Returns whether nodes that are enough by the middle figures fall short in most futures. */
+export function isDoubtful(cluster: Description, orders: readonly Order[], horizon: number): boolean {
+  return (
+    !isUnknown(cluster, orders) && isEnough(orders) === true && !holdsAtLeast(cluster, horizon, doubtfulShare)
+  );
+}
+
 /** Adds the condition `lasts` to a verdict. Where nodes are ordered anyway, it holds and no future is judged. */
 export function withLasting(
   outcome: Unrendered<AnswerOutcome>,
@@ -49,8 +56,7 @@ export function withLasting(
   horizon: number,
 ): Unrendered<AnswerOutcome> {
   if (isUnknown(cluster, orders)) return outcome;
-  if (!isEnough(orders) || holdsAtLeast(cluster, horizon, doubtfulShare))
-    return withCheck(outcome, { what: 'lasts' });
+  if (!isDoubtful(cluster, orders, horizon)) return withCheck(outcome, { what: 'lasts' });
   const args = { share: printLikelihood(holdsOf(cluster, horizon)), months: horizon };
   return withCheck(outcome, { what: 'lasts', trouble: trouble('warning', message(unlikely, args)) });
 }

@@ -53,17 +53,6 @@ export function printBytes(bytes: number, family: ByteFamily = 'decimal', precis
   return `${printNumber(bytes / size)} ${symbol}`;
 }
 
-/** Prints a rough size beside another, without the unit if that of the other suits it: `1.6` of `3 TB`, but `21 GB` of `2 TB`. */
-export function printPart(bytes: number, totalBytes: number): { part: string; total: string } {
-  const family = roundFamily(totalBytes);
-  const inUnits = bytes / byteUnitOf(totalBytes, family).size;
-  const part =
-    inUnits < 0.1 || inUnits >= 999.5
-      ? printBytes(bytes, family, 'rough')
-      : printNumber(inUnits < 10 ? Number(inUnits.toPrecision(2)) : Math.round(inUnits));
-  return { part, total: printBytes(totalBytes, family) };
-}
-
 /** Prints how much of a disk or of a machine's memory is used: `53 % of 3 TB`. The total keeps the unit that the file gives it. */
 export function printUse(bytes: number, totalBytes: number): Message {
   const total = printBytes(totalBytes, roundFamily(totalBytes));

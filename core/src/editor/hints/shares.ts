@@ -1,7 +1,7 @@
-/** Beside each memory or disk setting, its share of the machine or Pod: `44 % of 64 GiB`. */
+/** Beside each memory or disk setting, its share of the machine or Pod: `· 44 % of memory`. */
 
 import { append } from '../../base/collections/maps';
-import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import type { Place, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
@@ -21,8 +21,8 @@ export interface ShareHint {
 }
 
 const messages = {
-  share: tr('{part} of {whole}'),
-  bytes: trAs('amount', '{part} of {whole}'),
+  memory: tr('{share} of memory'),
+  disk: tr('{share} of the disk'),
 };
 
 /** A setting as one instance has it. Bytes; undefined where no file says them. */
@@ -47,16 +47,15 @@ export function shareHints(given: Cluster, plan: Plan | undefined, language: Lan
     if (setting === undefined || known.length < uses.length) return [];
     // A YAML anchor may give one value to a memory and a disk setting.
     if (uses.some((use) => use.setting.resource !== setting.resource)) return [];
-    const bytes = (value: number) => printBytes(value, families[setting.resource]);
-    const whole = range(
-      known.map((use) => use.whole),
-      bytes,
-    );
-    const parts = known.map((use) => (setting.isShare ? use.part : use.part / use.whole));
-    const part = range(parts, setting.isShare ? bytes : (share) => printShare(share, 'rough').text);
-    return [
-      { at: setting.at, label: format(setting.isShare ? messages.bytes : messages.share, { part, whole }) },
-    ];
+    const sizes = known.map(({ part }) => part);
+    const shares = known.map(({ part, whole }) => part / whole);
+    const text = setting.isShare
+      ? range(sizes, (bytes) => printBytes(bytes, families[setting.resource], 'rough'))
+      : format(messages[setting.resource], {
+          share: range(shares, (share) => render(printShare(share, 'rough'), language)),
+        });
+    // The dot keeps the hint's number apart from the value's.
+    return [{ at: setting.at, label: `· ${text}` }];
   });
 }
 
@@ -124,6 +123,6 @@ function range(values: readonly number[], print: (value: number) => string): str
   const low = print(values.reduce((a, b) => Math.min(a, b)));
   const high = print(values.reduce((a, b) => Math.max(a, b)));
   if (low === high) return low;
-  const [number, unit] = low.split(' ');
-  return `${high.endsWith(` ${unit}`) ? number : low}–${high}`;
+  const [, number, unit = ''] = /^([^ %]*)(.*)$/.exec(low) ?? [];
+  return `${high.endsWith(unit) ? number : low}–${high}`;
 }

@@ -1,9 +1,8 @@
 /** The lenses of disk and memory. Each shows the worst budget of its nodes, with today's figures. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
-import { usableBytes } from '../../answers/size/usable';
 import { type Template, tr } from '../../base/messages/message';
-import { printBytes, printPart, printShare, roundedUp, roundFamily } from '../../base/units/print';
+import { printBytes, printShare, printUse, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import type { Instance } from '../../input/cluster/cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
@@ -12,35 +11,30 @@ import { observedMemory } from '../../model/budgets/memory/observed';
 import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
-import { familiesOf } from '../../model/sizing/families';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { OwnBudget } from '../../model/sizing/own-budget';
 import { namedParts, tightestOf, usedBytesOf } from '../../present/summaries/size-budgets';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
-  disk: tr('Disk {part} of {total}'),
-  diskTight: tr('Disk {part}/{total}'),
-  diskShare: tr('Disk {share}'),
-  diskSize: tr('Disk {total}'),
-  diskNeeded: tr('Disk: needs {bytes}'),
-  diskLeast: tr('Disk ≥ {bytes}'),
-  usable: tr('{bytes} usable'),
-  memory: tr('Memory {part} of {total}'),
-  memoryTight: tr('Memory {part}/{total}'),
-  memoryShare: tr('Memory {share}'),
-  limits: tr('Memory limits {part} of {total}'),
-  limitsShare: tr('Memory limits {share}'),
-  memoryNeeded: tr('Memory: needs {bytes}'),
-  memoryLeast: tr('Memory ≥ {bytes}'),
-  memoryUnknown: tr('Memory unknown'),
+  disk: tr('Disk {share}'),
+  diskNeeded: tr('Needs a disk of {bytes}'),
+  memory: tr('Memory {share}'),
+  limits: tr('Memory limits {share}'),
+  memoryNeeded: tr('Memory ≥ {bytes}'),
+};
+
+const notes = {
+  disk: tr('needs a disk of {bytes}'),
+  memory: tr('needs {bytes} of memory'),
+  memoryLater: tr('needs {bytes} of memory within {months} months'),
+  limits: tr('the settings allow {bytes} of memory'),
 };
 
 const sentences = {
   parts: tr('Today on {scope}: {parts}.'),
   part: tr('{name} {bytes}'),
   least: tr('For the next {months} months it needs a disk of at least {bytes}.'),
-  usable: tr('The disks hold {bytes} of data, counted as one copy before compression.'),
   machine: tr('The machine {scope} has {total} of memory.'),
   shared: tr('The machine {scope} has {total} of memory for {count} processes.'),
   cap: tr('{scope} may use {total} of memory.'),
@@ -73,46 +67,26 @@ export function worstBudget<Resource extends keyof Budgets>(
   return tightestOf(own);
 }
 
-/** What the fullest disk holds, without the room that it keeps free. Of an unknown disk, the size to buy. */
+/** Returns what the fullest disk holds, without the room that it keeps free. Of an unknown disk, returns the size to buy. */
 export function diskFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const today = worstBudget(described, 'disk', nodes);
   const later = worstBudget(described, 'disk', nodes, usualHorizon);
-  if (today === undefined || later === undefined) return [];
+  if (today === undefined || later === undefined || today.leastBytes === 0) return [];
   const { totalBytes, scope } = today;
   const family = totalBytes === null ? 'decimal' : roundFamily(totalBytes);
-  if (today.leastBytes === 0) return totalBytes === null ? [] : [emptyDisk(context, nodes, totalBytes)];
-  const bytes = printBytes(roundedUp(later.leastBytes), family);
+  const bytes = printBytes(totalBytes === null ? roundedUp(later.leastBytes) : later.leastBytes, family);
+  const status = statusOf(today, later);
   const explain = () => [
     format(sentences.parts, { scope, parts: partsText(context, today, family) }),
-    format(sentences.least, { months: usualHorizon, bytes }),
+    ...(totalBytes === null ? [format(sentences.least, { months: usualHorizon, bytes })] : []),
   ];
-  if (totalBytes === null)
-    return [
-      { titles: [titles.diskNeeded, titles.diskLeast].map((words) => format(words, { bytes })), explain },
-    ];
-  const used = usedBytesOf(today);
-  const own = shareTitles(context, [titles.disk, titles.diskTight, titles.diskShare], used, totalBytes);
-  return [{ status: statusOf(today, later), titles: own, explain }];
+  if (totalBytes === null) return [{ status, titles: [format(titles.diskNeeded, { bytes })], explain }];
+  const own = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
+  return [{ status, titles: own, note: format(notes.disk, { bytes }), explain }];
 }
 
-/** Where nobody says how much data there is: what the disks of TiKV would hold, and of others their size. */
-function emptyDisk(
-  { described, format }: LensContext,
-  nodes: readonly Instance[],
-  total: number,
-): LensFigure {
-  const { sheet, subject } = described.demand;
-  const share = sheet.value('usable_share')?.mid;
-  const isAll = nodes[0]?.role === 'tikv' && nodes.length === subject.shapes.tikv.count;
-  const usable = isAll && share !== undefined ? usableBytes(described, sheet, share) : undefined;
-  if (usable === undefined)
-    return { titles: [format(titles.diskSize, { total: printBytes(total, roundFamily(total)) })] };
-  const bytes = printBytes(usable.mid, familiesOf(subject.cluster, subject.plan).data);
-  return { titles: [format(titles.usable, { bytes })], explain: () => [format(sentences.usable, { bytes })] };
-}
-
-/** What the fullest machine or Pod needs. Where only the limits of its processes exceed it, their sum. */
+/** Returns what the fullest machine or Pod needs. Where only the limits of its processes exceed it, returns their sum. */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const today = worstBudget(described, 'memory', nodes);
@@ -140,19 +114,16 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
       ? []
       : [format(sentences.later, { months: usualHorizon, bytes: rough(later.neededBytes.mid) })]),
   ];
-  if (total === null) {
-    const bytes = rough(later.neededBytes.mid);
-    // TiDB's memory follows its queries, so without them the figure is only a lower bound.
-    const isLeast = today.components.includes('tidb') && !described.demand.subject.workload.knowsQueries;
-    const known = isLeast ? [titles.memoryLeast] : [titles.memoryNeeded, titles.memoryLeast];
-    const words = today.isComplete ? known : [titles.memoryUnknown];
-    return [{ titles: words.map((one) => format(one, { bytes })), explain }];
-  }
-  const own =
-    today.status === 'warning'
-      ? shareTitles(context, [titles.limits, titles.limitsShare], taken, total)
-      : shareTitles(context, [titles.memory, titles.memoryTight, titles.memoryShare], taken, total);
-  return [{ status, titles: own, explain }];
+  const bytes = rough(later.neededBytes.mid);
+  if (total === null)
+    return today.isComplete ? [{ titles: [format(titles.memoryNeeded, { bytes })], explain }] : [];
+  const isLimits = today.status === 'warning';
+  const note =
+    status === today.status
+      ? format(isLimits ? notes.limits : notes.memory, { bytes: rough(taken) })
+      : format(notes.memoryLater, { bytes, months: usualHorizon });
+  const own = shareTitles(context, isLimits ? titles.limits : titles.memory, taken, total);
+  return [{ status, titles: own, note, explain }];
 }
 
 function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
@@ -176,14 +147,11 @@ function statusOf(today: OwnBudget, later: OwnBudget): OutcomeStatus {
   return today.status === 'ok' && later.status === 'failed' ? 'warning' : budgetMark(today);
 }
 
-function shareTitles(
-  { format }: LensContext,
-  words: readonly Template[],
-  bytes: number,
-  total: number,
-): string[] {
-  const args = { ...printPart(bytes, total), share: printShare(bytes / total, 'rough') };
-  return words.map((one) => format(one, args));
+/** Returns `Disk 53 % of 3 TB`, and `Disk 53 %` for a full line. */
+function shareTitles({ format }: LensContext, words: Template, bytes: number, total: number): string[] {
+  return [printUse(bytes, total), printShare(bytes / total, 'rough')].map((share) =>
+    format(words, { share }),
+  );
 }
 
 function partsText({ format, language }: LensContext, budget: OwnBudget, family: ByteFamily): string {

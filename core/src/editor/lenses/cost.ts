@@ -7,16 +7,11 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
-const messages = {
-  cost: tr('{usd} USD a month'),
-  short: tr('{usd} USD/mo'),
-};
+const cost = tr('{usd} USD a month');
 
-/** Returns the total of the bill in ever fewer words. Undefined where a machine has no price. */
-export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string[] | undefined {
+/** Returns the total of the bill. Returns undefined where a machine has no price. */
+export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string | undefined {
   if (!plan?.prices.nodes.size) return undefined;
   const usd = monthlyPrice(describeCluster(cluster, plan));
-  if (usd === undefined) return undefined;
-  const format = formatIn(language);
-  return [messages.cost, messages.short].map((words) => format(words, { usd: printNumber(usd) }));
+  return usd === undefined ? undefined : formatIn(language)(cost, { usd: printNumber(usd) });
 }

@@ -1,131 +1,145 @@
-/** The first lens of a section: how many nodes it needs, and how many it has. */
+/** The first lens of a section: whether its nodes are enough, and else how many it needs. */
 
+import { usualHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { countsOf, noSpareStore } from '../../answers/size/listed';
-import { needSentence, type Order } from '../../answers/size/order';
+import { lacksRepairRoom, lossOf, needSentence, type Order } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
-import { type Message, message, render, tr } from '../../base/messages/message';
+import { message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { recommendedShare } from '../../model/results/design-result';
 import { shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
-import type { LensContext, LensFigure } from './figure';
+import type { LensContext, LensFigure, LensSafeCount } from './figure';
 
-const messages = {
-  outOfService: tr('{needs} (+{count} out)'),
-  has: tr('Has {present}'),
-  noLoad: tr('Has {present}, load unknown'),
-  noDisks: tr('Has {present}, disks unknown'),
+const titles = {
+  one: tr('1 is enough'),
+  enough: tr('{present} are enough'),
+  noSpare: tr('{present} are enough but cannot rebuild a store'),
+  safe: tr('{enough} ({safe} to be safe)'),
+  doubtful: tr('Needs {count}–{safe}, has {present}'),
   needs: tr('Needs {count}, has {present}'),
-  noSpare: tr('{needs}: cannot rebuild a store'),
-  waits: tr('{sentence}. Its Regions stay one copy short until it is back.'),
-  safe: tr('{count} ({safe} to be safe)'),
-  safeMeans: tr('{safe} are enough in {share} of the sampled futures.'),
   guessed: tr('May need {count}, has {present}'),
-  later: tr('Needs {count} by {when}, has {present}'),
+  outOfService: tr('{needs} (+{count} out)'),
   inAll: tr('{needs} in all'),
-  limited: tr('{needs}: limited by {resource}'),
-  larger: tr('Needs machines with {cores} cores'),
   cores: tr('Needs {cores} cores'),
   tooMany: tr('No count is enough'),
-  noHelp: tr('One node is limited by {resource}, and more nodes do not help.'),
-  fillIn: tr('Give the data and the QPS in the plan to see how many are needed.'),
-  changes: tr('Give the changed rows as workload.cdc in the plan to see how many are needed.'),
-  assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
+  limited: tr('Limited by {resource}'),
   cpu: tr('CPU {share}'),
 };
 
-/** `here` nodes stand in the section. A component whose need is never counted is `undefined`. */
-export function countFigure(
-  context: LensContext,
-  component: Component | undefined,
-  here: number,
-): LensFigure {
+const notes = {
+  repair: tr('no room to repair a lost {lost}'),
+  limited: tr('limited by {resource}'),
+  afterFailure: tr('limited by {resource} after a failure'),
+  failures: tr('too few to survive a failure'),
+  from: tr('{reason} from {when}'),
+  doubtful: tr('may not last {months} months; {safe} to be safe'),
+  out: tr('{count} out of service'),
+};
+
+const sentences = {
+  waits: tr('{sentence}. Its Regions stay one copy short until it is back.'),
+  safe: tr('{safe} are enough in {share} of the sampled futures.'),
+  noHelp: tr('One node is limited by {resource}, and more nodes do not help.'),
+  assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
+};
+
+/** Returns the count of a component, `here` of whose nodes stand in the section. Returns nothing where it cannot be counted. */
+export function countFigures(context: LensContext, component: Component, here: number): LensFigure[] {
   const { described, format, language } = context;
   const { problem, orders } = countsOf(described);
-  const has = format(messages.has, { present: here });
-  if (component === undefined) return { titles: [has] };
-  if (problem !== undefined)
-    return component === 'tikv'
-      ? { status: 'failed', titles: [format(messages.tooMany)], explain: () => [render(problem, language)] }
-      : { status: 'unknown', titles: [has] };
+  if (problem !== undefined && component === 'tikv')
+    return [
+      { status: 'failed', titles: [format(titles.tooMany)], explain: () => [render(problem, language)] },
+    ];
   const order = orders.find((one) => one.component === component);
-  if (order === undefined || (order.because === null && order.short === null)) {
-    const titles = [format(messages.noLoad, { present: here }), has];
-    return {
-      status: 'unknown',
-      titles,
-      explain: () => [format(component === 'ticdc' ? messages.changes : messages.fillIn)],
-    };
-  }
-  const { outOfService } = order;
-  const listed = withSafeCount(context, order);
-  const figure = outOfService === undefined ? listed : servingFigure(context, order, outOfService, listed);
-  if (here === order.present || order.larger !== null) return figure;
-  // Several sections share the component.
-  const inAll = figure.titles.map((needs) => format(messages.inAll, { needs }));
-  return { ...figure, titles: [...inAll, ...figure.titles.slice(-1)] };
-}
-
-/** Names the safe count too, where it is known for this middle count and the line has room. */
-function withSafeCount(context: LensContext, order: Order): LensFigure {
-  const { safeCounts = [], format } = context;
-  const { component, count } = order;
-  const plain = orderFigure(context, order, count.mid);
-  const safe = safeCounts.find((one) => one.component === component && one.mid === count.mid)?.safe;
-  if (safe === undefined) return plain;
-  const { titles } = orderFigure(context, order, format(messages.safe, { count: count.mid, safe }));
-  const meaning = format(messages.safeMeans, { safe, share: printShare(recommendedShare) });
-  return {
-    ...plain,
-    titles: [...new Set([...titles, ...plain.titles.slice(-1)])],
-    explain: () => [...(plain.explain?.() ?? []), meaning],
-  };
-}
-
-function orderFigure(context: LensContext, order: Order, count: number | string): LensFigure {
-  const { described, format, language } = context;
-  const { component, present, because, short, larger } = order;
+  if (order === undefined || (order.because === null && order.short === null)) return [];
+  const { outOfService, short, larger } = order;
   if (short === null && larger !== null)
-    return { status: 'failed', titles: [format(messages.larger, larger), format(messages.cores, larger)] };
+    return [{ status: 'failed', titles: [format(titles.cores, larger)] }];
+  const listed = orderFigure(context, order);
+  if (listed === undefined) return [];
+  const figure = outOfService === undefined ? listed : servingFigure(context, order, outOfService, listed);
+  if (here === order.present) return [figure];
+  // Several sections share the component.
+  const inAll = figure.titles.map((needs) => format(titles.inAll, { needs }));
+  return [{ ...figure, titles: [...inAll, ...figure.titles.slice(-1)] }];
+}
+
+/** Returns undefined where the count would come from a guessed disk. The lens of the disk then names the size to buy. */
+function orderFigure(context: LensContext, order: Order): LensFigure | undefined {
+  const { described, format, language, today, safeCounts = [] } = context;
+  const { component, present, because, short } = order;
   const { guesses, uses } = countsOf(described);
-  const args = { count, present };
-  const explain = () => [render(needSentence(order, context.today), language)];
+  const args = { count: order.count.mid, present };
+  const safe = safeCounts.find((one) => one.component === component && one.mid === args.count);
+  const explain = () => [
+    render(needSentence(order, today), language),
+    ...(safe ? [format(sentences.safe, { safe: safe.safe, share: printShare(recommendedShare) })] : []),
+  ];
   // A shortage stands whatever else is guessed. "Enough" does not.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
-  if (guess?.resource === 'disk-space' && guess.missing === 'hardware')
-    return { status: 'unknown', titles: [format(messages.noDisks, args), format(messages.has, args)] };
+  if (guess?.resource === 'disk-space' && guess.missing === 'hardware') return undefined;
   if (guess !== undefined)
     return {
       status: 'unknown',
-      titles: [format(messages.guessed, args)],
-      explain: () => [...explain(), format(messages.assumed)],
+      titles: [format(titles.guessed, args)],
+      explain: () => [...explain(), format(sentences.assumed)],
     };
-  const plain = format(messages.needs, args);
-  if (short !== null)
-    return { status: shortageMark(short.month), titles: shortTitles(context, args, short.month), explain };
+  if (short !== null) {
+    const note = shortageNote(context, order, short);
+    return { status: shortageMark(short.month), titles: [format(titles.needs, args)], note, explain };
+  }
   // Memory and disk space have lenses of their own.
   const limit = uses.find(
     ({ resource, month, ...use }) =>
       use.component === component && month !== null && resource !== 'memory' && resource !== 'disk-space',
   );
-  if (limit === undefined) {
-    const sentence = component === 'tikv' ? noSpareStore(described) : undefined;
-    if (sentence === undefined) return { status: 'ok', titles: [plain] };
-    const titles = [format(messages.noSpare, { needs: plain }), plain];
-    return { status: 'ok', titles, explain: () => [format(messages.waits, { sentence })] };
-  }
+  if (limit === undefined) return enoughFigure(context, order, safe, explain);
   const resource = message(resourceNames[limit.resource]);
   return {
     status: 'warning',
-    titles: [format(messages.limited, { needs: plain, resource }), plain],
-    explain: () => [format(messages.noHelp, { resource })],
+    titles: [format(titles.limited, { resource })],
+    note: format(notes.limited, { resource }),
+    explain: () => [format(sentences.noHelp, { resource })],
   };
 }
 
-/** Only the nodes in service count. `listed`: the lens for all nodes, which stands where it is unknown or no count helps. */
+/** Never names a count below the present one: that would disown a design which was made for most futures. */
+function enoughFigure(
+  { described, format }: LensContext,
+  { component, present, count }: Order,
+  safeCount: LensSafeCount | undefined,
+  explain: () => string[],
+): LensFigure {
+  const { safe = present, isDoubtful = false } = safeCount ?? {};
+  const enough = format(present === 1 ? titles.one : titles.enough, { present });
+  const args = { enough, present, safe, count: count.mid, months: usualHorizon };
+  if (safe > present && isDoubtful)
+    return {
+      status: 'warning',
+      titles: [format(titles.doubtful, args)],
+      note: format(notes.doubtful, args),
+      explain,
+    };
+  const sentence = component === 'tikv' ? noSpareStore(described) : undefined;
+  if (sentence === undefined)
+    return {
+      status: 'ok',
+      titles: [...(safe > present ? [format(titles.safe, args)] : []), enough],
+      explain,
+    };
+  return {
+    status: 'ok',
+    titles: [format(titles.noSpare, args), enough],
+    explain: () => [format(sentences.waits, { sentence }), ...explain()],
+  };
+}
+
+/** Counts only the nodes in service. `listed` is the lens for all nodes, which stands where it is unknown. */
 function servingFigure(
   { format, language, today }: LensContext,
   order: Order,
@@ -135,12 +149,13 @@ function servingFigure(
   const { count } = outOfService;
   const [own, other = 'ok'] = [serviceStatus(outOfService), listed.status];
   const status = isWorse(other, own) ? other : own;
-  if (status === 'unknown' || (order.short === null && order.larger !== null)) return listed;
-  const needs = format(messages.needs, { count: order.count.mid, present: order.present - count });
+  if (status === 'unknown') return listed;
+  const needs = format(titles.needs, { count: order.count.mid, present: order.present - count });
   const due = replacement([order]);
   return {
     status,
-    titles: [format(messages.outOfService, { needs, count }), needs],
+    titles: [format(titles.outOfService, { needs, count }), needs],
+    note: status === own ? format(notes.out, { count }) : listed.note,
     explain: () => [
       render(needSentence(order, today), language),
       ...(due ? [render(due.sentence, language)] : []),
@@ -148,26 +163,28 @@ function servingFigure(
   };
 }
 
-function shortTitles(
-  { format, language, today }: LensContext,
-  args: Message['args'],
-  month: number,
-): string[] {
-  const plain = format(messages.needs, args);
-  // Three letters of an English month are enough.
-  const when = render(monthName({ month, date: dateAfter(today, month) }), language).replace(
-    /^([A-Z]..)\w*/,
-    '$1',
-  );
-  return month === 0 ? [plain] : [format(messages.later, { ...args, when }), plain];
+/** Returns why and from when the nodes are too few. Returns undefined where a formula of the plan gives the count. */
+function shortageNote(
+  { format, today }: LensContext,
+  order: Order,
+  { month, allUp }: NonNullable<Order['short']>,
+): string | undefined {
+  const { because } = order;
+  if (because === null) return undefined;
+  if (because === 'failures') return format(notes.failures);
+  const reason = lacksRepairRoom(order)
+    ? format(notes.repair, { lost: lossOf(order) })
+    : format(allUp ? notes.limited : notes.afterFailure, { resource: message(resourceNames[because]) });
+  const when = monthName({ month, date: dateAfter(today, month) });
+  return month === 0 ? reason : format(notes.from, { reason, when });
 }
 
-/** The busiest CPU of a component today, with all nodes up. Nothing where its load or its cores are unknown. */
+/** Returns the busiest CPU of a component today, with all nodes up. Returns nothing where its load or its cores are unknown. */
 export function cpuFigures({ described, format }: LensContext, component: Component): LensFigure[] {
   const { uses, guesses } = countsOf(described);
   const isCpu = (one: { component: Component; resource: string }) =>
     one.component === component && one.resource === 'cpu';
   const own = guesses.some(isCpu) ? [] : uses.filter(isCpu).map(({ use }) => use);
   if (own.length === 0) return [];
-  return [{ titles: [format(messages.cpu, { share: printShare(Math.max(...own), 'rough') })] }];
+  return [{ titles: [format(titles.cpu, { share: printShare(Math.max(...own), 'rough') })] }];
 }

@@ -1,11 +1,11 @@
-/** The lenses above each section of a topology: its count, its disk and its memory, in that order. */
+/** The row of lenses above a section of a topology: its count, its disk or CPU, and its memory. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
-import { type SafeCount, safeCountsOf } from '../../answers/size/lasting';
+import { isDoubtful, safeCountsOf } from '../../answers/size/lasting';
 import { countsOf } from '../../answers/size/listed';
 import type { Role } from '../../base/facts/roles';
-import { formatIn, type Language } from '../../base/messages/message';
-import type { Place } from '../../base/text/tree/node';
+import { formatIn, type Language, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
@@ -13,28 +13,38 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
 import { componentOf } from '../../model/sizing/components';
+import { knowsLoad } from '../../model/sizing/demand';
 import { diskFigures, memoryFigures } from './budgets';
-import { countFigure, cpuFigures } from './count';
-import type { LensContext, LensFigure } from './figure';
-import { type Kinds, kindNames, s3Figures } from './s3';
+import { countFigures, cpuFigures } from './count';
+import { isBad, type LensContext, type LensFigure, type LensSafeCount } from './figure';
+import { bucketFigures, cacheFigures } from './s3';
 
-/** One row of lenses. Their titles have their marks. */
+/** The lenses of one section. Their titles have their marks. */
 export interface SizeRow {
   readonly section: Section;
-  /** What it stands above: the section's key, or the first node of a kind of TiFlash. */
-  readonly at: Place;
   readonly figures: readonly LensFigure[];
+  /** The worst news of the row with its mark, for the section's own line. */
+  readonly note?: { readonly status: 'warning' | 'failed'; readonly text: string };
 }
+
+const messages = {
+  kind: tr('{count} {name}'),
+  named: tr('{name}: {text}'),
+  enough: tr('{present} are enough'),
+};
+
+/** As TiFlash's documentation calls them, in both languages. */
+const kindNames = { write: 'Write', compute: 'Compute' } as const;
 
 const roles: readonly Role[] = ['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy', 'monitoring'];
 
-/** The rows of all sections. A topology of which neither load nor hardware is known has none. */
+/** Returns a row for each section that has an answer. PD and monitoring have one only where something is wrong. */
 export function sizeLenses(
   cluster: Cluster,
   plan: Plan | undefined,
   language: Language,
   today?: string,
-  safeCounts: readonly SafeCount[] = [],
+  safeCounts: readonly LensSafeCount[] = [],
 ): SizeRow[] {
   const hasHardware = ({ resources }: Instance) =>
     (resources.diskBytes ?? resources.memoryBytes) !== undefined;
@@ -53,15 +63,20 @@ export function sizeLenses(
 }
 
 /** Returns the safe counts for `sizeLenses`, where they differ from the middle ones. It judges all futures. */
-export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): SafeCount[] {
+export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): LensSafeCount[] {
   const described = describeCluster(cluster, plan);
-  const all = safeCountsOf(described, countsOf(described).orders, usualHorizon);
-  return all.filter(({ mid, safe }) => safe > mid);
+  const { orders } = countsOf(described);
+  return safeCountsOf(described, orders, usualHorizon)
+    .filter(({ mid, safe }) => safe > mid)
+    .map((one) => ({ isDoubtful: isDoubtful(described, orders, usualHorizon), ...one }));
 }
 
 /** The nodes that a section describes. Stores that only a dump knows count for the first section of their role. */
 export function nodesIn({ instances, sections }: Cluster, section: Section): Instance[] {
-  const alike = sections.filter(({ role }) => role === section.role);
+  // A TidbCluster that joins another may stand before it in the file.
+  const alike = sections
+    .filter(({ role }) => role === section.role)
+    .sort((one, other) => absolute(one.key).from - absolute(other.key).from);
   const ofRole = instances.filter(({ role }) => role === section.role);
   if (alike.length === 1) return ofRole;
   const isIn = (node: Instance, { name, key }: Section) =>
@@ -75,58 +90,68 @@ export function nodesIn({ instances, sections }: Cluster, section: Section): Ins
 }
 
 function rowsOf(context: LensContext, section: Section, nodes: readonly Instance[]): SizeRow[] {
-  const kinds: Kinds = (['write', 'compute'] as const)
-    .map((kind) => [kind, nodes.filter(({ tiflashMode }) => tiflashMode === kind)] as const)
-    .filter(([, own]) => own.length > 0);
-  if (kinds.length === 0)
-    return [{ section, at: section.key, figures: marked(figuresOf(context, section.role, nodes)) }];
-  const ofKinds = kinds.map(([kind, own]) => {
-    const [count, ...budgets] = figuresOf(context, 'tiflash', own);
-    const isCounted = countsOf(context.described).orders.some(
-      ({ component, because }) => component === `tiflash-${kind}` && because !== null,
-    );
-    const named = isCounted
-      ? { ...count, titles: count.titles.map((title) => `${kindNames[kind]}: ${title}`) }
-      : { titles: [`${kindNames[kind]} Node`] };
-    const judged = [...(isCounted ? [count] : []), ...budgets].map(({ status = 'unknown' }) => status);
-    return { section, at: own[0]?.place ?? section.key, figures: [named, ...budgets], judged };
-  });
-  // The section's own mark sums up those of its kinds.
-  const below = ofKinds.flatMap(({ judged }) => judged);
-  const status = (['failed', 'warning', 'unknown', 'ok'] as const).find((one) => below.includes(one));
-  const figures = s3Figures(context, kinds).map((figure, at) => (at === 0 ? { ...figure, status } : figure));
-  return [{ section, at: section.key, figures }, ...ofKinds].map((row) => ({
-    section,
-    at: row.at,
-    figures: marked(row.figures),
-  }));
+  const isOnS3 = nodes.some(({ tiflashMode = 'coupled' }) => tiflashMode !== 'coupled');
+  const figures = isOnS3 ? s3Figures(context, nodes) : figuresOf(context, section.role, nodes);
+  const worst = figures.find(({ status }) => status === 'failed') ?? figures.find(isBad);
+  if (worst === undefined) {
+    const isQuiet = figures.length === 0 || section.role === 'pd' || section.role === 'monitoring';
+    return isQuiet ? [] : [{ section, figures: marked(figures) }];
+  }
+  const status = worst.status === 'failed' ? 'failed' : 'warning';
+  const text = `${statusMarks[status]} ${worst.note ?? worst.titles[0]}`;
+  // The bad news comes first, and the line is not shared with a count that is enough.
+  const rest = figures.filter((one) => !isBad(one) && (one !== figures[0] || one.status !== 'ok'));
+  return [{ section, figures: marked([...figures.filter(isBad), ...rest]), note: { status, text } }];
 }
 
-function figuresOf(
-  context: LensContext,
-  role: Role,
-  nodes: readonly Instance[],
-): [LensFigure, ...LensFigure[]] {
+/** Returns the figures of nodes of one component. Where their load is unknown, it returns only the bad news. */
+function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[]): LensFigure[] {
   const component = componentOf(nodes[0] ?? { role });
-  const count = countFigure(context, component, nodes.length);
   const order = countsOf(context.described).orders.find((one) => one.component === component);
+  const counts = component === undefined ? [] : countFigures(context, component, nodes.length);
   const isShortOfDisks = order?.because === 'disk-space' && order.short !== null;
-  return [
-    count,
-    ...(component === 'tidb' || component === 'tiflash-compute' ? cpuFigures(context, component) : []),
+  const disks = diskFigures(context, nodes)
+    .filter((disk) => role === 'tikv' || role === 'tiflash' || isBad(disk))
     // One shortage gets one mark.
-    ...diskFigures(context, nodes).map((disk) =>
-      isShortOfDisks && disk.status === count.status ? { ...disk, status: undefined } : disk,
-    ),
-    ...memoryFigures(context, nodes),
-  ];
+    .map((disk) =>
+      isShortOfDisks && disk.status === counts[0]?.status ? { ...disk, status: undefined } : disk,
+    );
+  const budgets = [...disks, ...memoryFigures(context, nodes)];
+  if (component === undefined || !knowsLoad(context.described.demand, component))
+    return [...counts, ...budgets].filter(isBad);
+  return [...counts, ...(role === 'tidb' ? cpuFigures(context, component) : []), ...budgets];
 }
 
-/** Each figure that is not well has its mark. A row without such a figure has one tick, or a `?` if nothing was judged. */
+/** Returns one row for Write Nodes and Compute Nodes. A kind that has bad news is named with it. */
+function s3Figures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
+  const { format, language } = context;
+  const kinds = (['write', 'compute'] as const).flatMap((kind) => {
+    const own = nodes.filter(({ tiflashMode }) => tiflashMode === kind);
+    return own.length === 0 ? [] : [{ kind, name: kindNames[kind], own }];
+  });
+  const bad = kinds.flatMap(({ name, own }) => {
+    const named = (text: string) => format(messages.named, { name, text });
+    return figuresOf(context, 'tiflash', own)
+      .filter(isBad)
+      .map((one) => ({ ...one, titles: one.titles.map(named), note: one.note && named(one.note) }));
+  });
+  const enough = kinds
+    .filter(({ kind, own }) => countFigures(context, `tiflash-${kind}`, own.length)[0]?.status === 'ok')
+    .map(({ name, own }) => format(messages.kind, { count: own.length, name }));
+  const title = format(messages.enough, { present: enough.join(punctuation(language).comma) });
+  const data = kinds.flatMap(({ kind, own }) =>
+    kind === 'write' ? bucketFigures(context, own) : cacheFigures(context),
+  );
+  if (bad.length === 0) return enough.length === 0 ? data : [{ status: 'ok', titles: [title] }, ...data];
+  // A line has room for two pieces of bad news. An empty title lets a lens go.
+  const worst = bad.sort((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed')).slice(0, 2);
+  return [...worst, ...data.map((one) => ({ ...one, titles: [...one.titles, ''] }))];
+}
+
+/** Gives each figure that is not well its mark. In a row without such a figure, the first that was judged gets a tick. */
 function marked(figures: readonly LensFigure[]): LensFigure[] {
   const troubled = figures.filter(({ status }) => status !== undefined && status !== 'ok');
-  const shown =
-    troubled.length > 0 ? troubled : [figures.find(({ status }) => status === 'ok') ?? figures[0]];
+  const shown = troubled.length > 0 ? troubled : [figures.find(({ status }) => status === 'ok')];
   return figures.map((figure) => {
     if (!shown.includes(figure)) return figure;
     const mark = statusMarks[figure.status ?? 'unknown'];

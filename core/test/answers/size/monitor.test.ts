@@ -22,12 +22,12 @@ describe('a TidbMonitor in size and in the lenses', () => {
   const pod = (storage: string, memory: string, days = 30) =>
     `persistent: true, storage: ${storage}, prometheus: { reserveDays: ${days}, limits: { memory: ${memory} } }`;
   const rows = [
-    ['enough of both', filesOf(pod('100Gi', '8Gi')), 'memory ok, disk ok', '✓'],
+    ['enough of both', filesOf(pod('100Gi', '8Gi')), 'memory ok, disk ok', undefined],
     ['a small volume', filesOf(pod('5Gi', '8Gi')), 'memory ok, disk failed', '▲'],
     ['in a file of its own', filesOf(pod('5Gi', '8Gi'), 'orders', true), 'memory ok, disk failed', '▲'],
-    ['that volume for three days', filesOf(pod('5Gi', '8Gi', 3)), 'memory ok, disk ok', '✓'],
+    ['that volume for three days', filesOf(pod('5Gi', '8Gi', 3)), 'memory ok, disk ok', undefined],
     ['a low limit', filesOf(pod('100Gi', '512Mi')), 'memory failed, disk ok', '✕'],
-    ['no sizes', filesOf('storage: 1Gi, prometheus: {}'), 'memory unknown, disk unknown', '✓'],
+    ['no sizes', filesOf('storage: 1Gi, prometheus: {}'), 'memory unknown, disk unknown', undefined],
     ['that of another cluster', filesOf(pod('5Gi', '8Gi'), 'other'), '', undefined],
   ] as const;
   for (const [name, files, expected, mark] of rows)

@@ -126,7 +126,7 @@ describe('What if, once it is applied', function () {
         for (const { name, text } of figures)
           assert.equal(text, sized.result.figures.find((figure) => figure.name === name)?.text, name);
         const { cluster, plan } = opened(applied);
-        const lens = costLens(cluster, plan, 'en')?.[0]?.replace(/\D/g, '');
+        const lens = costLens(cluster, plan, 'en')?.replace(/\D/g, '');
         assert.equal(costUsd === null ? undefined : String(Math.round(costUsd)), lens);
       }),
       runs(10),

@@ -5,7 +5,7 @@ import { analyse } from '#core/check/analyse';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { figureParagraphs, memoryHover } from '#core/editor/hover/sizing';
 import { costLens } from '#core/editor/lenses/cost';
-import { sizeLenses } from '#core/editor/lenses/size';
+import { lensSafeCounts, sizeLenses } from '#core/editor/lenses/size';
 import { type FixtureCommand, type FixtureInput, runFixtures } from '../../fixtures';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
@@ -32,20 +32,25 @@ function opened({ args, files: given }: FixtureInput) {
   const [cluster] = analysis.clusters;
   assert.ok(cluster !== undefined);
   const plan = analysis.plans.get(cluster);
-  const rows = sizeLenses(cluster, plan, language, args.get('today')).filter(({ section }) =>
-    (args.get('only') ?? section.role).split(',').includes(section.role),
-  );
+  const rows = sizeLenses(
+    cluster,
+    plan,
+    language,
+    args.get('today'),
+    args.has('safe') ? lensSafeCounts(cluster, plan) : [],
+  ).filter(({ section }) => (args.get('only') ?? section.role).split(',').includes(section.role));
   return { analysis, files, cluster, plan, rows, language } as const;
 }
 
-/** The cost, and each row with its longest titles; with `short`, its shortest. */
+/** The cost, and each row with its longest titles and its note; with `short`, its shortest. */
 const lenses: FixtureCommand = (input) => {
   const { cluster, plan, rows, language } = opened(input);
   const at = input.args.has('short') ? -1 : 0;
   const lines = rows.map(
-    ({ section, figures }) => `${section.name}: ${figures.map(({ titles }) => titles.at(at)).join(' | ')}`,
+    ({ section, figures, note }) =>
+      `${section.name}: ${figures.map(({ titles }) => titles.at(at)).join(' | ')}${note ? `  # ${note.text}` : ''}`,
   );
-  return [costLens(cluster, plan, language)?.at(at) ?? '', ...lines].join('\n') || '(nothing)';
+  return [costLens(cluster, plan, language) ?? '', ...lines].join('\n') || '(nothing)';
 };
 
 /** On the setting behind `‸`, else on the sections. */

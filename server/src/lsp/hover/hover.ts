@@ -141,14 +141,13 @@ function sectionParagraphs(session: Session, document: OpenDocument, { line }: P
   const { analysis, lines } = session.documents.read(document);
   const language = languageOf(session, document.uri);
   const isHere = (place: Place) => isIn(place, document.path) && toRange(place, lines).start.line === line;
-  const hasRow = ({ sections, instances, kubernetes }: Cluster) =>
+  const hasRow = ({ sections, kubernetes }: Cluster) =>
     kubernetes?.prometheus?.some(({ section }) => isHere(section.key)) ||
-    sections.some(({ key }) => isHere(key)) ||
-    instances.some(({ tiflashMode = 'coupled', place }) => tiflashMode !== 'coupled' && isHere(place));
+    sections.some(({ key }) => isHere(key));
   return sizedIn(analysis, document.path)
     .filter(hasRow)
     .flatMap((cluster) => sizeRows(analysis, cluster, document, language))
-    .filter(({ at }) => isHere(at))
+    .filter(({ section }) => isHere(section.key))
     .flatMap(({ figures }) => figureParagraphs(figures, language));
 }
 

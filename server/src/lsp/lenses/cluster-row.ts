@@ -1,9 +1,10 @@
-/** The lenses on the first line of a cluster: its verdict, its cost, and what can be done with it. */
+/** The lenses on the first line of a cluster: its verdict, survival or capacity, what can be done with it, and its cost. */
 import { translate } from '#core/base';
 import { costLens } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
+import { describeCluster } from '#core/model';
 import { unanswerable } from '#core/workspace';
-import { commands } from '../../protocol/requests';
+import { commands, type ReportPlace } from '../../protocol/requests';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
@@ -11,11 +12,12 @@ import { missingKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
 import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
+import type { Half } from './verdict-lens';
 
-/** Columns that are kept for the verdict, whatever else stands on its line. */
-const verdictColumns = 30;
+/** Columns that are kept for each of the verdict's lenses, whatever else stands on their line. */
+const verdictColumns = { alone: 30, paired: 22 };
 
-/** The verdict has no text yet: `codeLens/resolve` gives it. */
+/** The verdict's lenses have no text yet: `codeLens/resolve` gives it. A cluster without a workload has no second one. */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
   const { analysis } = reading;
@@ -24,24 +26,28 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     titles,
     command: { command, arguments: [uri, ...more] },
   });
+  const spare = (title: string, place: ReportPlace) => ({
+    ...lens([title], commands.showReport, place),
+    isSpare: true as const,
+  });
+  const sizeTitles = [messages.sizeCluster, messages.size].map((words) => translate(words, language));
   return verdictLines(reading, path).map(({ cluster, index, line }) => {
-    const cost = unanswerable(cluster, analysis)
-      ? undefined
-      : costLens(cluster, analysis.plans.get(cluster), language);
+    const plan = analysis.plans.get(cluster);
+    const isAnswered = unanswerable(cluster, analysis) === undefined;
+    const cost = isAnswered ? costLens(cluster, plan, language) : undefined;
+    const workload = isAnswered ? describeCluster(cluster, plan).demand.subject.workload : undefined;
+    const halves: readonly Half[] =
+      workload?.knowsData || workload?.knowsQueries ? ['worst', 'other'] : ['alone'];
+    const columns = halves.length === 1 ? verdictColumns.alone : verdictColumns.paired;
     const lacksFacts = index === 0 && missingKeys(session, document, reading).length > 0;
     return {
       lines: { first: line, last: line },
       lenses: [
-        { data: { uri, cluster: index }, columns: verdictColumns },
-        ...(cost === undefined ? [] : [lens(cost, commands.showReport, 'capacity')]),
+        ...halves.map((half) => ({ data: { uri, cluster: index, half }, columns })),
         lens([translate(messages.simulate, language)], commands.simulateFailure),
-        // The line has no room for both, and the verdict opens the report too.
-        lacksFacts
-          ? lens(
-              [translate(messages.sizeCluster, language), translate(messages.size, language)],
-              commands.sizeCluster,
-            )
-          : lens([translate(messages.openReport, language)], commands.showReport, 'overview'),
+        ...(lacksFacts ? [lens(sizeTitles, commands.sizeCluster)] : []),
+        spare(translate(messages.openReport, language), 'overview'),
+        ...(cost === undefined ? [] : [spare(cost, 'bill')]),
       ],
     };
   });

@@ -12,17 +12,18 @@ import { subjectsOf } from '../work/subjects';
 import { changeRows, compareSoon } from './change-lens';
 import { clusterRows } from './cluster-row';
 import { designLenses } from './design-lens';
-import { fitLenses, fitTitle, type LensDraft } from './lens-line';
+import { fitLenses, type LensDraft } from './lens-line';
 import { placeRows } from './lens-rows';
 import { planLenses, resolvePlanLens } from './plan-lens';
 import { sizingRows } from './sizing';
-import { lensVerdict } from './verdict-lens';
+import { fitVerdict, type Half, lensVerdict } from './verdict-lens';
 
 /** What a lens carries until its text is asked for. */
 interface LensData {
   readonly uri: string;
   /** Of the clusters of its document, from 0. */
   readonly cluster: number;
+  readonly half?: Half;
   /** Of a plan: what it says. */
   readonly plan?: PlanQuestion;
   /** Columns that its title may take. */
@@ -63,8 +64,8 @@ export async function resolveCodeLens(
     return resolvePlanLens(session, document, lens, { question: data.plan, room: data.room }, token);
   const verdict = await lensVerdict(session, document, data.cluster, token);
   if (verdict === undefined) return lens;
-  const title = fitTitle(verdict.titles, data.room);
-  return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, verdict.tab] } };
+  const { title, tab } = fitVerdict(verdict, data.half ?? 'alone', data.room);
+  return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, tab] } };
 }
 
 /** Above the first line: of a scenario, or of a file that holds nothing yet. */

@@ -2,6 +2,7 @@
 import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import { groupBy } from '#core/base';
 import { width } from '#core/model';
+import type { LensNote } from '../../protocol/lens-note';
 
 /** Columns of a line of lenses, with the separators that editors put between them. */
 export const lineColumns = 70;
@@ -14,6 +15,9 @@ export type LensText =
       /** The same in ever fewer words. A last title that is empty lets the lens go. */
       readonly titles: readonly string[];
       readonly command: Omit<Command, 'title'>;
+      readonly note?: LensNote;
+      /** It only opens the report, so it ends the line and takes no columns: beside an open report it may be cut off. */
+      readonly isSpare?: true;
     }
   /** Its title comes later. It is told its `room`: at least `columns`, and its share of what the others leave. */
   | { readonly data: object; readonly columns: number };
@@ -35,7 +39,7 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
   const titled = drafts.filter((draft) => 'titles' in draft);
   const titles = new Map<LensDraft, string | undefined>(titled.map((draft) => [draft, draft.titles.at(-1)]));
   const least = (draft: LensDraft) =>
-    'data' in draft ? draft.columns + separatorColumns : cost(titles.get(draft));
+    'data' in draft ? draft.columns + separatorColumns : draft.isSpare ? 0 : cost(titles.get(draft));
   let free = drafts.reduce((left, draft) => left - least(draft), lineColumns + separatorColumns);
   for (let step = 2; titled.some((draft) => draft.titles.length >= step); step++) {
     for (const draft of titled) {
@@ -51,6 +55,7 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
     const { range } = draft;
     if ('data' in draft) return [{ range, data: { ...draft.data, room: draft.columns + share } }];
     const title = titles.get(draft) ?? '';
-    return title === '' ? [] : [{ range, command: { title, ...draft.command } }];
+    const { command, note } = draft;
+    return title === '' ? [] : [{ range, command: { title, ...command }, ...(note && { data: { note } }) }];
   });
 }

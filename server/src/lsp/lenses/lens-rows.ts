@@ -17,7 +17,11 @@ export function placeRows(rows: readonly LensRow[]): LensDraft[] {
     while (taken.has(line)) line += 1;
     const start = { line: line <= last ? line : first, character: 0 };
     taken.add(start.line);
-    return lenses.map((lens) => ({ ...lens, range: { start, end: start } }));
+    return lenses.map((lens) => ({
+      ...lens,
+      ...('note' in lens && { note: { ...lens.note, linesAbove: start.line - first } }),
+      range: { start, end: start },
+    }));
   });
 }
 

@@ -11,7 +11,7 @@ import { lastAnswer, refreshLensesWith } from '../idle-answer';
 import { languageOf, type Session } from '../session';
 import { type LensRow, linesBetween } from './lens-rows';
 
-/** Above each section its count, disk and memory. A click opens the tab *Capacity*. */
+/** Returns the row of each section. Its first lens carries the note for the section's line. A click opens the tab *Capacity*. */
 export function sizingRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
   const { analysis, lines } = reading;
@@ -23,11 +23,12 @@ export function sizingRows(session: Session, document: OpenDocument, reading: Re
     // While the plan is being typed and has a syntax error, the rows stay in place but lose their ticks.
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
     return sizeRows(analysis, cluster, document, languageOf(session, uri)).map(
-      ({ section, at, figures }) => ({
-        lines: linesBetween(toRange(at, lines), toRange(section.place, lines)),
-        lenses: figures.map(({ titles }) => ({
+      ({ section, figures, note }) => ({
+        lines: linesBetween(toRange(section.key, lines), toRange(section.place, lines)),
+        lenses: figures.map(({ titles }, at) => ({
           titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
           command,
+          ...(at === 0 && note && { note: { ...note, linesAbove: 0 } }),
         })),
       }),
     );

@@ -1,9 +1,15 @@
 import type { CancellationToken } from 'vscode-languageserver';
+import { width } from '#core/model';
+import type { ReportTab } from '../../protocol/requests';
 import { sendStatus } from '../diagnostics/status';
 import type { OpenDocument } from '../documents/document';
 import { answerAtRest } from '../idle-answer';
 import type { Session } from '../session';
 import type { Verdict } from '../work/verdict';
+import { fitTitle } from './lens-line';
+
+/** Which of the verdict's lenses this is: the only one, or one of two that share their room. */
+export type Half = 'alone' | 'worst' | 'other';
 
 /** A simulation that the worker remembers is back within this time, so the lens does not flicker. */
 const graceMs = 20;
@@ -35,4 +41,15 @@ export async function lensVerdict(
     })
     .catch((fault: unknown) => log.report('survival', fault));
   return shown;
+}
+
+/** Returns the title and the tab of one lens. `room` is in columns, for each lens. The worst news chooses its words first. */
+export function fitVerdict(verdict: Verdict, half: Half, room: number): { title: string; tab: ReportTab } {
+  // While a plan is typed, a lens may outlive the workload that it was made for.
+  const { titles, tab, other = { titles: ['…'], tab } } = verdict;
+  if (half === 'alone') return { title: fitTitle(titles, room), tab };
+  const title = fitTitle(titles, 2 * room - width(other.titles.at(-1) ?? ''));
+  return half === 'worst'
+    ? { title, tab }
+    : { title: fitTitle(other.titles, 2 * room - width(title)), tab: other.tab };
 }

@@ -1,20 +1,19 @@
-import type { SafeCount } from '#core/answers';
 import type { Analysis } from '#core/check';
-import { lensSafeCounts } from '#core/editor';
+import { type LensSafeCount, lensSafeCounts } from '#core/editor';
 import { unanswerable } from '#core/workspace';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
 import { Lately } from './lately';
 import { subjectsOf } from './subjects';
 
-const counted = new Lately<SafeCount[]>(8);
+const counted = new Lately<LensSafeCount[]>(8);
 
 /** Returns the safe counts that differ from the middle ones, by the name of their cluster. */
 export function* safeCounts(
   analysis: Analysis,
   { path }: Asked,
-): Generator<unknown, Record<string, SafeCount[]>> {
-  const found: [string, SafeCount[]][] = [];
+): Generator<unknown, Record<string, LensSafeCount[]>> {
+  const found: [string, LensSafeCount[]][] = [];
   for (const cluster of subjectsOf(analysis, path)) {
     const plan = analysis.plans.get(cluster);
     if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) continue;

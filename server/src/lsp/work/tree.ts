@@ -2,7 +2,7 @@ import { sanitizeLine } from '#core/base';
 import type { Analysis } from '#core/check';
 import { clusterTree, type TreeOptions } from '#core/editor';
 import { isIn } from '#core/input';
-import { statusMarks } from '#core/model';
+import { formatOutcome, statusMarks } from '#core/model';
 import { unanswerable } from '#core/workspace';
 import type { TreeRow } from '../../protocol/clusters';
 import { toRange } from '../convert';
@@ -11,7 +11,7 @@ import { type VerdictAsked, verdict } from './verdict';
 
 export interface TreeAsked extends VerdictAsked, Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
 
-/** A cluster with the verdict of its first lens, and its parts. */
+/** Returns a cluster with the verdict of its first lens. Below it stand the news of its second lens, and its parts. */
 export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, TreeRow | undefined> {
   const { path } = asked;
   const { plans, lines } = analysis;
@@ -25,7 +25,20 @@ export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, 
     : clusterTree(cluster, plans.get(cluster), { ...asked, lines });
   const overall = yield* verdict(analysis, asked, 'simulation');
   if (overall === undefined) return undefined;
-  const { status, titles, headline } = overall;
+  const { status, titles, headline, other } = overall;
+  const second: TreeRow[] = other
+    ? [
+        {
+          kind: 'verdict',
+          label: other.short ?? other.headline,
+          detail: '',
+          status: other.status,
+          verdict: formatOutcome(other),
+          tab: other.tab,
+          children: [],
+        },
+      ]
+    : [];
   return {
     kind: 'cluster',
     label: sanitizeLine(cluster.name),
@@ -33,6 +46,6 @@ export function* tree(analysis: Analysis, asked: TreeAsked): Generator<unknown, 
     status,
     verdict: headline,
     at: { path, ...start },
-    children,
+    children: [...second, ...children],
   };
 }

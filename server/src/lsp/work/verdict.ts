@@ -1,7 +1,7 @@
-import { translate } from '#core/base';
-import type { Analysis } from '#core/check';
+import { type Language, translate } from '#core/base';
+import { type Analysis, errorsFirst } from '#core/check';
 import { judgingParts, overallVerdict, type VerdictParts } from '#core/commands';
-import { describeCluster, formatOutcome, type OutcomeStatus, statusMarks } from '#core/model';
+import { describeCluster, formatOutcome, type Headline, type OutcomeStatus, statusMarks } from '#core/model';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
@@ -21,7 +21,11 @@ export interface Verdict extends Omit<LensAnswer, 'markdown'> {
   readonly headline: string;
   /** `objectives.rto` has yet to be simulated, so the titles have no tick. */
   readonly isPending?: boolean;
+  /** Survival, or capacity where the verdict is that of survival. Absent where nothing is known of capacity. */
+  readonly other?: OtherVerdict;
 }
+
+interface OtherVerdict extends Headline, Omit<LensAnswer, 'markdown'> {}
 
 const judged = new Lately<VerdictParts>(8);
 
@@ -49,11 +53,33 @@ export function* verdict(
   const general =
     topic === 'capacity' ? [status === 'unknown' ? messages.capacityUnknown : messages.capacityShort] : [];
   const fallbacks = [...general, messages.seeReport].map((words) => translate(words, language));
+  const survival = errorsFirst(parts.survival, cluster, analysis, language);
+  const other =
+    parts.capacity &&
+    (survival.headline === headline
+      ? otherVerdict(parts.capacity, 'capacity', language)
+      : otherVerdict(survival, 'failures', language));
   return {
+    ...(other && { other }),
     titles: [short, ...fallbacks].map((title) => `${mark} ${title}`),
     tab: topic,
     status,
     headline: formatOutcome(overall),
     isPending,
   };
+}
+
+/** Good news has no mark here, so that a tick never stands beside a worse verdict. */
+function otherVerdict(
+  { status, headline, short = headline }: Headline,
+  tab: 'capacity' | 'failures',
+  language: Language,
+): OtherVerdict {
+  const isOk = status === 'ok';
+  const general = {
+    capacity: isOk ? [messages.capacityEnough, messages.enough] : [messages.capacity],
+    failures: [isOk ? messages.survives : messages.survival],
+  }[tab].map((words) => translate(words, language));
+  const titles = [short, ...general].map((title) => (isOk ? title : `${statusMarks[status]} ${title}`));
+  return { status, headline, short, tab, titles };
 }

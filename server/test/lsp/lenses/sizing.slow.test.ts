@@ -39,34 +39,33 @@ describe('language server: sizing', () => {
     );
     const spec = 'clusters: [{ name: shop }]\n  persistent: true\n  storage: 1Gi\n  prometheus: {}';
     const monitor = client.openAt('file:///k/monitor.yaml', object('TidbMonitor', spec));
-    assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d.]+ of 1 GiB/);
+    assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d,]+ % of 1 GiB/);
   });
 
   it('names the safe count once the futures are judged, and does not wait for them', async () => {
     const tidb = async () => (await lenses(uri)).find((lens) => lens.startsWith('tidb_servers'));
-    assert.equal(await tidb(), 'tidb_servers: ✓ Needs 3, has 3');
+    assert.equal(await tidb(), 'tidb_servers: ✓ 3 are enough');
     while (!(await tidb())?.includes('safe')) await new Promise((resume) => setTimeout(resume, 20));
-    assert.match((await tidb()) ?? '', /^tidb_servers: ✓ Needs 3 \(\d to be safe\), has 3$/);
+    assert.match((await tidb()) ?? '', /^tidb_servers: ✓ 3 are enough \(\d to be safe\)$/);
   });
 
   it('stands above each section, below the verdict on the first line', async () => {
     const withoutMemory = (lens: string) => lens.replace(/Memory [\d.]+/, 'Memory N');
     assert.deepEqual((await lenses(uri)).map(withoutMemory), [
       '# regionwise: version=v8.5.0 ?',
+      '# regionwise: version=v8.5.0 ?',
       '# regionwise: version=v8.5.0 Simulate…',
       '# regionwise: version=v8.5.0 Report',
-      'pd_servers: ✓ Needs 3, has 3',
-      'pd_servers: Memory N of 16 GB',
-      'tidb_servers: ✓ Needs 3, has 3',
+      'tidb_servers: ✓ 3 are enough',
       'tidb_servers: CPU 44 %',
-      'tidb_servers: Memory N of 32 GB',
-      'tikv_servers: ✓ Needs 3, has 3: cannot rebuild a store',
+      'tidb_servers: Memory N % of 32 GB',
+      'tikv_servers: ✓ 3 are enough but cannot rebuild a store',
       'tikv_servers: Disk 60 %',
-      'tikv_servers: Memory N/64 GB',
+      'tikv_servers: Memory N %',
     ]);
     const found = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     assert.deepEqual(
-      found.slice(1, 4).map(({ command }) => [command?.command, command?.arguments]),
+      found.slice(2, 5).map(({ command }) => [command?.command, command?.arguments]),
       [
         ['regionwise.simulateFailure', [uri]],
         ['regionwise.showReport', [uri, 'overview']],
@@ -80,6 +79,23 @@ describe('language server: sizing', () => {
     assert.match((await lenses(uri)).join('\n'), /tidb_servers: ✕ Needs 16, has 3\ntidb_servers: CPU 400 %/);
   });
 
+  for (const [where, above, linesAbove] of [
+    ['its own line', '# orders\n', 0],
+    ['the first line', '', 1],
+  ] as const)
+    it(`carries bad news for the key of a section that stands on ${where}`, async () => {
+      const text = `${above}tidb_servers:\n  - host: 10.9.0.1\n${healthy.replace(/^tidb_servers:\n(?: .*\n)*/m, '')}`;
+      client.openAt('file:///n/a.plan.yaml', 'workload: { qps: 100 }\n');
+      const found = await client.ask<CodeLens[]>(
+        'textDocument/codeLens',
+        client.openAt('file:///n/a.yaml', text),
+      );
+      assert.deepEqual(
+        found.flatMap(({ range, data }) => (data?.note ? [[range.start.line, data.note]] : [])),
+        [[1, { status: 'failed', text: '✕ too few to survive a failure', linesAbove }]],
+      );
+    });
+
   it('stays while the grammar is hurt, and moves with the text', async () => {
     const before = await lenses(uri);
     client.edit(uri, 'global:', '# a line more\nbroken: "\nglobal:');
@@ -91,6 +107,7 @@ describe('language server: sizing', () => {
       'server_configs: ?',
       'server_configs: Simulate…',
       'server_configs: Size this cluster…',
+      'server_configs: Report',
     ]);
   });
 
@@ -133,6 +150,6 @@ describe('language server: sizing', () => {
       all = await lenses(manifest);
     }
     const ofStores = all.filter((lens) => lens.startsWith('  tikv:')).join('\n');
-    assert.match(ofStores, /^.*✓ Needs 3, has 6\n.*Disk .* of 1 TiB\n.*Memory .*GiB$/);
+    assert.match(ofStores, /^.*✓ 6 are enough\n.*Disk .* of 1 TiB\n.*Memory .*GiB$/);
   });
 });

@@ -31,6 +31,34 @@ describe('language server: the overall verdict', () => {
     // This is more than an election and its retries take, so only a simulation shows that it is missed.
     ['33 s', /^✕ Recovery takes up to \d+ s$/],
   ] as const;
+  const pairs = [
+    ['data: 1 TB', /^✓ Survives any one zone$/, /^Enough capacity$/, 'capacity'],
+    ['data: 8 TB', /^[▲✕] Add \d+ TiKV /, /^Survives any one zone$/, 'failures'],
+  ] as const;
+  for (const [data, worst, other, tab] of pairs)
+    it(`${data}: the second lens and the side bar have the other of survival and capacity`, async () => {
+      const plan = sample('topology.plan.yaml').replace(/\bdata: [^,}\n]*/, data);
+      const client = await LanguageClient.ready({
+        files: new Map([[uri.replace('.yaml', '.plan.yaml'), plan]]),
+      });
+      client.openAt(uri, sample('topology.yaml'));
+      const lenses = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
+      const [first, second] = await Promise.all(
+        lenses
+          .slice(0, 2)
+          .map(async (lens) => (await client.request<CodeLens>('codeLens/resolve', lens)).command),
+      );
+      assert.match(first?.title ?? '', worst);
+      assert.match(second?.title ?? '', other);
+      assert.deepEqual(second?.arguments, [uri, tab]);
+      const { clusters } = await client.request<ClustersAnswer>('regionwise/clusters', {
+        uri,
+        withTrees: true,
+      });
+      const row = clusters[0]?.tree?.children[0];
+      assert.deepEqual([row?.kind, row?.status, row?.tab], ['verdict', 'ok', tab]);
+      assert.equal(await client.stop(), 0);
+    });
   for (const [rto, wanted] of rows) {
     it(`rto ${rto}: the lens, the side bar and the overview agree`, async () => {
       const { client, title } = await opened(rto, false);

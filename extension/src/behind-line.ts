@@ -1,0 +1,31 @@
+import {
+  type DecorationOptions,
+  DecorationRangeBehavior,
+  type DecorationRenderOptions,
+  Position,
+  Range,
+  type TextDocument,
+  type ThemableDecorationAttachmentRenderOptions,
+  ThemeColor,
+} from 'vscode';
+
+/** Returns the look of a text behind a line, in a colour of the editor's theme. */
+export function lookBehindLine(
+  colour: string,
+  style: ThemableDecorationAttachmentRenderOptions = {},
+): DecorationRenderOptions {
+  return {
+    rangeBehavior: DecorationRangeBehavior.ClosedClosed,
+    after: { color: new ThemeColor(colour), margin: '0 0 0 2.5em', ...style },
+    overviewRulerColor: new ThemeColor(colour),
+  };
+}
+
+/** Places a text behind a line, on its last character: an empty range at its end would move down with a line break typed there. */
+export function behindLine(document: TextDocument, line: number, text: string): DecorationOptions {
+  const end = document.validatePosition(new Position(line, Number.MAX_SAFE_INTEGER));
+  return {
+    range: new Range(end.with({ character: Math.max(0, end.character - 1) }), end),
+    renderOptions: { after: { contentText: text } },
+  };
+}
