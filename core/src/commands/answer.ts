@@ -17,7 +17,7 @@ import { openWorkspace, type VersionOptions, type Workspace } from '../workspace
 export interface AnswerOptions<Early = never> extends VersionOptions {
   readonly language: Language;
   /** Which cluster, by name or path, where the files hold several. */
-  readonly cluster?: string;
+  readonly cluster?: string | undefined;
   /** Called every few milliseconds of long work. */
   readonly onStep?: OnStep<Early>;
 }

@@ -8,7 +8,7 @@ export { orderFix } from './order-fix';
 export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type VerdictParts } from './overall';
 export { report, reporting } from './report';
 export { simulatingOn } from './simulate';
-export { sizeDescribed } from './size';
+export { sizeDescribed, sizeWithChips } from './size';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';
 export type { WhatIfTile } from './what-if/tiles';

@@ -7,6 +7,7 @@ import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
+import { printDuration } from '../base/units/print';
 import { clusterErrors } from '../check/analyse';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
@@ -20,6 +21,7 @@ import type { Workspace } from '../workspace/workspace';
 const messages = {
   error: { ...tr('The files have 1 error'), short: tr('1 error to fix first') },
   errors: { ...tr('The files have {count} errors'), short: tr('{count} errors to fix first') },
+  withGoal: tr('{said}. The goal is {goal}'),
   runsShort: {
     ...tr('Holds today, but capacity runs short. {why}'),
     short: tr('Holds today, but capacity runs short'),
@@ -121,8 +123,7 @@ export function objectiveVerdict(
   if (key === 'survive' && status === 'met' && plan?.objectives.survive?.unit !== 'nothing')
     return { ...survival, key, topic: 'failures', sentence: survival.headline };
   const topic = ['survive', 'rpo', 'rto'].includes(key) ? 'failures' : 'capacity';
-  return rendered<ObjectiveVerdict>(
-    { ...judgedOutcome(judgement, key), key, topic, sentence: said },
-    language,
-  );
+  const goalMs = key === 'rto' && status === 'met' ? plan?.objectives.rto?.value.mid : undefined;
+  const sentence = goalMs ? message(messages.withGoal, { said, goal: printDuration(goalMs) }) : said;
+  return rendered<ObjectiveVerdict>({ ...judgedOutcome(judgement, key), key, topic, sentence }, language);
 }

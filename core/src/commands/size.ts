@@ -1,9 +1,11 @@
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
 import type { Language } from '../base/messages/message';
 import type { Result } from '../base/result';
+import { chipsOf } from '../generate/plan/chips';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
+import type { Chip } from '../model/results/report';
 import type { SizeResult } from '../model/results/size-result';
 import type { InputFile } from '../workspace/files';
 import { type AnswerOptions, answerFrom } from './answer';
@@ -22,7 +24,20 @@ export function size(files: readonly InputFile[], options: SizeAsked): Result<Si
   );
 }
 
-/** The same for a cluster that was read already.  */
+/** Returns the same with the assumptions that the plan could settle. */
+export function sizeWithChips(
+  files: readonly InputFile[],
+  options: SizeAsked,
+): Result<SizeResult & { readonly chips: readonly Chip[] }> {
+  return answerFrom(files, options, (cluster, plan) => {
+    const answer = sizeDescribed(cluster, plan, options.language, options);
+    return answer.ok
+      ? { ok: true, result: { ...answer.result, chips: chipsOf({ cluster, plan }, options.language) } }
+      : answer;
+  });
+}
+
+/** Sizes a cluster that was read already. */
 export function sizeDescribed(
   cluster: Cluster,
   plan: Plan | undefined,

@@ -57,6 +57,6 @@ export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, LimitCurve, SizeGlance, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
-export { trouble, verdictOf } from './results/verdict';
+export { isWorse, trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';

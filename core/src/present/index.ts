@@ -5,26 +5,27 @@ export { changeDocument, changeWords, linksMost, stepFacts } from './change-docu
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
 export { type DesignSummaryOptions, designSummary, machineSize } from './summaries/design';
+export { serviceCosts } from './summaries/design/bill';
 export { designNames, designTitle, factsOf } from './summaries/design-comparison';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
-export { left, marked, ownCommand, type SummaryOptions } from './summaries/parts';
+export { left, marked, ownCommand, right, type SummaryOptions } from './summaries/parts';
 export { simulateSummary } from './summaries/simulate';
 export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';
-export { roleTable, sizeSummary } from './summaries/size';
+export { leadsWithOrder, nodeWords, roleTable, sizeSummary } from './summaries/size';
 export {
   atHorizon,
   budgetScope,
   budgetTitle,
   bytesOf,
+  componentName,
   isSized,
   leastOf,
   type NamedPart,
   namedParts,
   tightest,
 } from './summaries/size-budgets';
-export { headroomNotes } from './summaries/size-headroom';
 export { horizonOf, sizeLines } from './summaries/size-lines';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';
@@ -38,4 +39,4 @@ export {
   type Table,
   toValue,
 } from './summary';
-export { inlineMarkdown, summaryMarkdown } from './summary-markdown';
+export { inlineMarkdown, summaryMarkdown, tableMarkdown } from './summary-markdown';

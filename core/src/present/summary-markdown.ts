@@ -62,7 +62,8 @@ function cellMarkdown(cell: Cell, language: Language): string {
   return inlineMarkdown(note === undefined ? text : text + punctuation(language).remark(note));
 }
 
-function tableMarkdown({ columns, rows }: Table, language: Language, gap = ''): string {
+/** Returns a table. `gap` stands behind each cell. */
+export function tableMarkdown({ columns, rows }: Table, language: Language, gap = ''): string {
   const line = (cells: readonly Cell[]) =>
     `| ${cells.map((cell) => cellMarkdown(cell, language)).join(`${gap} | `)} |`;
   return [

@@ -19,7 +19,7 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.runCommand('Regionwise: Show Report');
     await current(/Recovers within/);
     writeFileSync(path, plan.replace('  rto: 2 min\n', ''));
-    await current(/^(?!.*Recovers within).*Objectives/s).finally(() => writeFileSync(path, plan));
+    await current('sets no goal').finally(() => writeFileSync(path, plan));
   });
 
   await tally.step('the report turns to the cluster of the active file, with all its findings', async () => {

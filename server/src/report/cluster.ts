@@ -1,19 +1,19 @@
 /** One cluster in four tabs. Without a script, and on paper, they stand below one another. */
 
 import { type Language, type Template, tr, translate } from '#core/base';
-import { type ClusterReport, countBySeverity, type Headline, type TopologyNode } from '#core/model';
-import { headroomNotes, surviveSummary } from '#core/present';
+import type { ClusterReport, Headline, TopologyNode } from '#core/model';
 import { type ReportTab, reportTabs } from '../protocol/requests';
-import { capacityView, overviewView } from './acts/views';
+import { capacityView } from './acts/views';
 import { capacitySection, unsizedSection } from './capacity/section';
 import { drawing } from './drawing';
 import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
 import { placeLink, type View } from './links';
-import { html, type Markup, prose } from './markup';
+import { html, type Markup } from './markup';
+import { overviewSection } from './overview/section';
 import { presentLook } from './present-look';
 import { instanceName } from './role-names';
-import { fold, headline, statusSign, summaryBlock } from './summary';
+import { fold, headline } from './summary';
 
 export const tabNames: Readonly<Record<ReportTab, Template>> = {
   overview: tr('Overview'),
@@ -27,15 +27,11 @@ const messages = {
   noSize: tr('Cannot tell what it needs'),
   assumed: tr(' (assumed)'),
   all: tr('All clusters'),
-  objectives: tr('Objectives of the plan'),
   instances: tr('Instances'),
   instance: tr('Instance'),
   role: tr('Role'),
   location: tr('Location'),
 };
-
-/** Errors on the first screen. The tab of the findings has all. */
-const errorsMost = 3;
 
 /** The headline of each tab but the overview. */
 export function outcomesOf(
@@ -72,7 +68,7 @@ export function clusterSection(
   const outcomes = outcomesOf(cluster, language);
   const viewOf = (tab: ReportTab) => ({ ...view, id: `${id}-${tab}` });
   const panels: Readonly<Record<ReportTab, Markup>> = {
-    overview: overview(cluster, view),
+    overview: overviewSection(cluster, outcomes, clusterDrawing(cluster, view), view),
     failures: failuresSection(cluster, outcomes.failures, viewOf('failures'), () =>
       clusterDrawing(cluster, viewOf('failures')),
     ),
@@ -82,7 +78,7 @@ export function clusterSection(
         : cluster.survive === undefined
           ? headline(outcomes.capacity)
           : unsizedSection(outcomes.capacity, viewOf('capacity')),
-    findings: html`${headline(outcomes.findings)}${findingList(files, view)}`,
+    findings: html`${headline(outcomes.findings)}${findingList(files, view)}${instanceFold(cluster, view)}`,
   };
   const { length } = files.flatMap(({ findings }) => findings);
   const count =
@@ -105,50 +101,15 @@ export function clusterSection(
 ${bodies}</section>`;
 }
 
-/** The overall verdict, the errors, a card that leads to each other answer, the objectives, and the drawing. */
-function overview(cluster: ClusterReport, view: View): Markup {
+/** The drawing in words. Each instance leads to its line. */
+function instanceFold({ path, topology }: ClusterReport, view: View): Markup {
   const { id, language } = view;
-  const { path, topology, survive, input } = cluster;
-  const files = [cluster.file, ...cluster.otherFiles];
-  const outcomes = outcomesOf(cluster, language);
-  const errors = Math.min(errorsMost, countBySeverity(files).errors);
-  const card = (tab: keyof typeof outcomes) =>
-    html`<a href="#${id}-${tab}"><small>${translate(tabNames[tab], language)}</small>${statusSign(outcomes[tab].status)}<span>${prose(outcomes[tab].headline)}</span></a>`;
-  const outcome = cluster.overall ?? outcomes.failures;
-  // Errors in the files give all answers the same headline.
-  const others = (['failures', 'capacity', 'findings'] as const).filter(
-    (tab) => outcomes[tab].headline !== outcome.headline,
-  );
   const rows = instanceRows(topology, view);
   const heads = [messages.instance, messages.role, messages.location].map(
     (head) => html`<th scope="col">${translate(head, language)}</th>`,
   );
-  const picture = html`${errors === 0 ? undefined : findingList(files, view, errors)}
-<div class="answers">${others.map(card)}</div>${objectiveList(cluster, language)}${clusterDrawing(cluster, view)}`;
-  const { subject = [], notes = [], next = [] } = survive ? surviveSummary(survive, { language, input }) : {};
-  // The next step matters more than the drawing's hint to click only in an outage, or where the answer is open.
-  const showsNext =
-    survive?.now !== undefined || (outcome.status === 'unknown' && !others.includes('failures'));
-  const summary = {
-    outcome,
-    subject,
-    notes: [...(cluster.size ? headroomNotes(cluster.size.headroom, language) : []), ...notes],
-    next: showsNext ? next : [],
-    figures: [],
-    sections: [],
-  };
-  const instances = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
-  return html`${summaryBlock(summary, overviewView(cluster, view), picture)}${fold(`${id}-instances`, translate(messages.instances, language), rows.length, instances)}`;
-}
-
-function objectiveList({ objectives }: ClusterReport, language: Language): Markup | undefined {
-  const items = objectives?.map(
-    ({ key, status, sentence }) =>
-      html`<li>${statusSign(status)}<code>${key}</code><span>${prose(sentence)}</span></li>`,
-  );
-  return (
-    items && html`<h4>${translate(messages.objectives, language)}</h4><ul class="objectives">${items}</ul>`
-  );
+  const table = html`<p>${placeLink(path, { line: 0, character: 0 }, view, path)}</p><table><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>`;
+  return fold(`${id}-instances`, translate(messages.instances, language), rows.length, table);
 }
 
 function clusterDrawing(cluster: ClusterReport, view: View): Markup {
@@ -159,7 +120,6 @@ function clusterDrawing(cluster: ClusterReport, view: View): Markup {
   });
 }
 
-/** The drawing in words; each instance leads to its line. */
 function instanceRows(node: TopologyNode, view: View, above = ''): Markup[] {
   const location = node.kind === 'label' ? (node.domains[0] ?? above) : above;
   return [

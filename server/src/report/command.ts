@@ -28,3 +28,8 @@ export function nameFields(setup: readonly string[], language: Language): Markup
 export function commandBlock(command: string, language: Language, label: Template = messages.copy): Markup {
   return html`<div class="command"><code>${command}</code><button type="button" class="scripted" data-copied="${translate(messages.copied, language)}">${translate(label, language)}</button></div>`;
 }
+
+/** A button that copies a text which the page does not show. */
+export function copyButton(text: string, label: string, language: Language): Markup {
+  return html`<button type="button" class="act scripted" data-text="${text}" data-copied="${translate(messages.copied, language)}">${label}</button>`;
+}

@@ -42,11 +42,14 @@ export function findingsOutcome(files: readonly CheckedFile[], language: Languag
   };
 }
 
-/** The worst first; with `most`, no more than that, and without the other places that they name. */
-export function findingList(files: readonly CheckedFile[], view: View, most?: number): Markup {
+/** Returns the findings of all files with their paths, the worst first. */
+export function worstFirst(files: readonly CheckedFile[]): { path: string; finding: FindingResult }[] {
   const all = files.flatMap(({ path, findings }) => findings.map((finding) => ({ path, finding })));
-  const sorted = severities.flatMap((severity) => all.filter(({ finding }) => finding.severity === severity));
-  return html`<ul class="findings">${sorted.slice(0, most).map(({ path, finding }) => findingItem(path, most === undefined ? finding : { ...finding, related: [] }, view))}</ul>`;
+  return severities.flatMap((severity) => all.filter(({ finding }) => finding.severity === severity));
+}
+
+export function findingList(files: readonly CheckedFile[], view: View): Markup {
+  return html`<ul class="findings">${worstFirst(files).map(({ path, finding }) => findingItem(path, finding, view))}</ul>`;
 }
 
 function findingItem(path: string, finding: FindingResult, view: View): Markup {

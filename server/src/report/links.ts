@@ -3,6 +3,7 @@
 import { type Language, type Position, tr, translate } from '#core/base';
 import type { RankedChips } from '#core/generate';
 import type { ReportAction } from '../protocol/report-action';
+import type { ReportTab } from '../protocol/requests';
 import { html, type Markup } from './markup';
 
 export interface Links {
@@ -55,6 +56,11 @@ export function placeLink(path: string, at: Position, { hrefOf }: Links, text?: 
   const href = hrefOf(path);
   if (href === undefined) return html`<code>${label}</code>`;
   return html`<a href="${href}" class="link" ${place}>${label}</a>`;
+}
+
+/** Leads to another tab of the view's cluster. */
+export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, kind = 'act'): Markup {
+  return html`<a class="${kind}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;
 }
 
 /** A button that an editor shows and answers. */

@@ -1,5 +1,6 @@
 import { barStyle } from './capacity/bar-style';
 import { whatIfStyle } from './capacity/what-if-style';
+import { overviewStyle } from './overview/style';
 import { pictureStyle } from './picture-style';
 
 /** The colours and fonts: the editor's where there is one (`--vscode-*`), else our own for light and dark. */
@@ -106,23 +107,15 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .verdict { display: flex; gap: 10px; margin: 20px 0 2px; font-size: 21px; font-weight: 650; line-height: 30px; letter-spacing: -.01em; text-wrap: pretty; }
 .verdict .sign { font-size: 16px; margin-top: 1px; }
 .about { margin-left: 37px; }
-.tiles, .answers { display: grid; gap: 10px; margin-top: 14px; }
+.tiles { display: grid; gap: 10px; margin-top: 14px; }
 .tiles { grid-template-columns: repeat(4, minmax(0, 1fr)); }
 .simulation .tiles { margin-top: 10px; }
 .simulation + details { margin-top: 0; }
 .simulation h4 + .tiles, h4 + .tiles { margin-top: 0; }
-.tiles > div, .answers a { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
+.tiles > div { padding: 10px 14px; border: 1px solid var(--line); border-radius: 8px; }
 .tiles dd { color: var(--faint); font-size: 12px; line-height: 1.4; }
 .tiles .value { margin: 1px 0 3px; color: color-mix(in srgb, var(--tone, var(--fg)) 88%, var(--fg)); font-size: 20px; font-weight: 650; line-height: 1.3; }
 .tiles .value::first-letter, .answer tbody th::first-letter { text-transform: uppercase; }
-.answers { grid-template-columns: repeat(auto-fit, minmax(min(100%, 220px), 1fr)); }
-.answers a { display: grid; grid-template-columns: auto 1fr; gap: 3px 8px; align-content: start; color: inherit; font-weight: 600; text-decoration: none; }
-.answers a:hover { border-color: var(--link); }
-.answers small { grid-column: 1 / -1; }
-.answers small::after { content: "›"; float: right; }
-.objectives { display: grid; grid-template-columns: auto auto 1fr; gap: 4px 10px; align-items: baseline; font-size: 13px; }
-.objectives li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: baseline; }
-.objectives code { white-space: nowrap; }
 .notes { margin-top: 12px; font-size: 13px; }
 .notes li + li { margin-top: 2px; }
 .notes .link { margin-left: 4px; }
@@ -171,6 +164,7 @@ details > div { margin-bottom: 14px; overflow-x: auto; font-size: 13px; }
 .findings p + p { color: var(--faint); font-size: 12.5px; }
 .findings .link { margin-right: 6px; }
 ${pictureStyle}
+${overviewStyle}
 ${barStyle}
 ${whatIfStyle}
 @media screen and (scripting: enabled) {

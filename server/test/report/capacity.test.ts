@@ -102,14 +102,14 @@ describe('the capacity in the report', () => {
 
   it('has the objectives on the overview, also a missed one', () => {
     const page = textOf(reportPage(dataOf('data: 100 GB', 'objectives: { survive: zone, rto: 5 s }\n')));
-    assert.match(page, /Objectives of the plan ✓ survive .+ ✕ rto .+5 s/);
+    assert.match(page, /Survival ✓ .+ Recovery ✕ Recovery takes up to .+goal 5 s/);
   });
 
   it('gives no tick to an objective that has a warning on its line', () => {
     const plan = 'data: 100 GB, growth: 50 GB/day';
     assert.match(
       textOf(reportPage(dataOf(plan, 'objectives: { survive: zone }\n'))),
-      /Objectives of the plan ▲ survive Holds today, but capacity runs short\. .+disk space/,
+      /Survival ✓ .+ Capacity ▲ /,
     );
   });
 

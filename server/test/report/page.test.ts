@@ -87,9 +87,8 @@ describe('the report page', () => {
       'overview',
       [
         'Overview ▲ Memory is overcommitted',
-        'Failures ✓Survives the loss of any one zone',
-        'Findings ✓1 note',
-        'Instances (15)',
+        'Survival ✓ Survives the loss of any one zone',
+        'Files ✓ 1 note',
       ],
     ],
     [
@@ -101,6 +100,7 @@ describe('the report page', () => {
         'one zone ✓ stays up',
       ],
     ],
+    ['findings', ['Instances (15)']],
     ['capacity', ['Role Has Needs', 'Memory of', 'Fullest TiKV disk']],
   ] as const) {
     it(`has the answer in the tab ${tab}`, () => {
@@ -131,18 +131,22 @@ describe('the report page', () => {
     }
   });
 
-  it('has the first errors on the first screen', () => {
+  it('has the first error on the first screen', () => {
     const broken = reportPage(reportData(`global: { a: 1, b: 1, c: 1, d: 1 }\n${healthy}`));
-    assert.match(tabOf(broken, 'overview'), /^Overview ✕ 4 errors: TiUP refuses this file/);
+    assert.match(
+      tabOf(broken, 'overview'),
+      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* Survival /,
+    );
     const counts = ['overview', 'findings'].map(
       (tab) => tabOf(broken, tab).match(/tiup\/unknown-field/g)?.length,
     );
-    assert.deepEqual(counts, [3, 4]);
+    assert.deepEqual(counts, [undefined, 4]);
   });
 
   it('counts the findings of the plan with those of the topology', () => {
     const shown = reportPage(reportData(healthy, { plan: 'workload: { data: much }\n' }));
-    for (const tab of ['overview', 'findings']) assert.match(tabOf(shown, tab), /topology\.plan\.yaml:1/);
+    assert.match(tabOf(shown, 'overview'), /Files ✕ 1 error/);
+    assert.match(tabOf(shown, 'findings'), /topology\.plan\.yaml:1/);
   });
 
   it('has a copy button for every command, and keeps numbers with their units', () => {
@@ -193,7 +197,10 @@ describe('the report page', () => {
   });
 
   it('says what it has no survival of', () => {
-    const part = { ...data, clusters: data.clusters.map((cluster) => ({ ...cluster, survive: undefined })) };
+    const part = {
+      ...data,
+      clusters: data.clusters.map(({ overall: _, ...cluster }) => ({ ...cluster, survive: undefined })),
+    };
     const shown = reportPage(part);
     tagsOf(shown);
     assert.ok(shown.includes('This file is only a part of a cluster'));

@@ -4,7 +4,7 @@ import { sum } from '../../base/collections/sum';
 import { exactly } from '../../base/units/quantity';
 import { backupSheet } from '../../model/capacity/durations';
 import type { Description } from '../../model/description/describe';
-import type { BillLine } from '../../model/results/size-result';
+import type { BillLine, SizeResult } from '../../model/results/size-result';
 import { lazily } from '../../model/sizing/intervals';
 import { usualHorizon } from './count-nodes';
 import { listedCosts } from './machines';
@@ -22,6 +22,13 @@ export function billOf(cluster: Description, month: number): BillLine[] {
 export function monthlyPrice(cluster: Description, month = usualHorizon): number | undefined {
   const bill = billOf(cluster, month);
   return bill.length === 0 ? undefined : totalOf(bill);
+}
+
+/** Returns the total once all additions are bought. Undefined where nothing is added, or a price is unknown. */
+export function priceAfterOrder({ costPerMonth, additions }: SizeResult): number | undefined {
+  const added = additions.flatMap((one) => one.costPerMonth ?? []);
+  const isKnown = costPerMonth !== null && added.length > 0 && added.length === additions.length;
+  return isKnown ? cents(costPerMonth + sum(added)) : undefined;
 }
 
 /** Returns the line for machines that cost so much a month. */

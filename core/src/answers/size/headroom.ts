@@ -81,7 +81,12 @@ function limitOf(
       return Math.min(...lines.map(({ key, crossing }) => crossing(factorOf(key))));
     };
     const { component, resource } = lowest.usage;
-    return { most: lazily((end) => Number(endOf(end).toPrecision(4))), component, resource };
+    return {
+      most: lazily((end) => Number(endOf(end).toPrecision(4))),
+      today: today || null,
+      component,
+      resource,
+    };
   }
 }
 

@@ -57,6 +57,15 @@ export function costOf(
 }
 
 /** What one machine of a component costs an hour on average. `other` runs nothing that is sized. Undefined without a price. */
+/** Returns what each node that an order adds puts on the monthly bill. Undefined without its price. */
+export function newNodePrice(need: Order, { plan }: Subject): number | undefined {
+  if (!plan?.prices.nodes.size) return undefined;
+  // The schedule says how many Compute Nodes run, however many there are.
+  if (need.component === 'tiflash-compute' && plan.computeNodes.length > 0) return 0;
+  const hourly = totalPrice(missing([need]), hourlyPrices(plan, 0));
+  return hourly && (hourly * hoursOfMonth) / sum(need.add.map(({ count }) => count));
+}
+
 type HourlyPrice = (payer: Payer) => number | undefined;
 
 type Payer = Component | 'other';

@@ -54,7 +54,7 @@ export interface SizeOptions {
   readonly language: Language;
 
   /** Months to look ahead; a year where nothing is said. */
-  readonly horizon?: number;
+  readonly horizon?: number | undefined;
   /** `2027-06-30`. Without it, the answer has no dates. */
   readonly today?: string | undefined;
 }
@@ -119,7 +119,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     costPerMonth: costOf(order.component, subject, orders),
   }));
   const latency = judgeLatency(described);
-  const additions = additionsOf(needs, today);
+  const additions = additionsOf(needs, subject, today);
   const { outcome, uses, objectives } = judgeOrders(described, needs, horizon, undefined, additions);
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
   const notes = [

@@ -18,7 +18,6 @@ const tidbCount: Part = ['tidb.count', tr('needs {text} TiDB')];
 const tidbUse: Part = ['tidb.use', tr('{text} of what the TiDB servers carry')];
 const tikvUse: Part = ['tikv.cpuUse', tr('{text} of TiKV’s cores used')];
 const timestamps: Part = ['pd.timestamps', tr('{text} timestamps from PD')];
-const cost: Part = ['total.cost', tr('{text} with the nodes that are needed')];
 
 /** By key as the rows of a plan have it; a section speaks for the keys below it that are not here. */
 const parts: Readonly<Record<string, readonly Part[]>> = {
@@ -44,7 +43,6 @@ const parts: Readonly<Record<string, readonly Part[]>> = {
     ['backup.storage', tr('{text} of backups')],
     ['backup.time', tr('a backup takes {text}')],
   ],
-  prices: [cost],
 };
 
 const messages = {

@@ -75,6 +75,8 @@ export interface Headroom {
 /** A total, which may be less than today's value, with the resource that sets it. */
 export interface HeadroomLimit {
   readonly most: Interval;
+  /** Today's value. Null where the plan does not give it. */
+  readonly today: number | null;
   readonly component: Component;
   readonly resource: Resource;
 }
@@ -171,6 +173,8 @@ export interface Addition {
   readonly more: number;
   /** The total afterwards. */
   readonly count: number;
+  /** What these nodes add to the result's `costPerMonth`. Null without their price. */
+  readonly costPerMonth: number | null;
   readonly sentence: Words;
 }
 

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, tr, translate } from '../../base/messages/message';
-import { printBytes, printInterval, roundedUp, roundFamily } from '../../base/units/print';
+import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
+import { printBytes, printInterval, printUse, roundedUp, roundFamily } from '../../base/units/print';
 import type { ByteFamily } from '../../base/units/unit';
 import { partNames } from '../../model/budgets/part-names';
 import { type Budget, type BudgetPart, budgetMark } from '../../model/results/budget';
@@ -101,7 +101,7 @@ export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
   return sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
 }
 
-/** `47 of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */
+/** `73 % of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */
 export function useCell(
   result: SizeGlance,
   resource: Budget['resource'],
@@ -113,7 +113,11 @@ export function useCell(
   const status = budgetMark(budget);
   const bytes =
     budget.totalBytes === null ? (atHorizon(result, budget) ?? budget).neededBytes.mid : usedBytesOf(budget);
-  const text = amountOf(budget, bytes, language);
+  const { totalBytes } = budget;
+  const text =
+    totalBytes && isSized(budget)
+      ? render(printUse(bytes, totalBytes), language)
+      : amountOf(budget, bytes, language);
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
 }
 

@@ -1,25 +1,28 @@
 /** The summary of `size`: one row for each component. */
 
-import { costIn } from '../../answers/size/bill';
+import { costIn, priceAfterOrder } from '../../answers/size/bill';
+import { monthName } from '../../answers/size/dates';
 import { isEnough, newDomains } from '../../answers/size/order';
 import { replacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
+import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import {
   type Format,
   formatIn,
   type Language,
+  message,
   render,
   type Template,
   tr,
   trAs,
 } from '../../base/messages/message';
-import { punctuation } from '../../base/messages/punctuation';
+import { listOf, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
-import { shortageMark } from '../../model/results/outcome';
+import { type AnswerOutcome, shortageMark } from '../../model/results/outcome';
 import { type Component, resourceNames } from '../../model/results/resource';
-import type { Figure, Need, SizeGlance, SizeResult } from '../../model/results/size-result';
+import type { Figure, Need, NodeMachine, SizeGlance, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Cell, Section, Summary, Table, Value } from '../summary';
 import { serviceCosts } from './design/bill';
@@ -45,7 +48,10 @@ const messages = {
   limit: tr('Limited by'),
   cost: tr('USD a month'),
   billed: tr('The bill is that of month {month}.'),
-  needed: tr('With the nodes that are needed, the bill is {usd} USD a month.'),
+  ordered: tr('With the new nodes, the bill is {usd} USD a month.'),
+  later: tr('Then add {nodes} by {when}.'),
+  latest: tr('Then add {nodes} by {when}, and more later.'),
+  some: tr('{more} {name}'),
   safe: tr('{count} to be safe'),
   lasts: tr('These nodes are {share} likely to last {months} months.'),
   total: tr('Total'),
@@ -103,6 +109,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
+    explanation: laterOrder(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     notes,
@@ -129,15 +136,31 @@ function lastingNotes(result: SizeResult, format: Format): string[] {
   return isSaid ? [] : [format(messages.lasts, { share: printLikelihood(lasts), months: horizonOf(result) })];
 }
 
-/** Returns the month of a bill that grows, and the price of the nodes that are needed where it is another. */
+/** Tells whether the count of the nodes makes the headline of a verdict that is no tick. */
+export function leadsWithOrder({ status, headline, conditions }: AnswerOutcome): boolean {
+  const leading =
+    conditions.find(({ reason }) => reason === headline) ?? conditions.find((one) => one.status === status);
+  return status !== 'ok' && leading?.what === 'nodes';
+}
+
+/** Returns the second date of an order as a sentence, where the headline has the first. */
+function laterOrder({ additions, outcome }: SizeResult, language: Language): string | undefined {
+  const [, due, more] = groupBy(additions, ({ month }) => month).values();
+  if (due === undefined || !leadsWithOrder(outcome)) return undefined;
+  const nodes = listOf(
+    due.map(({ component, more }) => message(messages.some, { more, name: componentNames[component] })),
+  );
+  return formatIn(language)(more ? messages.latest : messages.later, { nodes, when: monthName(due[0]) });
+}
+
+/** Returns the month of a bill that grows, and the bill after an order. */
 function billNotes(result: SizeResult, format: Format): string[] {
-  const { costPerMonth, figures, forecast } = result;
-  const needed = figures.find(({ name }) => name === 'total.cost')?.value;
-  if (costPerMonth === null || needed === undefined) return [];
-  const grows = forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
+  const grows =
+    result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
+  const ordered = priceAfterOrder(result);
   return [
     ...(grows ? [format(messages.billed, { month: horizonOf(result) })] : []),
-    ...(Math.abs(needed - costPerMonth) < 1 ? [] : [format(messages.needed, { usd: printNumber(needed) })]),
+    ...(ordered === undefined ? [] : [format(messages.ordered, { usd: printNumber(ordered) })]),
   ];
 }
 
@@ -251,14 +274,18 @@ function nodeSection(needs: readonly Need[], language: Language): Section {
         : because === 'failures'
           ? messages.redundancy
           : resourceNames[because];
-    const machine = [
-      format(messages.cores, { cores: printNumber(each.cores) }),
-      ...[each.memoryBytes, each.diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
-    ];
-    return [componentName(component, language), machine.join(' · '), format(reason)];
+    return [componentName(component, language), nodeWords(each, language), format(reason)];
   });
   const columns = [messages.role, messages.machine, messages.limit].map((head) => left(format(head)));
   return { id: 'nodes', title: format(messages.nodes), table: { columns, rows } };
+}
+
+/** Returns what a node has: `16 cores · 64 GiB · 2 TB`. */
+export function nodeWords({ cores, memoryBytes, diskBytes }: NodeMachine, language: Language): string {
+  return [
+    formatIn(language)(messages.cores, { cores: printNumber(cores) }),
+    ...[memoryBytes, diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
+  ].join(' · ');
 }
 
 /** In the unit that the size is round in: 64 GiB of memory, a disk of 4 TB. */

@@ -77,9 +77,7 @@ describe('the bill of size', () => {
     assert.equal(result.costPerMonth, 9600);
     const { notes, table } = sizeSummary(result, { language: 'en' });
     assert.equal(table?.rows.at(-1)?.at(-1), '9,600');
-    assert.ok(
-      notes.some(({ text }) => text === 'With the nodes that are needed, the bill is 3,600 USD a month.'),
-    );
+    assert.doesNotMatch(notes.map(({ text }) => text).join(), /USD/);
   });
 
   it('is empty where a machine has no price', () => {

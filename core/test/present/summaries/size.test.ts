@@ -26,14 +26,14 @@ function summaryOf(plan: string, more = '') {
 
 describe('the first screen of size', () => {
   for (const [what, plan, more, cells] of [
-    ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^3\d\.?\d? of 64 GiB, 6\d\d GB of 2 TB$/],
+    ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^5\d % of 64 GiB, 3\d % of 2 TB$/],
     ['the data is unknown', hardware, '', /of 64 GiB, \? of 2 TB$/],
     ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^\?, needs ≥ 1\.\d+ TB$/],
     [
       'both are too small',
       `workload: { data: 5 TB }\n${hardware}`,
       cache,
-      /^✕ 7.+ of 64 GiB, ✕ 1\.\d+ of 2 TB$/,
+      /^✕ 11\d % of 64 GiB, ✕ 8\d % of 2 TB$/,
     ],
   ] as const) {
     it(`has TiKV's memory and disk where ${what}`, () => {

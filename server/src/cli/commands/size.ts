@@ -1,6 +1,8 @@
 import { message, nearest, tr, translate } from '#core/base';
+import { sizeWithChips } from '#core/commands';
 import { size as sizeFiles } from '#core/index';
 import { sizeSummary } from '#core/present';
+import { purchaseRequest } from '../../report/purchase-request';
 import { clusterVersion } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -32,12 +34,16 @@ export const size: Command = {
       about: tr('for three years of growth'),
     },
     {
+      line: 'regionwise size topology.yaml --format markdown',
+      about: tr('as a purchase request'),
+    },
+    {
       line: 'regionwise size topology.yaml --explain storage.provisioned',
       about: tr('how a figure is calculated'),
     },
   ],
   flags: [
-    formatFlag('text', 'json'),
+    formatFlag('text', 'json', 'markdown'),
     horizonFlag,
     {
       name: 'explain',
@@ -65,16 +71,24 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(horizon)) return horizon;
   const input = await readForAnswer(call);
   if (isRefusal(input)) return input;
-  const answer = sizeFiles(input.files, {
+  const options = {
     language,
     today: terminal.today(),
     ...versions,
     horizon,
     cluster: flags.text('cluster'),
-  });
+  };
+  const name = flags.text('explain');
+  if (flags.text('format') === 'markdown' && name === undefined) {
+    const sized = sizeWithChips(input.files, options);
+    if (!sized.ok) return refuse(sized.problem);
+    printWarnings(sized.result, call);
+    terminal.out(purchaseRequest(sized.result, sized.result.chips, language));
+    return exitCode.clean;
+  }
+  const answer = sizeFiles(input.files, options);
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
-  const name = flags.text('explain');
   if (name !== undefined) {
     printWarnings(result, call);
     // A component alone stands for the number of its nodes.

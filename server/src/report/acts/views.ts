@@ -8,12 +8,6 @@ import { editsDigest } from './fix-digest';
 
 const addNodes = tr('Add to topology');
 
-/** The overview has the chips of both `survive` and `size`. */
-export function overviewView({ chips = [], survive, size }: ClusterReport, view: View): View {
-  const conditions = [survive, size].flatMap((answer) => answer?.outcome.conditions ?? []);
-  return { ...view, chips: rankChips(chips, conditions, ['capacity']) };
-}
-
 /** For `run`, or without one for the verdict of `survive`. */
 export function failuresView({ chips = [], survive }: ClusterReport, view: View, run?: SimulateResult): View {
   const conditions = (run ?? survive)?.outcome.conditions ?? [];

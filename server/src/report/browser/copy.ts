@@ -2,15 +2,24 @@ import { on } from '../../protocol/page-events';
 
 const confirmMs = 1500;
 
-/** Lets a button copy the command before it. Where copying is refused, the command stays selected. */
+/** Lets a button copy its `data-text`, or else the command before it. Where copying is refused, the command stays selected. */
 export function connectCopy(): void {
   on('click', '[data-copied]', (button) => {
-    const { previousElementSibling: code, textContent: label } = button;
-    const { copied = '' } = button.dataset;
-    if (code === null) return;
-    getSelection()?.selectAllChildren(code);
+    const { textContent: label } = button;
+    const { copied = '', text } = button.dataset;
+    const source = text === undefined ? button.previousElementSibling : button;
+    if (source === null) return;
+    getSelection()?.selectAllChildren(source);
+    const putText = (event: ClipboardEvent) => {
+      if (text === undefined) return;
+      event.clipboardData?.setData('text/plain', text);
+      event.preventDefault();
+    };
+    document.addEventListener('copy', putText);
     // `navigator.clipboard` is refused in a sandboxed frame, such as the playground's.
-    if (!document.execCommand('copy')) return;
+    const isCopied = document.execCommand('copy');
+    document.removeEventListener('copy', putText);
+    if (!isCopied) return;
     getSelection()?.removeAllRanges();
     if (label === copied) return;
     button.textContent = copied;

@@ -54,7 +54,7 @@ describe('language server: the lenses of a plan', () => {
     const plan =
       'workload: { data: 90 TB, qps: 900000 }\nobjectives: { survive: zone, headroom: 20 %, rpo: 0, p99: 5 ms }\nhardware: { default: { disk: 1 TB } }\n';
     assert.deepEqual(await lenses(open(plan, healthy)), [
-      'workload: ✕ Add 153 TiKV and 48 TiDB now: limited by disk space and CPU',
+      'workload: ✕ Add 153 TiKV and 48 TiDB now',
       'objectives: ✕ survive',
       'objectives: ✓ rpo',
       'objectives: ✕ p99',

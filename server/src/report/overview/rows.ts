@@ -1,0 +1,178 @@
+/** The five rows of the overview. Each has one answer, and leads to its details. */
+
+import { isEnough, priceAfterOrder } from '#core/answers';
+import {
+  formatIn,
+  joinList,
+  type Language,
+  printBytes,
+  printNumber,
+  punctuation,
+  type Template,
+  tr,
+  trAs,
+  translate,
+} from '#core/base';
+import {
+  type ClusterReport,
+  componentNames,
+  type Headline,
+  isWorse,
+  type SizeResult,
+  statusMarks,
+} from '#core/model';
+import { componentName, leadsWithOrder, left, right, serviceCosts } from '#core/present';
+import { actButton, tabLink, type View } from '../links';
+import { html, type Markup, prose } from '../markup';
+import { tableBlock } from '../summary';
+import { isLedByOrder, type Outcomes } from './lead';
+
+const messages = {
+  survival: tr('Survival'),
+  recovery: tr('Recovery'),
+  capacity: tr('Capacity'),
+  files: tr('Files'),
+  cost: tr('Cost'),
+  simulate: tr('Simulate'),
+  whatIf: tr('What if'),
+  bill: tr('Bill'),
+  noGoal: tr('The plan sets no goal for the downtime'),
+  unjudged: tr('Not judged until the files are corrected'),
+  takes: tr('Takes up to {most}'),
+  takesMore: tr('Takes up to {most}. Today: {today}'),
+  qps: tr('{qps} QPS'),
+  noLoad: tr('The plan has no data size and no QPS'),
+  size: tr('Size this cluster…'),
+  price: tr('{usd} USD a month'),
+  ordered: tr('{price}. With {nodes}: {usd}'),
+  more: tr('{more} more {name}'),
+  noPrices: tr('The plan lacks prices'),
+  prices: tr('Add prices…'),
+  item: trAs('line of a bill', 'Item'),
+  perMonth: tr('USD a month'),
+};
+
+const recoveryKeys = ['rto', 'rpo', 'restore'];
+
+/** Returns the rows. A part of a cluster, or a template, has only that of its files. */
+export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: View): Markup {
+  const { language } = view;
+  const { survive, size, objectives = [] } = cluster;
+  const row = (label: Template, tab: keyof Outcomes, answer: Headline | Template, action?: Template) => {
+    const name = translate(label, language);
+    // A saved report can neither simulate nor try other values.
+    const words =
+      action && view.hrefOf === undefined
+        ? translate(action, language)
+        : html`<span class="unseen">${name}</span>`;
+    return html`<div class="row">${cells(name, answer, language)}${tabLink(tab, html`${words} ›`, view, 'onward')}</div>`;
+  };
+  const files = row(messages.files, 'findings', outcomes.findings);
+  if (survive === undefined) return html`<div class="rows">${files}</div>`;
+  const ofCapacity = objectives.filter(
+    ({ key, topic }) => topic === 'capacity' && !recoveryKeys.includes(key),
+  );
+  const ofSurvival = objectives.filter(({ key, topic }) => topic === 'failures' && key === 'survive');
+  const [goal, ...otherGoals] = recoveryKeys.flatMap((key) => objectives.filter((one) => one.key === key));
+  const found = goal && worst(goal, otherGoals);
+  const hasFaultyFiles = survive.outcome.conditions.some(({ what }) => what === 'files');
+  const withoutGoal = hasFaultyFiles ? messages.unjudged : messages.noGoal;
+  const recovery = found?.status === 'ok' ? { ...found, headline: found.sentence } : (found ?? withoutGoal);
+  const capacity = worst(size ? headroom(cluster, size, language) : outcomes.capacity, ofCapacity);
+  // `size` repeats a failure that the cluster does not survive, and the first row has that already.
+  const isEcho =
+    hasFaultyFiles && survive.outcome.status === 'failed' && size && !leadsWithOrder(size.outcome);
+  const isUnasked = size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || isEcho);
+  const asking = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
+    html`<div class="row">${cells(translate(label, language), text, language)}${actButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
+  const rows = [
+    row(messages.survival, 'failures', worst(outcomes.failures, ofSurvival), messages.simulate),
+    row(messages.recovery, found?.key === 'restore' ? 'capacity' : 'failures', recovery),
+    isUnasked
+      ? asking(messages.capacity, messages.noLoad, messages.size)
+      : row(messages.capacity, 'capacity', isEcho ? messages.unjudged : capacity, messages.whatIf),
+    files,
+    size &&
+      (size.costPerMonth === null
+        ? asking(messages.cost, messages.noPrices, messages.prices, ['prices'])
+        : costRow(size, size.costPerMonth, view)),
+  ];
+  return html`<div class="rows">${rows}</div>`;
+}
+
+/** Returns the name of a row and its answer. A template says why there is no answer, and gets no mark. */
+function cells(name: string, answer: Headline | Template, language: Language): Markup {
+  const text =
+    'status' in answer
+      ? html`<span><b class="value ${answer.status}">${statusMarks[answer.status]}</b> ${prose(answer.headline)}</span>`
+      : html`<small>${translate(answer, language)}</small>`;
+  return html`<span>${name}</span> ${text} `;
+}
+
+function worst<One extends Headline>(first: One, others: readonly One[]): One {
+  return others.reduce((found, one) => (isWorse(one.status, found.status) ? one : found), first);
+}
+
+/** Returns the mark of `size` with what the nodes take. A trouble that the page's headline does not name keeps its own words. */
+function headroom(
+  cluster: ClusterReport,
+  { outcome, additions, headroom: { data, qps } }: SizeResult,
+  language: Language,
+): Headline {
+  const format = formatIn(language);
+  const amounts = (bytes?: number | null, queries?: number | null) =>
+    joinList(
+      [
+        ...(bytes ? [printBytes(bytes)] : []),
+        ...(queries ? [format(messages.qps, { qps: printNumber(queries) })] : []),
+      ],
+      language,
+    );
+  const rounded = (value = 0) => Number(value.toPrecision(2));
+  const [most, today] = [
+    amounts(rounded(data?.most.mid), rounded(qps?.most.mid)),
+    amounts(data?.today, qps?.today),
+  ];
+  const isLimit = additions.every(
+    ({ component }) => component === data?.component || component === qps?.component,
+  );
+  if (most === '' || !(outcome.status === 'ok' || (isLedByOrder(cluster) && isLimit))) return outcome;
+  return {
+    status: outcome.status,
+    headline: format(today === '' ? messages.takes : messages.takesMore, { most, today }),
+  };
+}
+
+/** Returns the total, which unfolds into its bill. */
+function costRow(size: SizeResult, total: number, view: View): Markup {
+  const { id, language } = view;
+  const format = formatIn(language);
+  const price = format(messages.price, { usd: printNumber(total) });
+  const after = priceAfterOrder(size);
+  const nodes = size.needs.flatMap(({ component, present, count, short }) =>
+    short === null
+      ? []
+      : format(messages.more, { more: count.mid - present, name: componentNames[component] }),
+  );
+  const text =
+    after === undefined
+      ? price
+      : format(messages.ordered, { price, nodes: joinList(nodes, language), usd: printNumber(after) });
+  const machines = size.needs.flatMap(({ component, present }) =>
+    size.bill
+      .filter(({ what, costPerMonth }) => what === component && costPerMonth.mid > 0)
+      .map(({ costPerMonth }) => [
+        `${componentName(component, language)} × ${present}`,
+        printNumber(costPerMonth.mid),
+      ]),
+  );
+  const services = serviceCosts(size, format).map(({ name, range, cost }) => [
+    range === '' ? name : name + punctuation(language).remark(range),
+    cost,
+  ]);
+  const bill = {
+    columns: [left(format(messages.item)), right(format(messages.perMonth))],
+    rows: [...machines, ...services],
+  };
+  return html`<details id="${id}-bill"><summary class="row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${tableBlock(bill, view)}</div></details>`;
+}

@@ -1,0 +1,96 @@
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { analyse } from '#core/check/analyse';
+import { orderFix } from '#core/commands/order-fix';
+import { sizeWithChips } from '#core/commands/size';
+import { sizeSummary } from '#core/present';
+import { escapeText } from '#server/report/markup';
+import { reportPage } from '#server/report/page';
+import { purchaseRequest } from '#server/report/purchase-request';
+import { reportData, textOf } from './fixture';
+
+const topology = readFileSync('samples/three-zones/topology.yaml', 'utf8');
+const hosts = [1, 2, 3].flatMap((zone) =>
+  [1, 2].map((host) => `10.1.${zone}.${host}: { labels: { zone: z${zone} } }`),
+);
+const hardware = `hardware: { default: { cpu: 32, memory: 256 GiB, disk: 2 TB } }\nhosts: { ${hosts.join(', ')} }\n`;
+const prices = 'prices: { node: 1000 USD/month }\n';
+const planOf = (workload: string, rest = '') => `workload: { ${workload} }\n${hardware}${rest}`;
+const growing = 'data: 7 TB, qps: 5k, growth: 50 %/year';
+const small = 'data: 100 GB, qps: 1k, growth: 0';
+
+const filesOf = (plan: string, text = topology) => [
+  { path: 'demo/topology.yaml', text },
+  { path: 'demo/topology.plan.yaml', text: plan },
+];
+
+function sized(plan: string, language: 'en' | 'zh-cn' = 'en', text = topology) {
+  const answer = sizeWithChips(filesOf(plan, text), { language });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+function overview(plan: string, language: 'en' | 'zh-cn' = 'en'): string {
+  const page = reportPage(reportData(topology, { plan, language }));
+  return page.slice(page.indexOf('<div class="overview"'), page.indexOf('id="cluster-1-failures"'));
+}
+
+describe('the overview', () => {
+  it('has one headline with its reason and its button, and five rows', () => {
+    const text = textOf(overview(planOf(growing, `${prices}objectives: { rto: 1 min }`)));
+    assert.match(
+      text,
+      /^Add to topology ▲ Add 3 TiKV by month \d+ From month \d+, a lost \w+ could not be repaired/,
+    );
+    assert.match(
+      text,
+      /Survival ✓ .* Recovery ✓ Recovers within \d+ s\. The goal is 1 min .* Capacity ▲ Takes up to .* Today: 7 TB and 5,000 QPS .* Files .* Cost 16,000 USD a month\. With 3 more TiKV: 19,000 /,
+    );
+  });
+
+  for (const [lacking, plan, action] of [
+    ['prices', planOf(small), { kind: 'ask', keys: ['prices'] }],
+    ['a workload', hardware + prices, { kind: 'ask' }],
+  ] as const)
+    it(`has a button where the plan lacks ${lacking}`, () =>
+      assert.ok(overview(plan).includes(`data-act="${escapeText(JSON.stringify(action))}"`)));
+});
+
+describe('the purchase request', () => {
+  for (const [name, plan, wanted] of [
+    [
+      'an order',
+      planOf(growing, prices),
+      /\| 3 TiKV \| 32 cores · 256 GiB · 2 TB \| month \d+ \| 3,000 \|.*from 16,000 to 19,000 USD.*\n1\. .*\n2\. .*\n3\. [^\n]*\n$/s,
+    ],
+    ['no price', planOf(growing), /\| month \d+ \|\n.*The cost is unknown/s],
+    ['nothing to buy', planOf(small, prices), /^[^|]*Nothing to order for 12 months[^|]*costs 16,000 USD/],
+    ['no workload', hardware, /^[^|]*Fill in data and qps[^|#]*$/],
+  ] as const)
+    it(`says what it knows with ${name}`, () => {
+      const size = sized(plan);
+      assert.match(purchaseRequest(size, size.chips, 'en'), wanted);
+    });
+
+  for (const language of ['en', 'zh-cn'] as const)
+    it(`is the same behind the button and on the command line, in ${language}`, () => {
+      const plan = planOf(growing, prices);
+      const size = sized(plan, language);
+      const request = escapeText(purchaseRequest(size, size.chips, language));
+      assert.ok(overview(plan, language).includes(`data-text="${request}"`));
+    });
+
+  it('names the price that the files have after the order, and the later date below the headline', () => {
+    const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
+    const before = sized(plan);
+    assert.match(before.outcome.headline, /^Add 3 TiKV now/);
+    assert.match(sizeSummary(before, { language: 'en' }).explanation ?? '', /^Then add 3 TiKV by month \d+/);
+    const analysis = analyse(filesOf(plan), { language: 'en' });
+    const [cluster] = analysis.clusters;
+    const changes = (cluster && orderFix(cluster, analysis)?.changes) ?? [];
+    const textAfter = (end: string) => changes.find(({ path }) => path.endsWith(end))?.after;
+    const after = sized(textAfter('plan.yaml') ?? plan, 'en', textAfter('topology.yaml'));
+    const rise = `from 16,000 to ${after.costPerMonth?.toLocaleString('en')} USD`;
+    assert.ok(purchaseRequest(before, [], 'en').includes(rise), rise);
+  });
+});
