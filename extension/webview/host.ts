@@ -15,7 +15,7 @@ import {
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
 import { runAfter } from './drawing/down';
-import { PageRequests } from './live/requests';
+import { StagedRequests } from './live/stages';
 import type { PageMessage, PageUpdate, ReportUpdate } from './messages';
 
 /** A report is drawn anew when the typing pauses for so long. */
@@ -75,9 +75,9 @@ export class ReportHost {
   /** An answer is wanted, as soon as the page is in sight and no request is under way. */
   private isDue = false;
   /** The requests of *What if*. */
-  private readonly trials = new PageRequests(
-    async ({ inputs: wanted, form, cluster }, _, signal) => {
-      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form };
+  private readonly trials = new StagedRequests(
+    async ({ inputs: wanted, form, cluster }, stage, signal) => {
+      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage };
       const answer = await this.editor.request<WhatIfAnswer>(whatIfRequest, params, signal);
       return answer ?? { problem: this.editor.explain() };
     },
@@ -165,7 +165,7 @@ export class ReportHost {
         this.outdate('files');
         return this.refresh();
       });
-    } else if (message.type === 'inputs') void this.trials.follow(message);
+    } else if (message.type === 'inputs') this.trials.follow(message);
     else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.hear(message);
   }

@@ -22,42 +22,63 @@ export function measureSliders(): Promise<Figure[]> {
         { name: 'topology.plan.yaml', text: planOf(stores) },
       ]);
       await report.getByRole('tab', { name: 'Capacity' }).click();
-      const measure = async (what: string, control: Locator, key: string) => {
-        const values = await pressTimes(report, control, key);
-        figures.push({ name: `${what} at ${stores} stores, to the new picture`, unit: 'ms', aim, values });
+      const measure = async (what: string, control: Locator, key: string, barsAim?: number) => {
+        const times = await pressTimes(report, control, key);
+        const add = (to: string, aim: number, values: number[]) =>
+          figures.push({ name: `${what} at ${stores} stores, to the ${to}`, unit: 'ms', aim, values });
+        if (barsAim !== undefined)
+          add(
+            'bars',
+            barsAim,
+            times.map(({ barsMs }) => barsMs),
+          );
+        add(
+          'new picture',
+          aim,
+          times.map(({ allMs }) => allMs),
+        );
         await report.getByRole('button', { name: 'Reset' }).click();
       };
-      await measure('the slider of the data', report.getByRole('slider', { name: 'Data' }), 'ArrowRight');
+      await measure('the slider of the data', report.getByRole('slider', { name: 'Data' }), 'ArrowRight', 50);
       await measure('+ for TiKV', report.getByRole('button', { name: 'Increase: TiKV' }), 'Enter');
     }
     return figures;
   });
 }
 
+/** From a key until the bars are painted, and until the headline, the table and the curve are. */
+interface Times {
+  readonly barsMs: number;
+  readonly allMs: number;
+}
+
 /** The first press only warms up. */
-async function pressTimes(report: FrameLocator, control: Locator, key: string): Promise<number[]> {
-  const values: number[] = [];
+async function pressTimes(report: FrameLocator, control: Locator, key: string): Promise<Times[]> {
+  const values: Times[] = [];
   while (values.length < 6) {
     const timer = await report.locator('[data-kept=""]:not(:has([aria-busy]))').evaluateHandle(timeNextKey);
     await control.press(key);
-    values.push(await timer.evaluate(({ elapsed }) => elapsed));
+    values.push(await timer.evaluate(({ times }) => times));
   }
   return values.slice(1);
 }
 
-/** Runs in the frame. The time is in ms, from the key until the answer is painted. */
-function timeNextKey(form: Element): { elapsed: Promise<number> } {
-  const elapsed = new Promise<number>((resolve) =>
-    addEventListener(
-      'keydown',
-      ({ timeStamp: fromMs }) =>
-        new MutationObserver((_, observer) => {
-          if (form.querySelector('[aria-busy]') !== null) return;
-          observer.disconnect();
-          requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs)));
-        }).observe(form, { subtree: true, attributeFilter: ['aria-busy'] }),
-      { once: true },
-    ),
+/** Runs in the frame. */
+function timeNextKey(form: Element): { times: Promise<Times> } {
+  const elapsed = ['.tried-bars[aria-busy]', '[aria-busy]'].map(
+    (busy) =>
+      new Promise<number>((resolve) =>
+        addEventListener(
+          'keydown',
+          ({ timeStamp: fromMs }) =>
+            new MutationObserver((_, observer) => {
+              if (form.querySelector(busy) !== null) return;
+              observer.disconnect();
+              requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs)));
+            }).observe(form, { subtree: true, attributeFilter: ['aria-busy'] }),
+          { once: true },
+        ),
+      ),
   );
-  return { elapsed };
+  return { times: Promise.all(elapsed).then(([barsMs = 0, allMs = 0]) => ({ barsMs, allMs })) };
 }

@@ -9,7 +9,7 @@ export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type Verdi
 export { report, reporting } from './report';
 export { simulatingOn } from './simulate';
 export { sizeDescribed, sizeWithChips } from './size';
+export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';
-export type { WhatIfTile } from './what-if/tiles';
 export { WhatIf, type WhatIfResult } from './what-if/what-if';

@@ -1,4 +1,5 @@
 import { judgingObjectives } from '../answers/objectives/objectives';
+import { noSpareStore } from '../answers/size/listed';
 import { surviving } from '../answers/survive/survive';
 import { render } from '../base/messages/message';
 import { toEnd } from '../base/steps';
@@ -108,6 +109,7 @@ function* clusterReport(
   // Errors that stop a deployment take the order out of the headline.
   const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
   const order = isOrdered ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
+  const noSpare = described && noSpareStore(described);
   return {
     id: clusterId(cluster),
     input: [cluster.path, ...(sharesFile ? ['--cluster', clusterId(cluster)] : [])],
@@ -122,6 +124,7 @@ function* clusterReport(
     ...(size?.ok === true ? { size: checked(size.result) } : {}),
     ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),
     ...(order && { order }),
+    ...(noSpare && { noSpare: render(noSpare, language) }),
     survive,
     ...(parts && { overall: overallVerdict(parts, cluster, analysis, language) }),
     ...(parts && judged.length > 0 && { objectives: parts.objectives }),

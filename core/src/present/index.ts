@@ -15,15 +15,14 @@ export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';
 export { leadsWithOrder, nodeWords, roleTable, sizeSummary } from './summaries/size';
 export {
-  atHorizon,
   budgetScope,
   budgetTitle,
   bytesOf,
   componentName,
   isSized,
-  leastOf,
   type NamedPart,
   namedParts,
+  roughBytesOf,
   tightest,
 } from './summaries/size-budgets';
 export { horizonOf, sizeLines } from './summaries/size-lines';

@@ -18,10 +18,13 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.closeAll();
     await workbench.openFile('trial/stock.yaml');
     await workbench.showReport('Capacity');
-    await answered(/Move a/).waitFor();
+    await answered(/TiKV−9\+/).waitFor();
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
     await workbench.repeatUntil(() => data.press('PageUp'), answered(/2\.4 → /));
-    await workbench.clickUntil(button('Increase: TiKV'), answered(/9 → 12.*What if: 12 TiKV/s));
+    await workbench.clickUntil(
+      button('Increase: TiKV'),
+      answered(/12 TiKV would last until.*The 9 in the files.*9 → 12/s),
+    );
     await workbench.screenshot('what-if');
   });
 
@@ -30,9 +33,9 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
     await workbench.screenshot('what-if-applied');
     await workbench.tab('Change plan').click({ button: 'middle' });
-    await answered(/^(?!.*Storage: 2\.4 TB).*TiKV−12\+.*Move a/s).waitFor();
+    await answered(/^(?!.*Storage: 2\.4 TB).*12 TiKV last until.*TiKV−12\+/s).waitFor();
     await page.locator('.notification-toast').getByRole('button', { name: 'Undo' }).click();
-    await answered(/Storage: 2\.4 TB.*TiKV−9\+/s).waitFor();
+    await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
     await workbench.save();
     assert.doesNotMatch(editor.log(), /\[error\]/i);
   });

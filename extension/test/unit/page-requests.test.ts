@@ -29,33 +29,6 @@ describe('the requests of a live page', () => {
     ]);
   });
 
-  it('follow a drag with one in flight and the newest next, until an edit cancels them', async () => {
-    const ends: ((page: Page) => void)[] = [];
-    const asked: number[] = [];
-    const posted: number[] = [];
-    const requests = new PageRequests<Page>(
-      ({ serial }) => new Promise((end) => [asked.push(serial), ends.push(end)]),
-      ({ serial }) => posted.push(serial),
-    );
-    const move = (...serials: number[]) => {
-      for (const serial of serials) void requests.follow({ type: 'inputs', serial, inputs: {} });
-    };
-    const answer = () => {
-      ends.shift()?.({ html: '' });
-      return new Promise(setImmediate);
-    };
-    move(1, 2, 3);
-    await answer();
-    move(4, 5);
-    await answer();
-    move(6);
-    requests.cancel();
-    await answer();
-    move(7);
-    await answer();
-    assert.deepEqual({ asked, posted }, { asked: [1, 3, 5, 7], posted: [1, 3, 7] });
-  });
-
   it('tell the page of a failure', async () => {
     const posted: PageUpdate[] = [];
     const requests = new PageRequests<Page>(

@@ -3,12 +3,12 @@
  * asks to be drawn for the values of the controls, and takes the parts of the answer. Nothing typed is lost.
  *
  * A slow form has its status in `data-inputs`. Its result is inert from the first keystroke until the answer to the last request.
- * A quick form shows each answer as it comes, and is busy until the last one.
+ * A quick form shows each answer as it comes, and each part is busy until it has the answer to the last request.
  */
 import { on } from '../../../server/src/protocol/page-events';
 import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
 import { Controls } from './controls';
-import { holdingStill, markBusy, replacePart, restartFading, showStatus } from './parts';
+import { holdingStill, markBusy, replacePart, showStatus } from './parts';
 
 /** A text is sent when the typing pauses for so long. */
 const settleMs = 500;
@@ -90,22 +90,22 @@ export class LiveInputs {
     const count = () => Object.keys(this.controls.valuesOf(form)).length;
     const asked = count();
     form.dataset.kept = '';
+    const isLast = update.serial === this.serial;
+    if ('problem' in update) markBusy(form, !isLast);
     holdingStill(form, () => {
       if ('problem' in update) showStatus(form, update.problem);
-      else this.show(update.html);
+      else this.show(update.html, isLast);
       this.controls.show(form);
     });
-    markBusy(form, update.serial < this.serial);
-    restartFading(form);
     // The answer was to a value that the controls have dropped by now.
     if (count() < asked) this.ask(form, 0);
   }
 
-  private show(html: string): void {
+  private show(html: string, isLast: boolean): void {
     // Of a whole page only `main` is parsed: the security policy would report the style and the script around it.
     const template = document.createElement('template');
     template.innerHTML = /<main.*<\/main>/s.exec(html)?.[0] ?? html;
-    for (const part of template.content.querySelectorAll('[data-part]')) replacePart(part);
+    for (const part of template.content.querySelectorAll('[data-part]')) replacePart(part, isLast);
     for (const field of template.content.querySelectorAll('[name]'))
       if (isField(field)) updateField(field, field.name in this.typed);
   }

@@ -4,10 +4,13 @@ import { morphChildren } from '../swap/morph';
 /** What each part was last given. The same again would undo what a script has drawn into it. */
 const given = new WeakMap<Element, string>();
 
-/** A fresh part that is `inert` has no content: the one on show stays, marked as stale. */
-export function replacePart(fresh: Element): void {
+/** A fresh part that is `inert` has no content: the one on show stays, marked as stale. `isLast`: no newer answer is to come. */
+export function replacePart(fresh: Element, isLast: boolean): void {
   const part = document.getElementById(fresh.id);
   if (part === null) return;
+  if (isLast) part.ariaBusy = null;
+  // Each picture starts the wait before the fading anew, so the bars do not flicker during a drag.
+  else for (const animation of part.getAnimations()) animation.currentTime = 0;
   part.inert = fresh.hasAttribute('inert');
   const { innerHTML } = fresh;
   if (part.inert || given.get(part) === innerHTML) return;
@@ -21,15 +24,10 @@ export function replacePart(fresh: Element): void {
     document.getElementById(focused)?.focus({ preventScroll: true });
 }
 
-/** A busy part fades if no picture comes for a while. Each picture starts that wait anew, so a drag does not flicker. */
+/** Marks the figures that are still to come. A busy part fades after a moment. */
 export function markBusy(form: Element, isBusy: boolean): void {
   for (const part of form.querySelectorAll('[data-part=result], [data-part=status]'))
     part.ariaBusy = isBusy ? 'true' : null;
-}
-
-export function restartFading(form: Element): void {
-  for (const part of form.querySelectorAll('[aria-busy]'))
-    for (const animation of part.getAnimations()) animation.currentTime = 0;
 }
 
 /** Shows a sentence in the place of an answer. The results on show are stale. */

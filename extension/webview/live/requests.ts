@@ -15,26 +15,11 @@ export class PageRequests<Answer extends Page> {
   /** The whole answer to the last request, once it is there. */
   current: Answer | undefined;
   private running = new AbortController();
-  /** What `follow` has not sent yet. */
-  private next: InputsMessage | undefined;
-  private isFollowing = false;
 
   constructor(
     private readonly draw: DrawPage<Answer>,
     private readonly post: (update: PageUpdate) => void,
   ) {}
-
-  /**
-   * For a drag: the request under way is finished, and the newest of those that came meanwhile is next. If each cancelled the
-   * one before, no picture would come until the drag ends.
-   */
-  async follow(message: InputsMessage): Promise<void> {
-    this.next = message;
-    if (this.isFollowing) return;
-    this.isFollowing = true;
-    while (this.next !== undefined) await this.answer(this.next);
-    this.isFollowing = false;
-  }
 
   /** Cancels the request before. */
   async answer(message: InputsMessage): Promise<void> {
@@ -57,6 +42,5 @@ export class PageRequests<Answer extends Page> {
     this.running.abort();
     this.running = new AbortController();
     this.current = undefined;
-    this.next = undefined;
   }
 }

@@ -15,7 +15,12 @@ export interface WhatIfParams {
   readonly wanted?: WantedValues;
   /** The id of the report's `data-inputs` element. The ids of its parts begin with it. */
   readonly form?: string | undefined;
+  /** Asks for less than the whole answer, which comes sooner. */
+  readonly stage?: WhatIfStage | undefined;
 }
+
+/** `bars` has only the part with the bars. `verdict` has all parts, but not the counts that are safe. */
+export type WhatIfStage = 'bars' | 'verdict';
 
 /** The `data-part` elements that take the place of those in the report, or why there are none. */
 export type WhatIfAnswer = { readonly html: string } | { readonly problem: string };

@@ -15,6 +15,8 @@ export interface Series {
   readonly points: readonly Point[];
   /** Stays at a value until the next point, as a share that changes at an instant does. */
   readonly steps?: boolean;
+  /** Stands on the plot, in the place of a legend. */
+  readonly label?: string;
 }
 
 export interface Tick {
@@ -90,7 +92,27 @@ export function lineChart(chart: Chart): Markup {
     (limit) =>
       html`<g class="limit ${limit.look}">${across(limit.y, 'dashed')}<text ${limit.isLeft ? html`x="6"` : html`class="end" x="100%"`} y="${y(limit.y) + (!limit.isLeft && isBelow(limit.y) ? 14 : -5)}">${limit.label}</text></g>`,
   );
-  return html`<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${label}">${grid}<svg${isCut && html` class="cut"`} viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${lines}</svg>${marks}${axis(ticks, heightPx)}</svg>${overlay}</div>`;
+  return html`<div class="chart"><svg width="100%" height="${heightPx}" role="img" aria-label="${label}">${grid}<svg${isCut && html` class="cut"`} viewBox="0 0 1000 ${heightPx}" preserveAspectRatio="none">${lines}</svg>${marks}${lineLabels(series, y)}${axis(ticks, heightPx)}</svg>${overlay}</div>`;
+}
+
+/** Returns the labels of the lines, at one place where all lines are in the plot. The lowest line has its label below it. */
+function lineLabels(series: readonly Series[], y: (value: number) => number): Markup[] {
+  const lines = series.filter(({ label }) => label !== undefined);
+  const topAt = ({ points }: Series, x: number) => {
+    const next = Math.max(
+      1,
+      points.findIndex((point) => point.x >= x),
+    );
+    const [from = { x: 0, y: 0 }, to = { ...from, x: 1 }] = points.slice(next - 1);
+    return y(from.y + ((to.y - from.y) * (x - from.x)) / (to.x - from.x));
+  };
+  const x = [0.8, 0.65, 0.5, 0.35].find((at) => lines.every((line) => topAt(line, at) > 8)) ?? 0.3;
+  const tops = lines.map((line) => Math.max(0, topAt(line, x)));
+  return lines.map(({ look, label }, at) => {
+    const isBelow = at === tops.lastIndexOf(Math.max(...tops)) && (tops[at] ?? 0) < y(0) - 16;
+    const top = round((tops[at] ?? 0) + (isBelow ? 14 : -5));
+    return html`<g class="line-label ${look.split(' ')[0]}"><text class="${isBelow ? 'start' : 'end'}" x="${round(100 * x)}%" y="${top}">${label}</text></g>`;
+  });
 }
 
 /** The labels that fit below a plot of that height, for each width of the chart. */

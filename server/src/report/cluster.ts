@@ -74,7 +74,7 @@ export function clusterSection(
     ),
     capacity:
       size !== undefined
-        ? capacitySection(size, cluster.input, capacityView(cluster, viewOf('capacity')))
+        ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))
         : cluster.survive === undefined
           ? headline(outcomes.capacity)
           : unsizedSection(outcomes.capacity, viewOf('capacity')),

@@ -55,7 +55,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await open(page, dataOf(filesIn('samples/writes'), 'en'));
     await page.getByRole('tab', { name: 'Capacity' }).click();
     const boxes = await page
-      .locator('.capacity .budget:not(details *) .gauge:not(.thin), .capacity .limit')
+      .locator('.tried-bars .gauge, .capacity .limit')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().bottom < 800));
     assert.deepEqual(boxes, [true, true, true]);
     assert.deepEqual(await problemsOf(page, true), []);

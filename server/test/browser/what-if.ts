@@ -20,7 +20,7 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     await report.getByRole('tab', { name: 'Capacity' }).click();
     await data.press('ArrowRight');
     await button('Increase: TiKV').press('Enter');
-    await answered(/and 11 more.*9 → 12.*What if: 12 TiKV.*The files: 9 TiKV/s);
+    await answered(/12 TiKV would last until.*The 9 in the files last until.*9 → 12.*and 11 more/s);
     assert.match((await data.getAttribute('aria-valuetext')) ?? '', /^[\d.]+ TB, was 2\.4 TB$/);
     assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Increase: TiKV');
     const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
@@ -48,7 +48,7 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     await editor.fill(plan.replace('20000', '700'));
     await answered(/QPS700.*9 → 12/s);
     await button('Reset').click();
-    await answered(/Storage: 2\.4 TB.*Move a slider/s);
+    await answered(/9 TiKV last until.*Storage: 2\.4 TB/s);
   });
   await tally.step(
     'Apply edits both files and opens the change plan, and one Undo takes it back',
@@ -58,16 +58,16 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       await button('Apply').click();
       await page.frameLocator('#change iframe').getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
       await page.getByRole('button', { name: 'Close' }).click();
-      await answered(/TiKV−12\+.*Move a slider/s);
+      await answered(/12 TiKV last until.*TiKV−12\+/s);
       await page.getByRole('button', { name: 'Undo' }).click();
-      await answered(/Storage: 2\.4 TB.*TiKV−9\+/s);
+      await answered(/TiKV−9\+.*Storage: 2\.4 TB/s);
     },
   );
 }
 
 /** Runs in the frame. It moves a slider a hundred times, and on until two pictures have come. Returns their bars. */
 async function drag(slider: HTMLInputElement): Promise<string[]> {
-  const bars = slider.closest('.what-if')?.querySelector('.bars');
+  const bars = slider.closest('.what-if')?.querySelector('.tried-bars');
   const first = bars?.textContent;
   const seen = new Set<string>();
   slider.focus();

@@ -6,9 +6,12 @@ import { limitChart } from '#server/report/capacity/curve';
 import { reportPage } from '#server/report/page';
 import { reportData, textOf, topologyText } from './fixture';
 
+function planOf(workload: string): string {
+  return `workload: { ${workload} }\nhardware: { default: { cpu: 16, memory: 256 GiB, disk: 1 TB } }\n`;
+}
+
 function dataOf(workload: string, more = '') {
-  const plan = `workload: { ${workload} }\nhardware: { default: { cpu: 16, memory: 256 GiB, disk: 1 TB } }\n${more}`;
-  return reportData(topologyText(3, 2), { plan });
+  return reportData(topologyText(3, 2), { plan: planOf(workload) + more });
 }
 
 describe('the capacity in the report', () => {
@@ -17,10 +20,7 @@ describe('the capacity in the report', () => {
     const chart = curve && limitChart(curve, 'en');
     assert.ok(chart);
     const over = chart.series.at(-1)?.points.find(({ y }) => y > (chart.limits?.[0]?.y ?? 0));
-    assert.deepEqual(
-      chart.ticks.filter(({ event }) => event),
-      [{ x: over?.x, label: `month ${curve?.month}`, event: 'over the limit' }],
-    );
+    assert.deepEqual(chart.ticks[0], { x: over?.x, label: `month ${curve?.month}` });
   });
 
   const grown = (workload: string) => dataOf(workload).clusters[0]?.size?.curve ?? undefined;
@@ -78,24 +78,41 @@ describe('the capacity in the report', () => {
     assert.equal(limitChart(curve, 'en'), undefined);
   });
 
-  it('draws the parts of a disk and of the memory, and names each in words', () => {
-    const page = reportPage(dataOf('data: 1 TB, growth: 10 GB/day'));
-    const [disk = '', , memory = ''] = page.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
-    const ends = (bar: string) =>
-      [...bar.matchAll(/x="([\d.]+)%" width="([\d.]+)%"/g)].map(([, x, width]) => Number(x) + Number(width));
-    // The disk is outgrown, so its end is inside the picture, and the reserve ends there.
-    const line = Number(/<line x1="([\d.]+)%"/.exec(disk)?.[1]);
-    assert.ok(line < 100 && Math.abs((ends(disk).at(-1) ?? 0) - line) < 0.02);
-    assert.ok(Math.abs((ends(memory).at(-1) ?? 0) - 100) < 0.02);
+  const bars = [
+    ['data: 1 TB', /^data \d+ GB, temporary files 130 GB, repair \d+ GB, free \d+ GB, reserve \d+ GB$/, false],
+    ['data: 5 TB', /^data [\d.]+ TB, repair [\d.]+ [GT]B, reserve \d+ GB$/, true],
+  ] as const;
+  for (const [workload, words, isOutgrown] of bars)
+    it(`labels at most five parts on each bar with ${workload}, and has no legend`, () => {
+      const page = reportPage(reportData(topologyText(3, 2), { plan: planOf(workload) }));
+      const part = /class="tried-bars".*?class="tried-curve"/s.exec(page)?.[0] ?? '';
+      const drawn = part.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
+      assert.equal(drawn.length, 2);
+      for (const bar of drawn) {
+        const widths = [...bar.matchAll(/<foreignObject [^>]*width="([\d.]+)%"/g)].map(([, width]) =>
+          Number(width),
+        );
+        assert.ok(widths.length <= 5 && Math.abs(widths.reduce((all, one) => all + one) - 100) < 0.05, bar);
+      }
+      assert.match(/aria-label="(.*?)"/.exec(part)?.[1] ?? '', words);
+      assert.equal(/too small.*<line/.test(part), isOutgrown);
+      assert.doesNotMatch(part, /legend|factor/);
+      assert.match(textOf(page), /Calculation .+ old versions .+ usual factor of 1\.8/);
+    });
+
+  it('says in a saved page too that three TiKV cannot rebuild a lost store', () => {
+    const page = reportPage(reportData(topologyText(3, 1), { plan: planOf('data: 100 GB') }), {
+      hrefOf: String,
+    });
     assert.match(
       textOf(page),
-      /data \d+ GB old versions .+ repair .+ reserve .+ free .+ usual factor of 1\.8/,
+      /3 TiKV cannot rebuild a lost store\. Role Has Needs CPU Memory Disk TiKV 3 3/,
     );
   });
 
   it('draws no disk while the amount of data is unknown', () => {
     assert.doesNotMatch(
-      textOf(reportPage(dataOf('qps: 1000'))).split('Other disks')[0] ?? '',
+      textOf(reportPage(dataOf('qps: 1000'))).split('Calculation')[0] ?? '',
       /Disk of .*TiKV/,
     );
   });

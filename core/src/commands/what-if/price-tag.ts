@@ -2,10 +2,10 @@
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
+import { printNumber } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { type Lasting, lastingOf } from './lasting';
-import { capacityOf } from './prospects';
-import { signed } from './tiles';
+import { type Capacity, capacityOf } from './prospects';
 
 const messages = {
   cost: tr('{usd} USD a month'),
@@ -26,23 +26,29 @@ export function* priceTag(before: Description, after: Description, language: Lan
   if (after.demand.subject.plan === undefined) return [];
   const was = yield* capacityOf(before, { language });
   const now = yield* capacityOf(after, { language });
-  const usd =
-    was.costUsd === null || now.costUsd === null ? 0 : Math.round(now.costUsd) - Math.round(was.costUsd);
+  const cost = addedCost(was, now, language);
   // Dumps measure what a plan estimates, so the two dates would differ without any change.
   const isComparable = before.dumps.join() === after.dumps.join();
   return [
-    ...(usd === 0 ? [] : [formatIn(language)(messages.cost, { usd: signed(usd) })]),
+    ...(cost === undefined ? [] : [cost]),
     ...(isComparable ? lastingWords(lastingOf(was, language), lastingOf(now, language), language) : []),
   ];
 }
 
+/** Returns `+2,400 USD a month` or `−300 USD a month`. Undefined where the cost stays the same, or is unknown. */
+export function addedCost({ costUsd: was }: Capacity, { costUsd }: Capacity, language: Language) {
+  const more = was === null || costUsd === null ? 0 : Math.round(costUsd) - Math.round(was);
+  const usd = (more < 0 ? '−' : '+') + printNumber(Math.abs(more));
+  return more === 0 ? undefined : formatIn(language)(messages.cost, { usd });
+}
+
 function lastingWords(was: Lasting, now: Lasting, language: Language): string[] {
   const format = formatIn(language);
-  const { month, text } = now;
+  const { month, when: text } = now;
   if (month === was.month) return [];
   // Without growth nothing has a date, but nodes can still become enough, or too few.
   if (month === 0) return [format(now.lacksNodes ? messages.few : messages.tight)];
-  if (was.month === 0 && month === undefined && now.status === undefined) return [format(messages.enough)];
+  if (was.month === 0 && now.isEnoughToday) return [format(messages.enough)];
   if (month === undefined || was.month === undefined) return [];
   if (month === Number.POSITIVE_INFINITY) return [format(messages.lasts, { text })];
   const counted = (months: number, one: Template, many: Template) => [

@@ -1,5 +1,6 @@
 /** What a cluster survives, how long it is enough and what it costs, as `survive`, `size` and the lens say it. */
 
+import { judgingObjectives } from '../../answers/objectives/objectives';
 import { monthlyPrice } from '../../answers/size/bill';
 import { glanceAtSize } from '../../answers/size/glance';
 import { noSpareStore } from '../../answers/size/listed';
@@ -10,14 +11,18 @@ import { errorsFirst, withErrors } from '../../check/errors-first';
 import type { Cluster } from '../../input/cluster/cluster';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
+import type { OverallVerdict } from '../../model/results/report';
 import type { SizeGlance } from '../../model/results/size-result';
 import type { Workspace } from '../../workspace/workspace';
+import { capacityVerdict, objectiveVerdict, overallVerdict } from '../overall';
 
 export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
+  /** The verdict of the first lens. No failure is simulated for it, so it leaves out `objectives.rto`. */
+  readonly overall: OverallVerdict;
   /** Says that no store is spare for a repair. */
-  readonly noSpare?: string;
+  readonly noSpare?: string | undefined;
 }
 
 export interface Capacity {
@@ -48,8 +53,17 @@ export function* prospectsOf(
   const outcome = yield* survivalOutcome(described, language);
   const capacity = yield* capacityOf(described, options);
   const noSpare = noSpareStore(described);
+  const judged = yield* judgingObjectives(described, 0, { depth: 'sample' });
+  const parts = {
+    survival: outcome,
+    capacity: capacity.size
+      ? capacityVerdict(described, { ok: true, result: capacity.size }, language)
+      : undefined,
+    objectives: judged.map((one) => objectiveVerdict(described, one, outcome, language)),
+  };
   return {
     ...capacity,
+    overall: overallVerdict(parts, cluster, workspace, language),
     ...(noSpare && { noSpare: render(noSpare, language) }),
     survival: errorsFirst(outcome, cluster, workspace, language),
     size: capacity.size && withErrors(capacity.size, cluster, workspace, language),

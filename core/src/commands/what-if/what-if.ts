@@ -1,5 +1,8 @@
 /** *What if*: other values for a cluster, tried on copies of its files. */
 
+import { usualHorizon } from '../../answers/size/count-nodes';
+import { safeCountsOf } from '../../answers/size/lasting';
+import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import type { Finding, Severity } from '../../base/findings/finding';
@@ -15,10 +18,13 @@ import type { Wanted } from '../../generate/what-if/knob';
 import { type Setting, settingsOf, withSetting } from '../../generate/what-if/rewrite';
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
+import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
+import { describeCluster } from '../../model/description/describe';
+import type { Budget } from '../../model/results/budget';
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
+import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
-import { tilesOf, type WhatIfTile } from './tiles';
 
 const partial = tr('This file describes only a part of a cluster. Try other values in its whole topology.');
 
@@ -27,10 +33,13 @@ export interface WhatIfResult {
   readonly isChanged: boolean;
   readonly before: Prospects;
   readonly after: Prospects;
-  /** Survival, the first limit and the cost. */
-  readonly tiles: readonly WhatIfTile[];
+  readonly verdict: CapacityHeadline;
+  /** Those of `budgeting`. They are there also where `size` refuses. */
+  readonly budgets: readonly Budget[];
   /** The errors and warnings that the files get by the change, errors first. */
   readonly findings: readonly WhatIfFinding[];
+  /** Says that both sides leave out the dumps of the stores. */
+  readonly caveat: string | undefined;
   /** What else the edits change, and what is left to do by hand. */
   readonly notes: readonly string[];
 }
@@ -43,7 +52,8 @@ export class WhatIf {
   private readonly start = once(() => reopened(this.given, this.given.files, []) ?? this.given);
   /** `start` without the dumps of its stores, for the values that those decide. It is `start` itself where that is not possible. */
   private readonly undumped = once(() => withoutDumps(this.start()) ?? this.start());
-  private readonly befores = new Map<Draft, Prospects>();
+  /** The stages of an answer ask about the same draft. */
+  private readonly known = new WeakMap<Draft, Prospects>();
   /** The drafts of the last question, one for each value. The next question mostly differs in one value. */
   private trail: readonly { readonly from: Draft; readonly setting: Setting; readonly draft: Draft }[] = [];
 
@@ -68,23 +78,38 @@ export class WhatIf {
     return made.ok ? { ok: true, result: composeChanges(made.result.draft.changes) } : made;
   }
 
-  /** Before and after those edits. Refuses a value that cannot be written. */
-  *comparing(wanted: Wanted): Steps<Result<WhatIfResult>> {
+  /** Returns the first stage of `comparing`: today's budgets of memory and disks after those edits. */
+  *budgeting(wanted: Wanted): Steps<Result<readonly Budget[]>> {
+    const made = yield* this.drafting(wanted);
+    return made.ok ? { ok: true, result: budgetsIn(made.result.draft) } : made;
+  }
+
+  /** Before and after those edits. Refuses a value that cannot be written. The safe counts take half as long again as the rest. */
+  *comparing(wanted: Wanted, withSafeCounts = false): Steps<Result<WhatIfResult>> {
     const { options } = this;
     const { language } = options;
     const made = yield* this.drafting(wanted);
     if (!made.ok) return made;
     const { start, draft } = made.result;
-    const before =
-      this.befores.get(start) ??
-      (yield* prospectsOf(start.cluster, start.workspace, { ...options, withSequel: true }));
-    this.befores.set(start, before);
     const isChanged = draft !== start;
-    const after = isChanged ? yield* prospectsOf(draft.cluster, draft.workspace, options) : before;
+    const before = yield* this.judging(start, { ...options, withSequel: true });
+    const judged = yield* this.judging(draft, options);
+    const after = withSafeCounts ? { ...judged, size: safelySized(draft, judged) } : judged;
     const findings = isChanged ? newFindings(start, draft, options) : [];
-    const notes = [...new Set(draft.notes.map((note) => render(note, language)))];
-    const tiles = tilesOf(before, after, language, hasOldPrice(draft));
-    return { ok: true, result: { isChanged, before, after, tiles, findings, notes } };
+    const texts = [...new Set(draft.notes.map((note) => render(note, language)))];
+    const [caveat, notes] = start.notes.length > 0 ? [texts[0], texts.slice(1)] : [undefined, texts];
+    const news = { hasNewError: findings[0]?.severity === 'error', isPriceOld: hasOldPrice(draft) };
+    const verdict = isChanged
+      ? triedHeadline(before, after, news, language)
+      : filesHeadline(before, language);
+    const budgets = budgetsIn(draft);
+    return { ok: true, result: { isChanged, before, after, verdict, budgets, findings, caveat, notes } };
+  }
+
+  private *judging(draft: Draft, options: ProspectOptions): Steps<Prospects> {
+    const prospects = this.known.get(draft) ?? (yield* prospectsOf(draft.cluster, draft.workspace, options));
+    this.known.set(draft, prospects);
+    return prospects;
   }
 
   /** `draft` is `start` with the wanted values. Both have the dumps or neither has, so that only the values differ. */
@@ -115,6 +140,20 @@ interface WhatIfFinding {
   readonly severity: Severity;
   readonly code: string;
   readonly message: string;
+}
+
+const budgetsIn = remembered(({ cluster, plan }: Draft) =>
+  mergedBudgets(budgetsOf(describeCluster(cluster, plan), 0)),
+);
+
+const safeCountsIn = remembered(({ cluster, plan }: Draft) => {
+  const described = describeCluster(cluster, plan);
+  return safeCountsOf(described, ordersOf(described), usualHorizon);
+});
+
+function safelySized(draft: Draft, { size }: Prospects): Prospects['size'] {
+  const needs = size?.needs.map((need, at) => ({ ...need, safeCount: safeCountsIn(draft)[at]?.safe }));
+  return size && { ...size, needs: needs ?? [] };
 }
 
 const troublesOf = remembered(({ cluster, workspace }: Draft, today: string) =>

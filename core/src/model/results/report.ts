@@ -73,6 +73,8 @@ export interface ClusterReport {
   readonly objectives?: readonly ObjectiveVerdict[];
   /** What the plan could settle. Absent for a template and for a fragment. */
   readonly chips?: readonly Chip[];
+  /** Says that no store is spare to rebuild a lost one. */
+  readonly noSpare?: string;
   /** Adds the nodes that `size` orders. */
   readonly order?: FixResult;
   /** The file that was checked: its own, or the scenario for which it was read. */

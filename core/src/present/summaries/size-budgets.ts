@@ -86,8 +86,13 @@ export function bytesOf(budget: Budget, bytes: number): string {
   return printBytes(bytes, familyOf(budget));
 }
 
+/** The same with two digits. */
+export function roughBytesOf(budget: Budget, bytes: number): string {
+  return printBytes(bytes, familyOf(budget), 'rough');
+}
+
 /** What a machine or disk of unknown size must have. A disk is rounded up, as in the headline. */
-export function leastOf(budget: Budget, bytes: number): string {
+function leastOf(budget: Budget, bytes: number): string {
   return bytesOf(budget, budget.resource === 'disk' ? roundedUp(bytes) : bytes);
 }
 

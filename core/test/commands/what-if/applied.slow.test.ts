@@ -7,6 +7,7 @@ import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { costLens } from '#core/editor/lenses/cost';
 import type { Wanted } from '#core/generate/what-if/knob';
+import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
@@ -108,7 +109,8 @@ describe('What if, once it is applied', function () {
     fc.assert(
       fc.property(questions, (question) => {
         const { whatIf, wanted, applied } = asked(question);
-        const compared = toEnd(whatIf.comparing(wanted));
+        const first = toEnd(whatIfOn(question.files).budgeting(wanted));
+        const compared = toEnd(whatIf.comparing(wanted, true));
         assert.ok(compared.ok);
         const { survival, size: glance, costUsd } = compared.result.after;
         const [survived, sized] = [
@@ -120,9 +122,14 @@ describe('What if, once it is applied', function () {
         const { needs, figures, ...whole } = glance;
         assert.deepEqual({ ...sized.result, ...whole }, sized.result);
         assert.deepEqual(
-          needs.map(({ count }) => count.mid),
-          sized.result.needs.map(({ count }) => count.mid),
+          needs.map(({ count, safeCount }) => [count.mid, safeCount]),
+          sized.result.needs.map(({ count, safeCount }) => [count.mid, safeCount]),
         );
+        assert.deepEqual(first, { ok: true, result: sized.result.budgetsToday });
+        assert.deepEqual(compared.result.budgets, sized.result.budgetsToday);
+        const { verdict, isChanged, after } = compared.result;
+        for (const { status } of isChanged ? [survival, glance.outcome, after.overall] : [])
+          assert.ok(!isWorse(status, verdict.status), verdict.headline);
         for (const { name, text } of figures)
           assert.equal(text, sized.result.figures.find((figure) => figure.name === name)?.text, name);
         const { cluster, plan } = opened(applied);

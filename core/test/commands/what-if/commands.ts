@@ -1,4 +1,5 @@
 /** The commands of the fixtures of *What if*. */
+
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { structuredPatch } from 'diff';
@@ -7,6 +8,7 @@ import { toEnd } from '#core/base/steps';
 import { priceTag } from '#core/commands/what-if/price-tag';
 import { textIn } from '#core/generate/what-if/draft';
 import { type Wanted, whatIfKeys } from '#core/generate/what-if/knob';
+import { formatOutcome } from '#core/model/results/outcome';
 import { changedFiles } from '#core/workspace/files';
 import { withDumps } from '../../dumps';
 import type { FixtureInput } from '../../fixtures';
@@ -68,12 +70,12 @@ function compare(input: FixtureInput): string {
   const { wanted, language, whatIf } = opened(input);
   const made = toEnd(whatIf.comparing(wanted));
   if (!made.ok) return `refused: ${render(made.problem, language)}`;
-  const { tiles, findings, notes } = made.result;
+  const { verdict, findings, caveat, notes } = made.result;
   return [
-    ...tiles.map(
-      ({ label, value, change, note, trend }) => `${label}: ${value} | ${note ?? change} | ${trend}`,
-    ),
+    formatOutcome(verdict),
+    ...(verdict.about === '' ? [] : [verdict.about]),
     ...findings.map(({ severity, code }) => `${severity} ${code}`),
+    ...(caveat === undefined ? [] : [caveat]),
     ...notes,
   ].join('\n');
 }

@@ -17,7 +17,7 @@ const messages = {
 /** `regionwise/whatIf`: the tab *Capacity* for other values. Null where it is cancelled, or the document is not open. */
 export async function whatIf(
   session: Session,
-  { uri, cluster: id, wanted: values = {}, form = 'what-if' }: WhatIfParams,
+  { uri, cluster: id, wanted: values = {}, form = 'what-if', stage }: WhatIfParams,
   token: CancellationToken,
 ): Promise<WhatIfAnswer | null> {
   const document = session.documents.get(uri);
@@ -30,7 +30,7 @@ export async function whatIf(
   const trial = readTrial(reading, found, values, language);
   if ('problem' in trial) return trial;
   const { cluster, wanted } = trial;
-  const asked = { path: cluster.path, language, cluster: clusterId(cluster), wanted, form };
+  const asked = { path: cluster.path, language, cluster: clusterId(cluster), wanted, form, stage };
   const html = await session.longWork.do({ work: 'whatIf', asked, document, token });
   return html === undefined ? null : { html };
 }

@@ -3,7 +3,8 @@ import type { Analysis } from '#core/check';
 import { WhatIf } from '#core/commands';
 import type { Wanted } from '#core/generate';
 import { clusterId } from '#core/input';
-import { whatIfParts } from '../../report/capacity/what-if';
+import type { WhatIfStage } from '../../protocol/what-if';
+import { barsPart, whatIfParts } from '../../report/capacity/what-if';
 import type { Asked } from './asked';
 
 export interface WhatIfAsked extends Asked {
@@ -11,6 +12,7 @@ export interface WhatIfAsked extends Asked {
   readonly cluster: string;
   readonly wanted: Wanted;
   readonly form: string;
+  readonly stage: WhatIfStage | undefined;
 }
 
 /** The cluster that was asked about last. Its files stay the same during a drag, so "before" is worked out once. */
@@ -19,7 +21,7 @@ let last: { readonly basis: readonly unknown[]; readonly trial: WhatIf } | undef
 /** The markup of the parts of the tab *Capacity* for other values. Nothing where the files lack the cluster. */
 export function* whatIf(
   analysis: Analysis,
-  { path, language, cluster: id, wanted, form }: WhatIfAsked,
+  { path, language, cluster: id, wanted, form, stage }: WhatIfAsked,
 ): Generator<unknown, string | undefined> {
   const { today, files, clusters } = analysis;
   const cluster = clusters.find((one) => one.path === path && clusterId(one) === id);
@@ -28,8 +30,10 @@ export function* whatIf(
   if (last?.basis.length !== basis.length || last.basis.some((part, at) => part !== basis[at]))
     last = { basis, trial: new WhatIf(analysis, cluster, { language, today }) };
   const { trial } = last;
-  const controls = trial.controls();
-  const compared = yield* trial.comparing(wanted);
+  const view = { id: form, language, cluster: id };
+  const budgets = stage === 'bars' ? yield* trial.budgeting(wanted) : undefined;
+  if (budgets?.ok) return barsPart(budgets.result, view).text;
+  const compared = budgets ?? (yield* trial.comparing(wanted, stage === undefined));
   const result = compared.ok ? compared.result : render(compared.problem, language);
-  return whatIfParts(controls, result, { id: form, language, cluster: id }).text;
+  return whatIfParts(trial.controls(), result, view).text;
 }

@@ -1,109 +1,99 @@
-/** A budget as a bar: its parts from the left, what is kept for others at the right, and the free room between. */
+/** A budget as a bar of at most five parts, which carry their own labels. */
 
-import { formatIn, type Language, punctuation, tr } from '#core/base';
-import { type Budget, budgetMark, type SizeGlance } from '#core/model';
-import {
-  atHorizon,
-  budgetScope,
-  budgetTitle,
-  bytesOf,
-  horizonOf,
-  leastOf,
-  type NamedPart,
-  namedParts,
-} from '#core/present';
+import { formatIn, type Language, punctuation, type Template, tr, trAs, translate } from '#core/base';
+import { type Budget, budgetMark } from '#core/model';
+import { budgetTitle, bytesOf, type NamedPart, namedParts, roughBytesOf } from '#core/present';
 import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 
 const messages = {
-  today: tr('today'),
-  later: tr('Month {month} needs {bytes}'),
+  work: trAs('part of memory', 'work'),
+  other: trAs('part of a budget', 'other'),
+  mayTake: tr('may take'),
   free: tr('free'),
-  missing: tr('{bytes} are missing.'),
-  mayTake: tr('The processes may take up to {bytes}.'),
-  unknown: tr('Its size is unknown; it needs at least {bytes}.'),
+  missing: tr('{bytes} too small'),
+  unknown: tr('size unknown'),
 };
 
-/** A part has one shade in all bars. */
-const shades: Readonly<Record<NamedPart['name'], number | 'kept'>> = {
-  'block-cache': 0,
-  memtables: 1,
-  raft: 2,
-  caches: 3,
-  queries: 4,
-  connections: 5,
-  regions: 6,
+/** The parts of a bar from the left. Each has its shade in the style sheet. */
+const shades = ['main', 'rest', 'repair', 'may-take', 'free', 'kept'] as const;
+type Shade = (typeof shades)[number];
+
+/** The parts of a budget that are not named here are `rest`. */
+const shadeOf: Partial<Record<NamedPart['name'], Shade>> = {
+  'block-cache': 'main',
+  data: 'main',
+  'old-versions': 'main',
+  'raft-log': 'main',
+  repair: 'repair',
   system: 'kept',
-  data: 0,
-  'old-versions': 1,
-  'raft-log': 2,
-  cache: 4,
-  temporary: 5,
-  metrics: 6,
-  other: 5,
-  repair: 3,
   reserve: 'kept',
 };
 
-/** Less growth than this share is not drawn. */
-const growthLeast = 0.02;
-
-/** Today's bar, a thin one for the horizon where it grows, and every part in words. `notes` are whole sentences. */
-export function budgetBar(
-  size: SizeGlance,
-  budget: Budget,
-  notes: readonly string[],
-  language: Language,
-  tag?: Markup,
-): Markup {
-  const format = formatIn(language);
-  const { resource, totalBytes, limitBytes, neededBytes, status } = budget;
-  const horizon = atHorizon(size, budget);
-  const later =
-    horizon && horizon.neededBytes.mid > neededBytes.mid * (1 + growthLeast) ? horizon : undefined;
-  const scale = Math.max(totalBytes ?? 0, (later ?? budget).neededBytes.mid);
-  const free = (totalBytes ?? neededBytes.mid) - neededBytes.mid;
-  const key = namedParts(budget, language).map(
-    ({ name, label, text }) => html`<li><i class="shade-${shades[name]}"></i>${label} ${prose(text)}</li>`,
-  );
-  const sentences = [
-    ...(free < 0 ? [format(messages.missing, { bytes: bytesOf(budget, -free) })] : []),
-    ...(totalBytes === null && resource !== 's3'
-      ? [format(messages.unknown, { bytes: leastOf(budget, (later ?? budget).neededBytes.mid) })]
-      : []),
-    ...(limitBytes === null ? [] : [format(messages.mayTake, { bytes: bytesOf(budget, limitBytes) })]),
-    ...notes,
-  ];
-  const about = [
-    ...(totalBytes === null ? [] : [bytesOf(budget, totalBytes)]),
-    budgetScope(budget, language),
-    format(messages.today),
-  ];
-  const sign = (one: Budget) => (one.status === 'ok' ? undefined : html`${statusSign(budgetMark(one))} `);
-  const laterKey =
-    later &&
-    html`<p class="note later">${later.status === status ? undefined : sign(later)}${prose(format(messages.later, { bytes: leastOf(later, later.leastBytes || later.neededBytes.mid), month: horizonOf(size) }))}</p>`;
-  return html`<div class="budget"><h4>${sign(budget)}${budgetTitle(budget, language)} <small>· ${prose(about.join(' · '))}</small>${tag}</h4>${laterKey}
-${gauge(budget, scale, language)}${later && gauge(later, scale, language, 'thin')}<ul class="legend">${key}${free > 0 ? html`<li><i></i>${format(messages.free)} ${prose(bytesOf(budget, free))}</li>` : undefined}</ul>
-${sentences.length === 0 ? undefined : html`<p class="note">${prose(sentences.join(punctuation(language).sentence))}</p>`}</div>`;
+interface BarPart {
+  readonly shade: Shade;
+  readonly label: string;
+  readonly bytes: number;
 }
 
-/** `scale` is the bytes of the whole width. It is an SVG, because a page may not have inline styles. */
-function gauge(budget: Budget, scale: number, language: Language, kind?: 'thin'): Markup {
-  const { totalBytes, neededBytes } = budget;
-  const share = (bytes: number) => `${((100 * bytes) / (scale || 1)).toFixed(2)}%`;
-  const free = Math.max(0, (totalBytes ?? 0) - neededBytes.mid);
-  let from = 0;
-  const parts = namedParts(budget, language).map(({ name, label, bytes, text }) => {
-    const shade = shades[name];
-    const x = from + (shade === 'kept' ? free : 0);
-    from += bytes;
-    const words = kind ? undefined : html`<span>${label} <b>${text}</b></span>`;
-    return html`<foreignObject x="${share(x)}" width="${share(bytes)}" height="100%"><div class="shade-${shade}" title="${label} ${text}">${words}</div></foreignObject>`;
+/** Returns today's bar with its title. `scope` says whose it is, where several bars could have the same title. */
+export function budgetBar(budget: Budget, language: Language, scope?: string): Markup {
+  const format = formatIn(language);
+  const { resource, totalBytes, neededBytes, status } = budget;
+  const missing = neededBytes.mid - (totalBytes ?? neededBytes.mid);
+  const unknown = resource === 's3' ? undefined : format(messages.unknown);
+  const about = [
+    totalBytes === null ? unknown : bytesOf(budget, totalBytes),
+    scope,
+    missing > 0 && format(messages.missing, { bytes: roughBytesOf(budget, missing) }),
+  ].flatMap((text) => (text ? html` · ${prose(text)}` : []));
+  const sign = status === 'ok' ? undefined : html`${statusSign(budgetMark(budget))} `;
+  return html`<div class="budget"><h4>${sign}${budgetTitle(budget, language)}<small>${about}</small></h4>${gauge(budget, language)}</div>`;
+}
+
+/** Returns the parts of a bar. They add up to the size, or to the need where that is larger. */
+function barParts(budget: Budget, language: Language): BarPart[] {
+  const { resource, totalBytes, limitBytes, neededBytes } = budget;
+  const named = namedParts(budget, language);
+  const own = (shade: Shade) => named.filter(({ name }) => (shadeOf[name] ?? 'rest') === shade);
+  const bytesIn = (shade: Shade) => own(shade).reduce((all, { bytes }) => all + bytes, 0);
+  const room = Math.max(0, (totalBytes ?? 0) - neededBytes.mid);
+  const mayTake = Math.min(room, Math.max(0, (limitBytes ?? 0) - neededBytes.mid + bytesIn('kept')));
+  const part = (shade: Shade, label: Template, bytes: number) => ({
+    shade,
+    label: translate(label, language),
+    bytes,
   });
-  const end =
-    totalBytes !== null && totalBytes < scale
-      ? html`<line x1="${share(totalBytes)}" x2="${share(totalBytes)}" y1="-3" y2="${kind ? 10 : 27}"/>`
-      : undefined;
-  return html`<svg class="gauge ${kind}" aria-hidden="true">${parts}<rect width="${share(totalBytes ?? neededBytes.mid)}" height="100%" rx="2"/>${end}</svg>`;
+  const parts = shades.map((shade) => {
+    if (shade === 'may-take') return part(shade, messages.mayTake, mayTake);
+    if (shade === 'free') return part(shade, messages.free, room - mayTake);
+    if (shade === 'rest' && own(shade).length > 1)
+      return part(shade, resource === 'memory' ? messages.work : messages.other, bytesIn(shade));
+    return { shade, label: own(shade)[0]?.label ?? '', bytes: bytesIn(shade) };
+  });
+  return parts.filter(({ bytes }) => bytes > 0);
+}
+
+/** Returns the bar as an SVG, because a page may not have inline styles. A red line marks a size that is too small. */
+function gauge(budget: Budget, language: Language): Markup {
+  const { totalBytes, neededBytes } = budget;
+  const scale = Math.max(totalBytes ?? 0, neededBytes.mid) || 1;
+  const share = (bytes: number) => `${((100 * bytes) / scale).toFixed(2)}%`;
+  const parts = barParts(budget, language).map((part) => ({
+    ...part,
+    text: roughBytesOf(budget, part.bytes),
+  }));
+  let end = 0;
+  const boxes = parts.map(({ shade, label, bytes, text }, at) => {
+    end += bytes;
+    const [number, unit] = text.split(' ');
+    // The unit is left out where all parts have that of the first.
+    const amount = at > 0 && parts.every((part) => part.text.endsWith(` ${unit}`)) ? number : text;
+    return html`<foreignObject x="${share(end - bytes)}" width="${share(bytes)}" height="100%"><div class="shade-${shade}" title="${label} ${text}"><span>${label}</span> <span>${amount}</span></div></foreignObject>`;
+  });
+  const size = share(totalBytes ?? scale);
+  const line =
+    (totalBytes ?? scale) < scale ? html`<line x1="${size}" x2="${size}" y1="-3" y2="27"/>` : undefined;
+  const words = parts.map(({ label, text }) => `${label} ${text}`).join(punctuation(language).comma);
+  return html`<svg class="gauge" role="img" aria-label="${words}">${boxes}<rect width="${size}" height="100%" rx="2"/>${line}</svg>`;
 }

@@ -1,63 +1,73 @@
-/** Which budgets get a bar, and where. */
+/** The bars of a TiKV's disk and memory, and the fold with their derivation and with all other bars. */
 
-import { formatIn, type Language, tr, translate } from '#core/base';
+import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
 import type { Budget, SizeGlance } from '#core/model';
-import { isSized, type SummaryFigure, sizeLines, tightest } from '#core/present';
+import {
+  budgetScope,
+  budgetTitle,
+  isSized,
+  namedParts,
+  type SummaryFigure,
+  sizeLines,
+  tightest,
+} from '#core/present';
 import type { View } from '../links';
-import { html, type Markup } from '../markup';
+import { html, type Markup, prose } from '../markup';
 import { fold } from '../summary';
 import { budgetBar } from './bars';
 
 const messages = {
-  others: tr('Other disks and machines'),
+  details: tr('Calculation'),
   line: tr('{label}: {text}.'),
   sentence: tr('{text}.'),
 };
 
-/** More bars than this push the curve out of sight. The fold has at most `foldedMost`, and the table of parts all. */
-const [barsMost, foldedMost] = [4, 24];
+/** The fold has at most so many bars. The table of parts has all. */
+const foldedMost = 24;
 
-export interface Bars {
-  /** The disk and the memory of TiKV. */
-  readonly main: Markup;
-  /** S3, and what is tight. */
-  readonly more: Markup;
-  readonly folded: Markup | undefined;
+/** Returns the bars of the TiKV disk and of the TiKV machine that have the least room. */
+export function mainBars(budgets: readonly Budget[], language: Language): Markup {
+  return html`${mainBudgets(budgets).map((budget) => budgetBar(budget, language))}`;
 }
 
-/** `tag` stands beside each title. */
-export function budgetBars(size: SizeGlance, { id, language }: View, tag?: Markup): Bars {
-  const notes = notesOf(size, language);
-  const bar = (budget: Budget) => budgetBar(size, budget, notes.get(budget) ?? [], language, tag);
-  const isTight = ({ status }: Budget) => status === 'failed' || status === 'warning';
-  const sized = size.budgetsToday.filter(isSized);
-  const main = [...notes.keys()].filter((budget) => budget !== undefined).filter(isSized);
-  const more = [...sized.filter(({ resource }) => resource === 's3').slice(0, 1), ...sized.filter(isTight)];
-  const shown = [...new Set([...main, ...more])].slice(0, barsMost);
-  const rest = sized.filter((budget) => !shown.includes(budget)).slice(0, foldedMost);
-  return {
-    main: html`${main.map(bar)}`,
-    more: html`${shown.slice(main.length).map(bar)}`,
-    folded:
-      rest.length === 0
-        ? undefined
-        : fold(`${id}-others`, translate(messages.others, language), rest.length, html`${rest.map(bar)}`),
-  };
+/** Returns one fold with what else *Apply* would change, every part of the main bars, the factors behind them, and the other bars. */
+export function detailsFold(size: SizeGlance | null, notes: readonly string[], { id, language }: View): Markup | undefined {
+  const items = [...notes, ...(size ? derivations(size, language) : [])].map((text) => html`<li>${prose(text)}</li>`);
+  const budgets = size?.budgetsToday ?? [];
+  const main = mainBudgets(budgets);
+  const others = budgets
+    .filter((budget) => isSized(budget) && !main.includes(budget))
+    .sort((a, b) => Number(a.status === 'ok') - Number(b.status === 'ok'))
+    .slice(0, foldedMost)
+    .map((budget) => budgetBar(budget, language, budgetScope(budget, language)));
+  if (items.length + others.length === 0) return undefined;
+  return fold(`${id}-calculation`, translate(messages.details, language), undefined, html`<ul class="items">${items}</ul>${others}`);
 }
 
-/** The budgets that are always in view, with what the terminal says of them below its table. */
-function notesOf(size: SizeGlance, language: Language): Map<Budget | undefined, string[]> {
+function derivations(size: SizeGlance, language: Language): string[] {
   const format = formatIn(language);
-  const { budgetsToday } = size;
-  const { storage, memory, hot } = sizeLines(size, language);
-  const whole = (line?: SummaryFigure) =>
-    line ? [format(messages.line, { label: line.label, text: line.text })] : [];
-  const rule = (line?: SummaryFigure) =>
-    line?.note
-      ? [format(messages.sentence, { text: line.note.replace(/^./, (first) => first.toUpperCase()) })]
+  const main = mainBudgets(size.budgetsToday);
+  const { storage, s3, hot, memory } = sizeLines(size, language);
+  const line = (label: string, text: string) => format(messages.line, { label, text });
+  const note = (of?: SummaryFigure) =>
+    of?.note
+      ? [format(messages.sentence, { text: of.note.replace(/^./, (first) => first.toUpperCase()) })]
       : [];
-  return new Map([
-    [tightest(budgetsToday, 'disk', 'tikv'), [...whole(storage), ...rule(storage)]],
-    [tightest(budgetsToday, 'memory', 'tikv'), [...rule(memory), ...whole(hot)]],
-  ]);
+  return [
+    ...main.map((budget) => {
+      const parts = namedParts(budget, language).map(({ label, text }) => `${label} ${text}`);
+      const title = `${budgetTitle(budget, language)} · ${budgetScope(budget, language)}`;
+      return [
+        line(title, parts.join(punctuation(language).comma)),
+        ...(budget.resource === 'memory' ? note(memory) : []),
+      ];
+    }),
+    ...[storage, s3, hot].flatMap((one) => (one ? [[line(one.label, one.text), ...note(one)]] : [])),
+  ].map((sentences) => sentences.join(punctuation(language).sentence));
+}
+
+function mainBudgets(budgets: readonly Budget[]): Budget[] {
+  return (['disk', 'memory'] as const)
+    .flatMap((what) => tightest(budgets, what, 'tikv') ?? [])
+    .filter(isSized);
 }

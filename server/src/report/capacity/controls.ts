@@ -1,6 +1,6 @@
 /** The controls of *What if*. They show the values of the files; the page's script adds those that the reader chooses. */
 
-import { formatIn, tr, translate } from '#core/base';
+import { formatIn, tr, trAs, translate } from '#core/base';
 import { type WhatIfControl, workloadKeys } from '#core/generate';
 import type { Control } from '../../protocol/what-if';
 import type { View } from '../links';
@@ -14,28 +14,41 @@ const messages = {
   less: tr('Decrease: {label}'),
   more: tr('Increase: {label}'),
   was: tr('{text}, was {present}'),
+  folded: trAs('controls', '{count} more'),
   refusal: tr('{label}: {reason}'),
 };
 
-/** A longer label takes room from its value. */
-const lettersMost = 12;
+/** These stand below the sliders. The other pairs of − and + are folded. */
+const shownKeys: readonly string[] = ['tikv', 'disk'];
 
-/** The title with *Reset* and *Apply*, the sliders of the workload, and − and + for the rest. */
+/** Returns *Reset* and *Apply*. The page's script enables them. */
+export function controlButtons({ id, language, cluster }: View): Markup {
+  const format = formatIn(language);
+  return html`<div class="buttons"><button type="button" class="act" id="${id}-reset" data-reset aria-disabled="true">${format(messages.reset)}</button>
+<button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></div>`;
+}
+
+/** Returns the sliders of the workload, and − and + for the rest. The fold also says why a value cannot be changed. */
 export function controlPanel(controls: readonly WhatIfControl[], view: View): Markup {
-  const { id, language, cluster } = view;
+  const { id, language } = view;
   const format = formatIn(language);
   const isSlider = ({ key }: WhatIfControl) => workloadKeys.some((one) => one === key);
   const sliders = controls.filter(isSlider).map((control) => slider(control, view));
-  const steppers = controls.filter((one) => !isSlider(one)).map((control) => stepper(control, view));
+  const steppers = (isShown: boolean) =>
+    controls
+      .filter((one) => !isSlider(one) && shownKeys.includes(one.key) === isShown)
+      .map((one) => stepper(one, view));
   const refusals = controls.map(
     ({ key, label, refusal }) =>
       refusal &&
       html`<p class="note" id="${id}-${key}-refusal">${prose(format(messages.refusal, { label, reason: refusal }))}</p>`,
   );
-  return html`<header><h4 id="${id}-title">${format(messages.title)}</h4>
-<button type="button" class="act" id="${id}-reset" data-reset aria-disabled="true">${format(messages.reset)}</button>
-<button type="button" class="act apply" id="${id}-apply" data-apply data-cluster="${cluster}" title="${format(messages.applyHint)}" aria-disabled="true">${format(messages.apply)}</button></header>
-<div class="controls" role="group" aria-labelledby="${id}-title" data-was="${translate(messages.was, language)}"><div class="sliders">${sliders}</div><div class="steppers">${steppers}</div>${refusals}</div>`;
+  const folded = steppers(false);
+  const more =
+    controls.length === 0
+      ? undefined
+      : html`<details id="${id}-more"><summary>${format(messages.folded, { count: folded.length })}</summary><div class="steppers">${folded}</div>${refusals}</details>`;
+  return html`<div class="controls" role="group" aria-label="${format(messages.title)}" data-was="${translate(messages.was, language)}"><div class="sliders">${sliders}</div><div class="steppers">${steppers(true)}</div>${more}</div>`;
 }
 
 function slider(control: WhatIfControl, { id }: View): Markup {
@@ -45,7 +58,7 @@ function slider(control: WhatIfControl, { id }: View): Markup {
     limit &&
     html`<svg class="limit" role="img" aria-label="${limit.text}"><title>${limit.text}</title><rect x="${(100 * limit.at).toFixed(1)}%" width="3" height="100%"/></svg>`;
   const refused = refusal && html` disabled aria-describedby="${id}-${key}-refusal"`;
-  return html`<div class="slider" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
+  return html`<div class="slider" title="${refusal}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label><span class="reading" aria-hidden="true">${reading(control)}</span>
 <input type="range" id="${id}-${key}" max="${Math.max(0, steps.length - 1)}" value="${start}" aria-valuetext="${presentText}"${refused}>${mark}</div>`;
 }
 
@@ -55,7 +68,7 @@ function stepper(control: WhatIfControl, { id, language }: View): Markup {
   const refused = refusal && html` aria-disabled="true" aria-describedby="${id}-${key}-refusal"`;
   const button = (way: 'less' | 'more') =>
     html`<button type="button" id="${id}-${key}-${way}" data-step="${way === 'less' ? -1 : 1}" aria-label="${format(messages[way], { label })}"${refused}>${way === 'less' ? '−' : '+'}</button>`;
-  return html`<div class="stepper${label.length > lettersMost ? ' wordy' : ''}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
+  return html`<div class="stepper" title="${refusal}" ${dataAttribute(control)}><label for="${id}-${key}">${label}</label>${button('less')}<output class="reading" id="${id}-${key}">${reading(control)}</output>${button('more')}</div>`;
 }
 
 function dataAttribute(control: WhatIfControl): Markup {

@@ -8,14 +8,8 @@ import { html, type Markup } from '../markup';
 
 const messages = {
   nodes: tr('{count} {name}'),
-  range: tr('likely range'),
-  limit: tr('limit {share}'),
   now: tr('now'),
-  reached: tr('over the limit'),
-  before: tr('The files: {nodes}'),
-  beforeOther: tr('The files: {title}, limit {share}'),
-  after: tr('What if: {nodes}'),
-  reachedBefore: tr('the files'),
+  files: tr('the files'),
 };
 
 const looks = {
@@ -25,47 +19,25 @@ const looks = {
   before: 'hint dashed',
 };
 
-/** The chart with its title and its key; nothing where nothing grows. */
-export function limitPicture(size: SizeGlance, language: Language): Markup | undefined {
-  const { curve } = size;
-  if (curve === null) return undefined;
-  return picture(curve, limitChart(curve, language), [
-    [looks.present, nodesOf(size, 'present', language)],
-    [looks.range, translate(messages.range, language)],
-    [looks.ordered, nodesOf(size, 'needed', language)],
-  ]);
-}
-
-/** The curve of a what-if, with that of the files behind it. Another resource may decide in the files. */
-export function comparedPicture(
-  before: SizeGlance | null,
-  after: SizeGlance,
+/** Returns the chart with its title, or nothing where nothing grows. The curve of `files` stands behind it, if it shows the same thing. */
+export function limitPicture(
+  size: SizeGlance,
+  files: SizeGlance | null,
   language: Language,
 ): Markup | undefined {
-  const format = formatIn(language);
-  const { curve } = after;
+  const { curve } = size;
   if (curve === null) return undefined;
-  const old = before?.curve;
-  const oldKey =
-    old && (old.title !== curve.title || old.limit !== curve.limit)
-      ? format(messages.beforeOther, { title: old.title, share: printShare(old.limit) })
-      : format(messages.before, { nodes: before ? nodesOf(before, 'present', language) : '' });
-  return picture(curve, limitChart(curve, language, { before: old ?? undefined }), [
-    [looks.present, format(messages.after, { nodes: nodesOf(after, 'present', language) })],
-    [looks.range, format(messages.range)],
-    [looks.before, oldKey],
-  ]);
-}
-
-function picture(
-  { title }: LimitCurve,
-  chart: Chart | undefined,
-  key: readonly (readonly [look: string, text: string])[],
-): Markup | undefined {
-  const items = key
-    .filter(([look]) => chart?.series.some((one) => one.look === look))
-    .map(([look, text]) => html`<li><i class="${look}"></i>${text}</li>`);
-  return chart && html`<h4>${title}</h4><ul class="legend">${items}</ul>${lineChart(chart)}`;
+  const before = files?.curve?.title === curve.title ? files.curve : undefined;
+  const present = nodesOf(size, 'present', language);
+  const old = files && nodesOf(files, 'present', language);
+  const other =
+    old === present ? translate(messages.files, language) : (old ?? nodesOf(size, 'needed', language));
+  const chart = limitChart(curve, language, files ? { before } : undefined);
+  if (chart === undefined) return undefined;
+  const series = chart.series.map((one) =>
+    one.look === looks.range ? one : { ...one, label: one.look === looks.present ? present : other },
+  );
+  return html`<h4>${curve.title}</h4>${lineChart({ ...chart, series })}`;
 }
 
 function nodesOf({ curve, needs }: SizeGlance, which: 'present' | 'needed', language: Language): string {
@@ -105,24 +77,20 @@ export function limitChart(
       : [{ look: looks.ordered, points: line(({ ordered = 0 }) => ordered) }]),
     { look: looks.present, points: line(({ use }) => use.mid) },
   ];
-  const tick = (month: number, event?: string) => ({
+  const tick = (month: number) => ({
     x: month / months,
     label:
       month === 0
         ? format(messages.now)
         : render(monthName(all.find((point) => point.month === month) ?? { month, date: null }), language),
-    event,
   });
   return {
     label: curve.sentence,
     series,
-    ticks: [
-      ...(reached === null ? [] : [tick(reached, format(messages.reached))]),
-      ...(before?.month && before.month <= months
-        ? [tick(before.month, format(messages.reachedBefore))]
-        : []),
-      ...[0, 1, 0.5, 0.25, 0.75].map((share) => tick(months * share)),
-    ],
+    ticks: [reached ?? [], 0, before?.month ?? [], months]
+      .flat()
+      .filter((month) => month <= months)
+      .map(tick),
     // What comes long after the limit would flatten the lines.
     yMost: Math.max(
       limit * 1.1,
@@ -135,7 +103,7 @@ export function limitChart(
     limits: [
       {
         y: limit,
-        label: format(messages.limit, { share: printShare(limit) }),
+        label: render(printShare(limit), language),
         look: 'failed',
         isLeft: true,
       },

@@ -1,44 +1,34 @@
-/** The tab of the capacity: what fills the disks and the memory, the limit that decides, and the nodes to have. */
+/** The tab *Capacity*: the parts that follow the controls, and below them the next step and the folds of the files. */
 
 import { tr, translate } from '#core/base';
-import type { Headline, SizeResult } from '#core/model';
+import { filesHeadline } from '#core/commands';
+import type { ClusterReport, Headline, SizeResult } from '#core/model';
 import { sizeSummary } from '#core/present';
+import { chipRows } from '../acts/chips';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
-import { headline, summaryBlock, tableBlock } from '../summary';
-import { budgetBars } from './budgets';
-import { limitPicture } from './curve';
-import { whatIfFrame } from './what-if';
+import { fold, nextSteps, sectionFolds, tableBlock, value } from '../summary';
+import { capacityFrame } from './what-if';
 
-/** These show only beside a what-if. */
 const messages = {
-  above: tr('As the files are now'),
-  below: tr('The rest is as the files are now'),
+  caveats: tr('Caveats'),
+  files: tr('These are about the files, not about the tried values.'),
 };
 
-export function capacitySection(size: SizeResult, input: readonly string[], view: View): Markup {
-  const { language } = view;
-  const { table, ...summary } = sizeSummary(size, { language, input });
-  const { main, more, folded } = budgetBars(size, formView(view));
-  const below = html`${limitPicture(size, language)}${more}${folded}`;
-  const lead = isLive(view)
-    ? html`<span class="tag of-files">${translate(messages.above, language)}</span>${whatIfFrame(main, below, formView(view))}<h4 class="of-files">${translate(messages.below, language)}</h4>`
-    : html`${main}${below}`;
-  const picture = html`${table && tableBlock(table, view, 'answer')}`;
-  return html`<div class="capacity">${summaryBlock({ ...summary, figures: [] }, view, picture, lead)}</div>`;
+export function capacitySection(size: SizeResult, { input, noSpare }: ClusterReport, view: View): Markup {
+  const { language, button } = view;
+  const { table, notes, next, sections } = sizeSummary(size, { language, input });
+  const { status } = size.outcome;
+  // A step is in view only where something is wrong, and a chip only where it would make the answer firm.
+  const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
+  const chips = chipRows(view).shown;
+  const items = notes.map((note) => html`<li>${value(note, view)}</li>`);
+  const caveats = html`<p class="note of-files">${translate(messages.files, language)}</p><ul class="items">${items}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${sectionFolds(sections, view)}`;
+  return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare }, language), size, view)}
+${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${fold(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }
 
-/** For a whole cluster that `size` refuses. Other values may still give an answer. */
+/** Returns the tab of a whole cluster that `size` refuses. Other values may still give an answer. */
 export function unsizedSection(outcome: Headline, view: View): Markup {
-  const frame = isLive(view) ? whatIfFrame(undefined, undefined, formView(view)) : undefined;
-  return html`<div class="capacity">${headline(outcome)}${frame}</div>`;
-}
-
-/** Only an editor can answer the controls. */
-function isLive({ hrefOf }: View): boolean {
-  return hrefOf === undefined;
-}
-
-function formView(view: View): View {
-  return { ...view, id: `${view.id}-what-if` };
+  return html`<div class="capacity">${capacityFrame({ ...outcome, about: '' }, null, view)}</div>`;
 }

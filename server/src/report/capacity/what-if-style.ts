@@ -1,26 +1,26 @@
 /** The part of the style sheet for *What if*. The page's script sets `--from` and `--to`, the places of a slider's two values. */
 export const whatIfStyle = `
-.what-if { container-type: inline-size; overflow-anchor: none; }
-.what-if .bars { display: flow-root; }
-.what-if .budget { margin-top: 10px; }
-.what-if .budget h4 { margin-bottom: 3px; }
-.what-if .budget :is(.legend, .note) { margin-top: 3px; font-size: 12px; line-height: 1.35; }
-.what-if .legend { column-gap: 9px; }
-.what-if header { display: flex; gap: 8px; align-items: center; margin: 6px 0 4px; }
-.what-if header h4 { margin: 0; }
-.what-if header h4 + * { margin-left: auto; }
+.capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
+.what-if > header { display: flow-root; min-height: 82px; padding-bottom: 10px; }
+.what-if .buttons { position: relative; z-index: 1; float: right; display: flex; gap: 6px; margin: 18px 0 0 10px; }
+.capacity .verdict { display: block; position: relative; margin: 0; padding: 16px 0 2px 37px; }
+.capacity .verdict .sign { position: absolute; left: 0; }
+.capacity .about { margin-left: 37px; }
+.what-if [role=status] > span { display: block; padding-top: 18px; }
 .what-if .apply, .what-if .apply:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
 .what-if .act[aria-disabled=true] { border-color: var(--line); background: none; color: var(--faint); cursor: default; }
-.controls { min-height: 114px; padding: 6px 14px 8px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
+.controls { min-height: 86px; padding: 6px 14px 8px; border: 1px solid var(--line); border-radius: 8px; font-size: 13px; }
 .controls .note { margin-top: 4px; font-size: 12px; }
-.sliders, .steppers { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px 22px; }
+.sliders, .steppers { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px 18px; }
+.controls details { margin: 0; border: 0; }
+.controls summary { width: calc((100% - 36px) / 3); margin: -24px 0 0 auto; padding: 0; color: var(--faint); line-height: 24px; }
+.controls details > div { margin: 6px 0 0; overflow: visible; }
 .reading { font-weight: 650; font-variant-numeric: tabular-nums; white-space: nowrap; }
 .reading s { color: var(--faint); font-weight: 400; text-decoration: none; }
 .moved .reading { color: color-mix(in srgb, var(--link) 88%, var(--fg)); }
-.slider { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0 6px; }
-.slider { position: relative; }
+.slider { position: relative; display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0 6px; }
 .slider .limit { position: absolute; left: 6.5px; bottom: -2px; width: calc(100% - 16px); height: 8px; overflow: visible; fill: var(--red); }
-.slider .reading { justify-self: end; }
+.slider .reading { overflow: hidden; text-align: right; text-overflow: ellipsis; }
 .slider input { --at: calc(8px + (100% - 16px) * var(--to, 0)); --was: calc(8px + (100% - 16px) * var(--from, 0));
   grid-column: 1 / -1; width: 100%; height: 24px; margin: 0; appearance: none; cursor: pointer; touch-action: pan-y; border-radius: 12px;
   background: radial-gradient(circle at var(--was), var(--faint) 3.5px, transparent 4.5px),
@@ -36,56 +36,41 @@ export const whatIfStyle = `
 .slider input:focus-visible::-moz-range-thumb { outline: 2px solid var(--focus); outline-offset: 2px; }
 .slider input:active::-webkit-slider-thumb { box-shadow: 0 0 0 4px color-mix(in srgb, var(--link) 22%, transparent); }
 .steppers { margin-top: 2px; }
-.stepper { display: grid; grid-template-columns: minmax(0, 1fr) 24px var(--reading, 84px) 24px; align-items: center; }
-@container (min-width: 601px) { .wordy { --reading: 44px; font-size: 12px; } }
+.stepper { display: grid; grid-template-columns: minmax(0, 1fr) 24px minmax(44px, auto) 24px; align-items: center; }
 .stepper label { line-height: 1.15; }
-.stepper .reading { text-align: center; white-space: normal; line-height: 12px; }
+.stepper .reading { padding: 0 3px; text-align: center; white-space: normal; line-height: 12px; }
 .stepper button { height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; touch-action: manipulation; }
 .stepper button:hover { border-color: var(--link); }
 .stepper button[aria-disabled=true] { border-color: var(--line); color: var(--faint); opacity: .5; cursor: default; }
-.what-if .outlook { min-height: 70px; margin-top: 8px; }
-.what-if .tiles { grid-template-columns: minmax(0, 1.4fr) repeat(2, minmax(0, 1fr)); gap: 8px; margin: 0; }
-.what-if .tiles > div { min-height: 70px; padding: 5px 14px; }
-.tiles .after { display: flex; gap: 6px; color: var(--fg); font-size: 16px; font-weight: 650; line-height: 1.3; }
-.tiles .after span::first-letter { text-transform: uppercase; }
-.tiles .after .value { margin: 0; font-size: inherit; }
-.tiles .better { --trend: var(--green); }
-.tiles .worse { --trend: var(--yellow); }
-.tiles .worse:has(.failed) { --trend: var(--red); }
-.tiles .other, .tiles .cost.worse { --trend: var(--link); }
-.tiles :is(.better, .worse, .other) { border-color: var(--trend); background: color-mix(in srgb, var(--trend) 6%, var(--bg)); }
-.what-if [role=status] { min-height: 22px; margin: 8px 0 4px; font-size: 13px; }
-.what-if [role=status] > * + * { margin-top: 3px; }
-.what-if [role=status] .note { font-size: 12px; line-height: 1.35; }
-.what-if .line { display: flex; gap: 8px; align-items: baseline; }
-.what-if .line .sign { font-size: 11px; }
-.what-if .below > h4:first-child { float: left; margin: 8px 20px 0 0; }
-.what-if .below > .legend { float: left; margin: 0; padding-top: 9px; }
-.what-if .below > .chart { clear: both; top: 10px; margin-top: 0; margin-bottom: 64px; }
-.tag { margin-left: 8px; padding: 0 7px; border-radius: 9px; background: color-mix(in srgb, var(--link) 10%, var(--bg)); color: color-mix(in srgb, var(--link) 80%, var(--fg));
-  font-size: 11.5px; font-weight: 600; white-space: nowrap; }
-.capacity:not(:has(.what-if .tag)) h4.of-files { display: none; }
-.capacity:not(:has(.what-if .tag)) .tag.of-files { visibility: hidden; }
-.capacity { display: flow-root; position: relative; }
-.capacity > .actions { margin-top: 22px; }
-.tag.of-files { position: absolute; top: 5px; left: 37px; margin: 0; padding: 0; background: none; color: var(--faint); font-weight: 400; }
-.what-if .budget + details { border-bottom: 0; }
-h4.of-files { padding-top: 12px; border-top: 1px solid var(--line); }
+.tried-findings p { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font-size: 13px; }
+.tried-findings .sign { font-size: 11px; }
+.tried-roles .answer { margin-top: 8px; border-bottom: 0; font-size: 13px; }
+@container (min-width: 441px) { .tried-roles .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
+.tried-curve h4 { margin: 14px 0 0; }
+.tried-curve .chart { margin-bottom: 42px; }
+.capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) .files-steps { display: none; }
+.capacity > details { margin-top: 0; }
+.tried-folds { margin-top: 12px; }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
 main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=status]) { opacity: .35; }
-.what-if [aria-busy=true] { animation: late .2s .4s forwards; }
-.what-if:has([aria-busy=true]) header h4::after { content: ""; display: inline-block; width: 11px; height: 11px; margin-left: 8px; border: 2px solid var(--link); border-right-color: transparent;
-  border-radius: 50%; vertical-align: -1px; opacity: 0; animation: appear .1s .12s forwards, turn .8s linear infinite; }
+.what-if [aria-busy=true] { animation: late .15s .15s forwards; }
 @keyframes late { to { opacity: .35; } }
-@keyframes appear { to { opacity: 1; } }
-@keyframes turn { to { rotate: 1turn; } }
-@media (prefers-reduced-motion: reduce) { .what-if:has([aria-busy=true]) header h4::after { animation: appear 0s .12s forwards; } }
-@container (min-width: 900px) { .what-if .bars { display: grid; grid-template-columns: 1fr 1fr; gap: 0 24px; align-content: start; } }
-@container (max-width: 600px) { .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
+@container (min-width: 900px) { .tried-bars { display: grid; grid-template-columns: 1fr 1fr; gap: 0 24px; } }
+@container (max-width: 760px) { .slider .reading s { display: none; } .what-if > header { min-height: 108px; } }
+@container (max-width: 600px) { .controls details .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
+@container (max-width: 560px) { .sliders { grid-template-columns: repeat(2, minmax(0, 1fr)) minmax(0, 1.3fr); } }
 @container (max-width: 440px) {
-  .sliders, .steppers { grid-template-columns: minmax(0, 1fr); --reading: 120px; }
-  .what-if .tiles { grid-template-columns: repeat(2, minmax(0, 1fr)); }
-  .what-if .tiles > :first-child { grid-column: 1 / -1; }
+  .sliders { grid-template-columns: minmax(0, 1fr); }
+  .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .controls summary { width: auto; margin: 4px 0 0; }
+  .what-if > header { min-height: 130px; }
 }
-@media (forced-colors: active) { .slider input { appearance: auto; } }
-@media print { .what-if header button { display: none; } }`;
+@container (min-width: 441px) and (max-width: 540px) {
+  .tried-roles .answer thead { display: table-header-group; }
+  .tried-roles .answer tbody tr { display: table-row; }
+  .tried-roles .answer tbody :is(th, td) { display: table-cell; }
+  .tried-roles .answer tbody .right { width: 1%; text-align: right; }
+  .tried-roles .answer td::before { content: none; }
+}
+@media (forced-colors: active) { .slider input { appearance: auto; } .what-if .apply { background: ButtonFace; color: ButtonText; } }
+@media print { .what-if .buttons { display: none; } }`;

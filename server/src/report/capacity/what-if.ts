@@ -1,110 +1,106 @@
-/** *What if* in the tab *Capacity*. A report has only its frame; `regionwise/whatIf` fills it once the tab is open. */
+/** The parts of the tab *Capacity* that follow its controls. A report draws them for the files, and `regionwise/whatIf` for other values. */
 
-import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
-import type { WhatIfResult, WhatIfTile } from '#core/commands';
+import { formatIn, type Language, tr, translate } from '#core/base';
+import type { CapacityHeadline, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
-import { type OutcomeStatus, statusMarks } from '#core/model';
+import type { Budget, SizeGlance } from '#core/model';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { statusSign } from '../summary';
-import { budgetBars } from './budgets';
-import { controlPanel } from './controls';
-import { comparedPicture, limitPicture } from './curve';
+import { headline, statusSign } from '../summary';
+import { detailsFold, mainBars } from './budgets';
+import { controlButtons, controlPanel } from './controls';
+import { limitPicture } from './curve';
+import { rolesTable } from './roles';
 
 const messages = {
-  tag: tr('What if'),
-  hint: tr('Move a slider, or press − or +. No file changes until you press Apply.'),
+  refused: tr('These values cannot be tried'),
   error: tr('New error: {message}'),
   warning: tr('New warning: {message}'),
   more: tr('Further new errors and warnings: {count}.'),
 };
 
-/** More new findings than this would push the curve out of sight. */
+/** More new findings than this would push the bars out of sight. */
 const findingsMost = 3;
 
-interface Contents {
-  readonly bars?: Markup | undefined;
-  readonly controls: Markup;
-  readonly tiles?: Markup;
-  readonly status?: Markup;
-  readonly below?: Markup | undefined;
-  /** The results on show stay, marked as stale. */
-  readonly isRefused?: true;
+/** The parts below the controls, from the top. */
+const resultNames = ['findings', 'roles', 'bars', 'curve', 'folds'] as const;
+type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
+
+/** Returns the parts for the files. Only an editor can answer the controls, so a saved page has none. */
+export function capacityFrame(verdict: CapacityHeadline, size: SizeGlance | null, view: View): Markup {
+  const own = { ...view, id: `${view.id}-what-if` };
+  const results = resultParts(pictures(size, null, [], own), own);
+  const status = statusPart(verdict, own);
+  if (view.hrefOf !== undefined) return html`${status}${results}`;
+  return html`<div class="what-if" id="${own.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(own)}${status}</header>${controlsPart([], own)}${results}</div>`;
 }
 
-/** The frame, with the pictures of the files. `view.id` is the id of the form. */
-export function whatIfFrame(bars: Markup | undefined, below: Markup | undefined, view: View): Markup {
-  const inside = parts({ bars, controls: controlPanel([], view), below }, view);
-  return html`<div class="what-if" id="${view.id}" data-inputs data-cluster="${view.cluster}">${inside}</div>`;
+/** Returns the one part of the first stage. */
+export function barsPart(budgets: readonly Budget[], view: View): Markup {
+  return resultPart('bars', mainBars(budgets, view.language), view);
 }
 
-/** What takes the place of the frame's parts. A text is the reason why the values cannot be tried. */
+/** Returns all parts for the tried values. A text is the reason why they cannot be tried; the results on show then stay, marked as stale. */
 export function whatIfParts(
   controls: readonly WhatIfControl[],
   result: WhatIfResult | string,
   view: View,
 ): Markup {
   const { language } = view;
-  const panel = controlPanel(controls, view);
-  if (typeof result === 'string')
-    return parts({ controls: panel, status: line('failed', result), isRefused: true }, view);
-  const { isChanged, before, after } = result;
-  const { size } = after;
-  const tag = isChanged ? html`<span class="tag">${translate(messages.tag, language)}</span>` : undefined;
-  const bars = size === null ? undefined : budgetBars(size, view, tag);
-  const curve = isChanged
-    ? size && comparedPicture(before.size, size, language)
-    : size && limitPicture(size, language);
-  const verdict =
-    size === null
-      ? line('failed', after.sizeProblem ?? '', tag)
-      : line(size.outcome.status, size.outcome.headline, tag);
-  return parts(
-    {
-      bars: bars?.main,
-      controls: panel,
-      tiles: html`<dl class="tiles">${result.tiles.map((one) => tile(one, isChanged))}</dl>`,
-      status: isChanged
-        ? html`${verdict}${remarks(result, language)}`
-        : html`<p class="note">${translate(messages.hint, language)}</p>`,
-      below: html`${curve ?? undefined}${bars?.more}${bars?.folded}`,
-    },
-    view,
-  );
+  if (typeof result === 'string') {
+    const refusal = {
+      status: 'failed',
+      headline: translate(messages.refused, language),
+      about: result,
+    } as const;
+    return html`${statusPart(refusal, view)}${controlsPart(controls, view)}${resultParts(undefined, view)}`;
+  }
+  const { isChanged, before, after, budgets, verdict, notes } = result;
+  const results = {
+    ...pictures(after.size, isChanged ? before.size : null, notes, view),
+    findings: newFindings(result, language),
+    bars: mainBars(budgets, language),
+  };
+  return html`${statusPart(verdict, view, isChanged)}${controlsPart(controls, view)}${resultParts(results, view)}`;
 }
 
-function parts({ bars, controls, tiles, status, below, isRefused }: Contents, { id }: View): Markup {
-  const result = (name: string, content: Markup | undefined) =>
-    html`<div class="${name}" id="${id}-${name}" data-part="result"${isRefused && html` inert`}>${content}</div>`;
-  return html`${result('bars', bars)}<div id="${id}-controls" data-part="controls">${controls}</div>
-${result('outlook', tiles)}<div id="${id}-status" role="status" data-part="status">${status}</div>${result('below', below)}`;
+function pictures(size: SizeGlance | null, files: SizeGlance | null, notes: readonly string[], view: View): Results {
+  const folds = detailsFold(size, notes, view);
+  if (size === null) return { folds };
+  return {
+    roles: rolesTable(size, view),
+    bars: mainBars(size.budgetsToday, view.language),
+    curve: limitPicture(size, files, view.language),
+    folds,
+  };
 }
 
-function tile(
-  { key, label, value, status, change, note, trend, detail }: WhatIfTile,
-  isChanged: boolean,
-): Markup {
-  const mark =
-    status === undefined ? undefined : html`<span class="value ${status}">${statusMarks[status]}</span> `;
-  const title = detail && html` title="${detail}"`;
-  return html`<div class="${key} ${trend}"${title}><dt>${label}</dt><dd class="after">${mark}<span>${value}</span></dd><dd>${note ?? (isChanged ? change : undefined)}</dd></div>`;
+function statusPart(verdict: CapacityHeadline, { id }: View, isTried = false): Markup {
+  return html`<div id="${id}-status" role="status" data-part="status">${headline(verdict)}<p class="about${isTried ? ' tried' : ''}">${prose(verdict.about)}</p></div>`;
 }
 
-/** What the change would break, and what else it would write. */
-function remarks({ findings, notes }: WhatIfResult, language: Language): Markup {
+function controlsPart(controls: readonly WhatIfControl[], view: View): Markup {
+  return html`<div id="${view.id}-controls" data-part="controls">${controlPanel(controls, view)}</div>`;
+}
+
+/** Without `results`, every part is inert. */
+function resultParts(results: Results | undefined, view: View): Markup[] {
+  return resultNames.map((name) => resultPart(name, results?.[name], view, results === undefined));
+}
+
+function resultPart(name: keyof Results, content: Markup | undefined, { id }: View, isInert = false): Markup {
+  return html`<div class="tried-${name}" id="${id}-${name}" data-part="result"${isInert ? html` inert` : undefined}>${content}</div>`;
+}
+
+function newFindings({ findings, caveat }: WhatIfResult, language: Language): Markup {
   const format = formatIn(language);
-  const shown = findings
+  const lines = findings
     .slice(0, findingsMost)
     .map(({ severity, message }) =>
       severity === 'error'
-        ? line('failed', format(messages.error, { message }))
-        : line('warning', format(messages.warning, { message })),
+        ? html`<p>${statusSign('failed')}<span>${prose(format(messages.error, { message }))}</span></p>`
+        : html`<p>${statusSign('warning')}<span>${prose(format(messages.warning, { message }))}</span></p>`,
     );
-  const count = findings.length - shown.length;
-  const texts = [...(count > 0 ? [format(messages.more, { count })] : []), ...notes];
-  return html`${shown}${texts.length === 0 ? undefined : html`<p class="note">${prose(texts.join(punctuation(language).sentence))}</p>`}`;
-}
-
-function line(status: OutcomeStatus, text: string, tag?: Markup): Markup {
-  return html`<p class="line">${statusSign(status)}<span>${prose(text)}${tag}</span></p>`;
+  const count = findings.length - lines.length;
+  return html`${caveat && html`<p class="note">${prose(caveat)}</p>`}${lines}${count > 0 ? html`<p class="note">${format(messages.more, { count })}</p>` : undefined}`;
 }

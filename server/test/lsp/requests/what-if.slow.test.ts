@@ -39,14 +39,11 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    [{}, /Data 2 TB.*TiKV − 6 \+.*Survives, repair fills a disk Enough until.*Move a slider/],
-    [
-      { tikv: 9 },
-      /today What if.*✓ Survives any one zone was: ▲.* was .*\+2,190.*What if: 9 TiKV.*The files: 6 TiKV/,
-    ],
-    [{ data: '8000000000000' }, /Storage: 8 TB.*✕ not enough now was .*✕ ?Add \d+ TiKV now/],
-    [{ growth: 0 }, /What if: 6 TiKV.*The files: 6 TiKV/],
-    [{ tiflash: 2 }, /Data 2 TB.*✕ ?The cluster has no value “tiflash”\.$/],
+    [{}, /^▲ Add 3 TiKV .*by .*Data 2 TB.*TiKV − 6 \+.*Role Has Needs/],
+    [{ tikv: 9 }, /^▲ 9 TiKV would last until .*The 6 in the files.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/],
+    [{ data: '8000000000000' }, /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small.*Storage: 8 TB/],
+    [{ growth: 0 }, /the files 6 TiKV/],
+    [{ tiflash: 2 }, /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data 2 TB/],
     [{ colour: 1 }, /^`colour` cannot be changed/],
     [{ data: 'lots' }, /^The value of `data` must be a number/],
     [{ qps: -1 }, /^The value of `qps` must be a number/],
@@ -54,6 +51,19 @@ describe('language server: What if', () => {
   for (const [wanted, expected] of rows)
     it(`answers ${JSON.stringify(wanted)}`, async () =>
       assert.match(await shown(open().uri, wanted), expected));
+
+  for (const wanted of [{ data: 3e12 }, { qps: 20_000 }, { growth: 0.1 }, { tikv: 9, memory: 2 ** 36 }])
+    it(`has the bars of the whole answer in the first stage of ${JSON.stringify(wanted)}`, async () => {
+      const ask = (stage?: string) =>
+        client.request<{ html: string }>('regionwise/whatIf', { uri: open().uri, wanted, stage });
+      const [bars, verdict, whole] = [await ask('bars'), await ask('verdict'), await ask()];
+      assert.match(textOf(bars.html), /^(. )?Disk of .*Memory of /);
+      assert.ok(verdict.html.includes(bars.html) && whole.html.includes(bars.html));
+      assert.deepEqual(
+        [verdict, whole].map(({ html }) => html.includes('…')),
+        [true, false],
+      );
+    });
 
   it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {
     const { uri, plan } = open();

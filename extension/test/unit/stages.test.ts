@@ -1,0 +1,64 @@
+import { strict as assert } from 'node:assert';
+import type { WhatIfAnswer } from '../../../server/src/protocol/what-if';
+import { StagedRequests } from '../../webview/live/stages';
+
+/** A server that answers when it is told to. `posted` names the requests whose answers reached the page. */
+function staged() {
+  const waiting: { name: string; end: (answer: WhatIfAnswer) => void }[] = [];
+  const posted: string[] = [];
+  const requests = new StagedRequests(
+    ({ serial }, stage) => new Promise((end) => waiting.push({ name: `${serial} ${stage ?? 'all'}`, end })),
+    (update) => posted.push('html' in update ? update.html : update.problem),
+  );
+  const move = (...serials: number[]) => {
+    for (const serial of serials)
+      requests.follow({ type: 'inputs', serial, inputs: { data: String(serial) } });
+  };
+  const answer = async (count: number, problem?: string) => {
+    for (let done = 0; done < count; done++) {
+      while (waiting.length === 0) await new Promise((resolve) => setTimeout(resolve, 5));
+      const asked = waiting.shift();
+      asked?.end(problem === undefined ? { html: asked.name } : { problem });
+      await new Promise(setImmediate);
+    }
+  };
+  return { requests, move, answer, posted, waiting };
+}
+
+describe('the stages of a what-if', () => {
+  it('bring the bars, the verdict and the safe counts of one step', async () => {
+    const { move, answer, posted } = staged();
+    move(1);
+    await answer(3);
+    assert.deepEqual(posted, ['1 bars', '1 verdict', '1 all']);
+  });
+
+  it('bring only bars during a drag, and the rest for its last value', async () => {
+    const { move, answer, posted } = staged();
+    move(1, 2, 3);
+    await answer(1);
+    move(4, 5);
+    await answer(4);
+    assert.deepEqual(posted, ['1 bars', '3 bars', '5 bars', '5 verdict', '5 all']);
+  });
+
+  it('drop the verdict of a value that has changed since', async () => {
+    const { requests, move, answer, posted } = staged();
+    move(1);
+    await answer(1);
+    move(2);
+    await answer(3);
+    requests.cancel();
+    assert.deepEqual(posted, ['1 bars', '2 bars', '2 verdict']);
+  });
+
+  it('end with an edit, and with a problem', async () => {
+    const { requests, move, answer, posted, waiting } = staged();
+    move(1, 2);
+    requests.cancel();
+    await answer(1);
+    move(3);
+    await answer(1, 'broken');
+    assert.deepEqual([posted, waiting], [['broken'], []]);
+  });
+});
