@@ -1,6 +1,7 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
 import { commands, readTab } from '../../server/src/protocol/requests';
 import { ChangePanels } from '../webview/change-panels';
+import { FormPanel } from '../webview/form/panel';
 import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
 import { type CreateClient, Session } from './client';
@@ -16,7 +17,6 @@ import { openSample } from './commands/openSample';
 import { restartServer } from './commands/restartServer';
 import { runScenario } from './commands/runScenario';
 import { simulateFailure } from './commands/simulateFailure';
-import { sizeCluster } from './commands/sizeCluster';
 import { importCommand, offerLog, restartCommand, sampleCommand, whatIfCommand } from './commands/waysOut';
 import type { Detected } from './detect';
 import { besideOutcome, registerOutcomeLens } from './outcome-lens';
@@ -52,8 +52,12 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const changes = new ChangePanels(context.workspaceState);
   const reports = new ReportPanel(context.extensionUri, session, outcomes, changes);
   const imports: ImportPanel = new ImportPanel((into) => void importClipboard(session, imports, into));
+  const form = new FormPanel(session, context.workspaceState);
   const desk = { session, outcomes, reports };
-  const atHand = new ClusterAtHand(session, () => reports.activeCluster ?? imports.activeCluster);
+  const atHand = new ClusterAtHand(
+    session,
+    () => reports.activeCluster ?? imports.activeCluster ?? form.activeCluster,
+  );
 
   // The editor says nothing when a command fails that a page has started.
   const register = (command: string, run: (...args: unknown[]) => unknown) =>
@@ -89,7 +93,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     onCluster(commands.simulateFailure, (uri, fail, cluster) => simulateFailure(desk, uri, fail, cluster)),
     onCluster(commands.playScenario, (uri, beside) => runScenario(desk, uri, beside), 'scenario'),
     onCluster(commands.compareDeployed, (uri, deployed) => compareDeployed(session, changes, uri, deployed)),
-    onCluster(commands.sizeCluster, (uri, key) => sizeCluster(session, changes, uri, key)),
+    onCluster(commands.sizeCluster, (uri, keys, cluster) => form.open(uri, keys, cluster)),
     onCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
     onCluster(commands.createPlan, (uri) => createPlan(session, uri)),
     onCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
@@ -102,6 +106,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(restartCommand, () => restartServer(session)),
     reports.register(),
     changes.register(),
+    form.register(),
     workspace.onDidGrantWorkspaceTrust(() => session.sendTrust()),
     // The session has logged why a start failed; the next command tries again.
     whenTopologyAppears(() => void session.start().catch(() => undefined)),

@@ -1,4 +1,4 @@
-/** Asks the questions of the language server in quick picks. */
+/** Asks the questions of *New Topology…* in quick picks. */
 import { QuickInputButtons, type QuickPickItem, ThemeIcon, window } from 'vscode';
 import type { TopologyQuestion } from '../../server/src/protocol/requests';
 import { askEach, goBack, type Next } from '../webview/acts/questions';
@@ -9,14 +9,10 @@ interface Answer extends QuickPickItem {
   readonly isRefused?: boolean;
 }
 
-/**
- * Asks until `next` has no more questions, and returns what it has then. Nothing where the reader gives up. `drafts` keeps
- * what was last chosen or typed for each question, and a question that comes again starts with it.
- */
-export function askAll<Last extends object>(
-  next: Next<Last>,
-  drafts = new Map<string, string>(),
-): Promise<Last | undefined> {
+/** Asks until `next` has no more questions, and returns what it has then. Returns undefined if the reader gives up. */
+export function askAll<Last extends object>(next: Next<Last>): Promise<Last | undefined> {
+  // A question that comes again starts with what was last chosen or typed for it.
+  const drafts = new Map<string, string>();
   return askEach(next, (question, problemOf) => askQuestion(question, drafts, problemOf));
 }
 

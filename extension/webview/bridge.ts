@@ -5,6 +5,7 @@
  */
 import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
+import { connectFocus } from './form/focus';
 import { LiveInputs } from './live/inputs';
 import { asks, type PageMessage, type PageState, readShown, readState } from './messages';
 import { connectUpdates, showStatus } from './swap/updates';
@@ -62,6 +63,7 @@ document.addEventListener('click', (event) => {
 });
 
 connectActs((message) => api.postMessage(message));
+connectFocus();
 
 new LiveInputs((message) => api.postMessage(message));
 

@@ -29,7 +29,7 @@ export interface DownMessage {
   readonly remove: readonly string[];
 }
 
-/** A click on a button beside a played failure: to choose another, a scenario or a second run, to save it, or to have it gone. In a change plan: for its Markdown. After an import: to add the clipboard. */
+/** A click on a button beside a played failure: to choose another, a scenario or a second run, to save it, or to have it gone. In a change plan: for its Markdown. After an import: to add the clipboard. In the form: to save the plan. */
 export interface AskMessage {
   readonly type: (typeof asks)[number];
 }

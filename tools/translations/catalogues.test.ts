@@ -13,6 +13,7 @@ const readersOfChinese = [
   'core/src/generate/import/addition.ts',
   'core/src/generate/import/update.ts',
   'core/src/generate/plan/hardware.ts',
+  'core/src/generate/plan/prices.ts',
   'core/src/input/import/schema/size-sums.ts',
   'core/src/model/results/width.ts',
   'server/src/report/markup.ts',

@@ -3,7 +3,7 @@
  * (`import`). `plan` asks for what the plan of a cluster lacks, and `what-if` writes other values into its files.
  */
 
-export { type AnswerField, answerPlan } from './design/answer-fields';
+export { answerPlan } from './design/answer-fields';
 export { costMessage } from './design/attempt';
 export { relativeCosts } from './design/catalogue';
 export { countedStart } from './design/counted-start';
@@ -30,5 +30,7 @@ export {
 export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
 export { type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
+export type { AnswerField } from './plan/field';
+export { answerForm } from './plan/form';
 export type { WhatIfControl, WhatIfStep } from './what-if/controls';
 export { nodeKeys, type Wanted, type WhatIfKey, whatIfKeys, workloadKeys } from './what-if/knob';

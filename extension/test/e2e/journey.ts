@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import { firstHour } from './first-hour';
-import { planning } from './plan';
 import { assertSome, type Workbench } from './workbench';
 import { writing } from './writing';
 
@@ -115,7 +114,6 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
 
   await writing(workbench, editor, tally);
   await firstHour(workbench, editor, tally);
-  await planning(workbench, editor, tally);
 
   await tally.step('the server restarts', async () => {
     await workbench.openFile('six-stores/topology.yaml');

@@ -15,6 +15,7 @@ import { importClipboard } from './import';
 import { journey } from './journey';
 import { outcomes } from './outcomes';
 import { palette } from './palette';
+import { planning } from './plan';
 import { scenarios } from './scenarios';
 import { whatIf } from './what-if';
 import { Workbench } from './workbench';
@@ -23,6 +24,7 @@ const screenshots = 'out/screenshots';
 
 const walks = {
   journey,
+  planning,
   outcomes,
   palette,
   following,

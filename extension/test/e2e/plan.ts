@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { audit, everyRule } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
@@ -8,44 +9,54 @@ import type { Workbench } from './workbench';
 /** A topology without a plan. */
 const topology = 'pd-majority/topology.yaml';
 
-/** What a person does who plans a cluster: answers the questions for its plan, and reads the answers above it and in the report. */
+/** What a person does who plans a cluster: fills in the form for its plan, and reads the answers above it and in the report. */
 export async function planning(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, topology.replace('.yaml', '.plan.yaml'));
 
-  await tally.step('a lens asks a few questions, and writes the plan', async () => {
-    const { page } = workbench;
-    const box = page.locator('.quick-input-box input');
-    const asked = (words: string) => page.locator('.quick-input-title', { hasText: words });
-    const lens = page.locator('.codelens-decoration a', { hasText: 'Size this cluster…' });
+  const { page } = workbench;
+  const lens = page.locator('.codelens-decoration a', { hasText: /^Size/ });
+  const field = (name: string) => workbench.webview().getByRole('textbox', { name, exact: true });
+  const foot = (words: RegExp) => workbench.webview().locator('.foot', { hasText: words }).waitFor();
+
+  await tally.step('a lens opens the form, and the lenses follow what is typed', async () => {
+    await workbench.load(editor.url);
     await workbench.closeAll();
     await workbench.openFile(topology);
-    await workbench.clickUntil(lens, asked('How much data'));
-    await box.fill('90 TX');
-    await page.locator('.quick-input-list .codicon-error').waitFor();
-    await workbench.screenshot('size-refused');
-    await box.fill('90 TB');
-    await workbench.pick('90 TB');
-    await asked('QPS').waitFor();
-    await workbench.repeatUntil(
-      () => page.keyboard.press('Escape'),
-      page.locator('body:not(:has(.quick-input-widget:visible))'),
-    );
-    await workbench.clickUntil(lens, asked('How much data'));
-    assert.equal(await box.inputValue(), '90 TB');
-    for (const [question, answer] of [
-      ['How much data', '90 TB'],
-      ['QPS', '10k'],
-      ['grow', 'No growth'],
-      ['data disk', '2 TB'],
-      ['machine of TiKV', '64 GiB'],
-    ] as const) {
-      await asked(question).waitFor();
-      await workbench.pick(answer);
-    }
-    const written = page.locator('.notification-list-item', { hasText: 'Your answers are in' });
+    await workbench.clickUntil(lens, field('Data'));
+    await field('Data').fill('90T');
+    await workbench.webview().getByRole('radio', { name: 'raw, one copy' }).check();
+    await field('TiKV').fill('16c 64G');
+    await field('TiKV: with a disk of').fill('2T');
+    await workbench.webview().getByRole('radio', { name: 'AWS list' }).check();
     await workbench.lenses(/Needs\s\d+/);
-    await workbench.screenshot('size-lenses');
-    await workbench.clickUntil(written.getByText('Open the Plan'), workbench.tab('topology.plan.yaml'));
+    await foot(/Add \d+\sTiKV/);
+    await workbench.screenshot('size-form');
+    const frame = await (await field('Data').elementHandle())?.ownerFrame();
+    assert.ok(frame);
+    assert.deepEqual(await audit(frame, everyRule), []);
+  });
+
+  await tally.step('what cannot be read outlasts a reload, and the plan is saved without it', async () => {
+    const unsaved = page.locator('.tab.dirty', { hasText: 'topology.plan.yaml' });
+    await field('Growth').fill('0');
+    await unsaved.waitFor();
+    await field('Peak QPS').fill('lots');
+    await foot(/“Peak QPS” cannot be read/);
+    await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
+    await unsaved.waitFor({ state: 'detached' });
+    await workbench.reload();
+    await foot(/“Peak QPS” cannot be read/);
+    assert.deepEqual(
+      [await field('Data').inputValue(), await field('Peak QPS').inputValue()],
+      ['90 TB', 'lots'],
+    );
+    await workbench.screenshot('size-refused');
+    await field('Peak QPS').fill('10k');
+    await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
+    await workbench.tab(/^Size /).waitFor({ state: 'detached' });
+    assert.match(readFileSync(path, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*prices:/s);
+    await workbench.closeAll();
+    await workbench.openFile(topology.replace('.yaml', '.plan.yaml'));
     await workbench.lenses(/Add\s\d+\sTiKV/);
   });
 

@@ -2,28 +2,24 @@ import { strict as assert } from 'node:assert';
 import type { ReportActionAnswer } from '../../../server/src/protocol/report-action';
 import type { Rollout } from '../../../server/src/protocol/what-if';
 import { type ActionHost, Actions, isMadeFor } from '../../webview/acts/actions';
-import { askEach } from '../../webview/acts/questions';
 
 type Outcome = Awaited<ReturnType<ActionHost['apply']>>;
 
 const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
-const question = { id: 'a', title: 'A?', choices: [], suggested: '', step: 1, steps: 1 };
-const click = { type: 'act', action: { kind: 'ask' } } as const;
+const click = { type: 'act', action: { kind: 'order', digest: '' } } as const;
 
-/** A host whose server asks one question, and whose edits end as `outcomes` say. */
-function hosted(outcomes: readonly Outcome[], typed: string | undefined, rollout?: Rollout) {
+/** A host whose edits end as `outcomes` say. */
+function hosted(outcomes: readonly Outcome[], rollout?: Rollout) {
   const log: string[] = [];
   const left = [...outcomes];
   const actions = new Actions({
-    request: async ({ answers }): Promise<ReportActionAnswer> =>
-      answers?.a === undefined
-        ? { question }
-        : { edit: { documentChanges: [] }, closedTexts: {}, words, ...(rollout && { rollout }) },
-    askAll: (next) =>
-      askEach(next, async ({ title }) => {
-        log.push(title);
-        return typed;
-      }),
+    request: async (): Promise<ReportActionAnswer> => ({
+      edit: { documentChanges: [] },
+      closedTexts: {},
+      words,
+      ...(rollout && { rollout }),
+    }),
+    openForm: (uri, cluster, keys) => log.push(`form ${uri} ${cluster} ${keys}`),
     apply: async () => {
       log.push('apply');
       return left.shift() ?? 'refused';
@@ -35,31 +31,35 @@ function hosted(outcomes: readonly Outcome[], typed: string | undefined, rollout
 }
 
 describe('the host of a report’s buttons', () => {
-  const rows: [what: string, outcomes: Outcome[], typed: string | undefined, log: string][] = [
-    ['asks and applies', ['done'], '1', 'A? apply'],
-    ['writes nothing after Escape', [], undefined, 'A?'],
-    ['works an outdated edit out again, without asking again', ['outdated', 'done'], '1', 'A? apply apply'],
+  const rows: [what: string, outcomes: Outcome[], log: string][] = [
+    ['applies an edit', ['done'], 'apply'],
+    ['works an outdated edit out again', ['outdated', 'done'], 'apply apply'],
     [
       'gives up while the text keeps changing',
       ['outdated', 'outdated', 'outdated'],
-      '1',
-      'A? apply apply apply refused',
+      'apply apply apply refused',
     ],
-    ['says that a file cannot be written', ['refused'], '1', 'A? apply refused'],
+    ['says that a file cannot be written', ['refused'], 'apply refused'],
   ];
-  for (const [what, outcomes, typed, expected] of rows)
+  for (const [what, outcomes, expected] of rows)
     it(`${what}, once for two clicks`, async () => {
-      const { actions, log } = hosted(outcomes, typed);
+      const { actions, log } = hosted(outcomes);
       const done = await Promise.all([actions.run('a', click), actions.run('a', click)]);
       assert.deepEqual([log.join(' '), done], [expected, [outcomes.includes('done'), false]]);
     });
 
+  it('opens the form for a chip', async () => {
+    const { actions, log } = hosted([]);
+    await actions.run('a', { type: 'act', action: { kind: 'ask', keys: ['prices'] }, cluster: 'shop' });
+    assert.deepEqual(log, ['form a shop prices']);
+  });
+
   for (const [outcome, expected] of [
-    ['done', 'A? apply change plan'],
-    ['refused', 'A? apply refused'],
+    ['done', 'apply change plan'],
+    ['refused', 'apply refused'],
   ] as const)
     it(`opens a change plan only for an edit that is made: ${outcome}`, async () => {
-      const { actions, log } = hosted([outcome], '1', { cluster: 'a', edited: [] });
+      const { actions, log } = hosted([outcome], { cluster: 'a', edited: [] });
       await actions.run('a', click);
       assert.equal(log.join(' '), expected);
     });

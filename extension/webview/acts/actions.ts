@@ -8,7 +8,6 @@ import type {
 } from '../../../server/src/protocol/report-action';
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from './message';
-import type { Next } from './questions';
 
 /** What an action does to one file. */
 export interface FileChange {
@@ -35,8 +34,8 @@ export function isMadeFor(
 export interface ActionHost {
   /** Sends `regionwise/reportAction`. A failure is answered with a message. */
   request(params: ReportActionParams): Promise<ReportActionAnswer>;
-  /** Shows the questions of `next`, as `askEach` does. */
-  askAll<Last extends object>(next: Next<Last>): Promise<Last | undefined>;
+  /** Opens the form for sizing, with the fields of `keys` in focus. */
+  openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
   /** Applies all changes as one step that can be undone, or none. `outdated`: a text has changed meanwhile. */
   apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
   show(message: string): void;
@@ -52,8 +51,12 @@ export class Actions {
 
   constructor(private readonly host: ActionHost) {}
 
-  /** Asks what is to be asked and applies the edit. Returns whether the files were changed. */
+  /** Applies the edit of a button, or opens the form. Returns whether the files were changed. */
   async run(uri: string, { action, cluster }: ActMessage): Promise<boolean> {
+    if (action.kind === 'ask') {
+      this.host.openForm(uri, cluster, action.keys);
+      return false;
+    }
     const params = { uri, action, ...(cluster !== undefined && { cluster }) };
     const key = JSON.stringify(params);
     if (this.underWay.has(key)) return false;
@@ -67,28 +70,22 @@ export class Actions {
 
   private async carryOut(params: ReportActionParams): Promise<boolean> {
     const { host } = this;
-    let given = {};
-    let answer: ReportActionAnswer | undefined = await host.askAll<
-      Exclude<ReportActionAnswer, { question: unknown }>
-    >((answers) => {
-      given = answers;
-      return host.request({ ...params, answers });
-    });
-    for (let attempt = 1; answer !== undefined && 'edit' in answer; attempt++) {
+    let answer = await host.request(params);
+    for (let attempt = 1; 'edit' in answer; attempt++) {
       const { words, rollout }: ActionEdit = answer;
       const outcome = await host.apply(changesOf(answer), words);
       if (outcome === 'done' && rollout !== undefined) void host.showChangePlan({ uri: params.uri, rollout });
       if (outcome === 'done') return true;
       const isWorthRepeating = outcome === 'outdated' && attempt < attemptsMost;
-      answer = isWorthRepeating ? await host.request({ ...params, answers: given }) : undefined;
-      if (answer === undefined || 'question' in answer) answer = { message: words.refused };
+      answer = isWorthRepeating ? await host.request(params) : { message: words.refused };
     }
-    if (answer !== undefined && 'message' in answer) host.show(answer.message);
+    if ('message' in answer) host.show(answer.message);
     return false;
   }
 }
 
-function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): FileChange[] {
+/** Returns what an edit does to each file. */
+export function changesOf({ edit: { documentChanges }, closedTexts }: ActionEdit): FileChange[] {
   const created = documentChanges.flatMap((change) => ('kind' in change ? change.uri : []));
   return documentChanges.flatMap((change) => {
     if ('kind' in change) return [];

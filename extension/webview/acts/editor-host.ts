@@ -1,32 +1,43 @@
-/** How VS Code asks the questions of an action and applies its edit. */
+/** How VS Code applies the edit of an action. */
 
-import { l10n, Range, type TextDocument, Uri, ViewColumn, WorkspaceEdit, window, workspace } from 'vscode';
+import {
+  commands as editorCommands,
+  l10n,
+  Range,
+  type TextDocument,
+  Uri,
+  ViewColumn,
+  WorkspaceEdit,
+  window,
+  workspace,
+} from 'vscode';
 import {
   type ActionEdit,
   type ReportActionAnswer,
   reportActionRequest,
 } from '../../../server/src/protocol/report-action';
-import { askAll } from '../../src/ask-question';
+import { commands } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
 import { showChangePlan } from '../../src/commands/compareDeployed';
 import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';
 
-/** `drafts` keeps what was typed for each question, as in `askAll`. */
-export function editorHost(
-  session: Session,
-  changes: ChangePanels,
-  drafts?: Map<string, string>,
-): ActionHost {
+export function editorHost(session: Session, changes: ChangePanels): ActionHost {
   return {
     request: async (params) => {
       await reopen(Uri.parse(params.uri));
       const answer = await session.request<ReportActionAnswer | null>(reportActionRequest, params);
-      return answer ?? { message: l10n.t('The questions failed. The log says why.') };
+      return answer ?? { message: l10n.t('The request failed. The log says why.') };
     },
-    askAll: (next) => askAll(next, drafts),
-    apply,
+    openForm: (uri, cluster, keys) =>
+      void editorCommands.executeCommand(commands.sizeCluster, uri, keys, cluster),
+    apply: async (files, words) => {
+      const changed = await applyChanges(files, true);
+      if (typeof changed === 'string') return changed;
+      void offerUndo(changed, words);
+      return 'done';
+    },
     showChangePlan: (params) => showChangePlan(session, changes, params),
     show: (message) => void window.showInformationMessage(message),
   };
@@ -41,7 +52,11 @@ interface Changed {
   readonly isSaved: boolean;
 }
 
-async function apply(changes: readonly FileChange[], words: ActionEdit['words']) {
+/** Makes all changes as one step, or none. With `savesUnseen`, it saves the files that no editor shows. */
+export async function applyChanges(
+  changes: readonly FileChange[],
+  savesUnseen: boolean,
+): Promise<Changed[] | 'outdated' | 'refused'> {
   const files = await Promise.all(
     changes.map(async (change) => {
       const uri = Uri.parse(change.uri);
@@ -51,7 +66,7 @@ async function apply(changes: readonly FileChange[], words: ActionEdit['words'])
         uri,
         old,
         before: old?.getText(),
-        isSaved: old?.isDirty === false && !editorOf(old),
+        isSaved: savesUnseen && old?.isDirty === false && !editorOf(old),
       };
     }),
   );
@@ -63,7 +78,7 @@ async function apply(changes: readonly FileChange[], words: ActionEdit['words'])
     else for (const { range, newText } of edits) edit.replace(uri, toRange(range), newText);
   }
   if (!(await workspace.applyEdit(edit))) return 'refused';
-  const changed = await Promise.all(
+  return Promise.all(
     files.map(async ({ uri, before, isSaved, edits: [first] }): Promise<Changed> => {
       const document = await workspace.openTextDocument(uri);
       if (first !== undefined) editorOf(document)?.revealRange(toRange(first.range));
@@ -71,8 +86,6 @@ async function apply(changes: readonly FileChange[], words: ActionEdit['words'])
       return { document, before, after: document.getText(), isSaved };
     }),
   );
-  void offerUndo(changed, words);
-  return 'done';
 }
 
 /** The focus stays in the report, where Undo does not reach the files. */

@@ -10,7 +10,7 @@ import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
 import { Controls } from './controls';
 import { holdingStill, markBusy, replacePart, showStatus } from './parts';
 
-/** A text is sent when the typing pauses for so long. */
+/** A slow form sends a text when the typing pauses for so long. */
 const settleMs = 500;
 
 type Field = HTMLInputElement | HTMLSelectElement;
@@ -32,7 +32,7 @@ export class LiveInputs {
       if (!isField(target)) return;
       const isOff = target instanceof HTMLInputElement && target.type === 'checkbox' && !target.checked;
       this.typed[target.name] = isOff ? '' : target.value;
-      this.ask(form, target.type === 'text' ? settleMs : 0);
+      this.ask(form, target.type === 'text' && form.dataset.inputs !== '' ? settleMs : 0);
     });
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {
       if (key === 'Enter' && !isComposing && isField(target)) this.ask(form, 0);

@@ -13,6 +13,7 @@ export const editingMethods: ReadonlySet<string> = new Set([
   'executeCommand',
   'regionwise/reportAction',
   'regionwise/planQuestions',
+  'regionwise/planForm',
   'regionwise/newPlan',
 ]);
 

@@ -11,6 +11,7 @@ import { clustersRequest } from '../protocol/clusters';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
 import { type ImportAnswer, importRequest } from '../protocol/import';
 import { lossVerdictRequest } from '../protocol/loss-verdict';
+import { type PlanFormAnswer, planFormRequest } from '../protocol/plan-form';
 import { type PlanQuestionsAnswer, planQuestionsRequest } from '../protocol/plan-questions';
 import { type ReportActionAnswer, reportActionRequest } from '../protocol/report-action';
 import {
@@ -85,6 +86,7 @@ import { lossVerdict } from './requests/loss-verdict';
 import { newPlan } from './requests/new-plan';
 import { newScenario } from './requests/new-scenario';
 import { newTopology } from './requests/new-topology';
+import { planForm } from './requests/plan-form';
 import { planQuestions } from './requests/plan-questions';
 import { report } from './requests/report';
 import { saveScenario } from './requests/save-scenario';
@@ -233,6 +235,7 @@ function answer(session: Session): void {
     reportActionRequest,
     by(reportActionRequest, nothing, reportAction),
   );
+  connection.onRequest<PlanFormAnswer | null, void>(planFormRequest, by(planFormRequest, nothing, planForm));
   connection.onRequest(newPlanRequest, by(newPlanRequest, nothing, newPlan));
   connection.onRequest<PlanQuestionsAnswer | null, void>(
     planQuestionsRequest,

@@ -1,4 +1,4 @@
-/** The request behind *Size this cluster…*. */
+/** *Size this cluster…* one question at a time, for a client that cannot show the page of `regionwise/planForm`. */
 import type { TopologyQuestion } from './requests';
 
 /**

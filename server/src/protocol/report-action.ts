@@ -38,7 +38,7 @@ export interface OrderAction {
   readonly digest: string;
 }
 
-/** Asks for keys of the plan, and writes the answers into it. */
+/** Asks for keys of the plan. A client that can show pages opens `regionwise/planForm` for them instead of sending this. */
 export interface AskAction {
   readonly kind: 'ask';
   /** Without them, it asks for all that the sizing lacks. */

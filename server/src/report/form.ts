@@ -3,14 +3,25 @@
 import type { AnswerField } from '#core/generate';
 import { html, type Markup, prose } from './markup';
 
-export const formStyle = `
+/** The look of the controls in every form. */
+export const controlStyle = `
+[data-inputs] :is(input[type=text], select) { height: 28px; padding: 0 7px; font: inherit; border-radius: 4px;
+  border: 1px solid var(--vscode-checkbox-border, var(--faint)); background: var(--vscode-input-background, var(--bg)); color: var(--vscode-input-foreground, var(--fg)); }
+[data-inputs] [aria-invalid=true]:is(input[type=text], select) { border-color: var(--red); outline-color: var(--red); }
+[data-inputs] input[type=text][readonly] { border-style: dashed; background: none; color: var(--faint); }
+[data-inputs] ::placeholder { color: var(--faint); font-style: italic; opacity: .6; }
+.buttons { display: inline-flex; flex-wrap: wrap; overflow: hidden; border: 1px solid var(--vscode-checkbox-border, var(--faint)); border-radius: 4px; }
+.buttons label { position: relative; padding: 0 10px; font-size: 13px; line-height: 26px; }
+.buttons input { appearance: none; position: absolute; inset: 0; width: 100%; height: 100%; margin: 0; outline-offset: -2px; cursor: pointer; }
+.buttons label:has(:checked) { background: color-mix(in srgb, var(--link) 16%, var(--bg)); box-shadow: inset 0 -2px var(--link); font-weight: 600; }
+`;
+
+export const formStyle = `${controlStyle}
 .live { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: 0 24px; align-items: start; }
 .inputs { display: grid; gap: 7px 14px; align-items: start; margin-top: 24px; font-size: 13px; }
 .inputs h2 { grid-column: 1 / -1; margin: 0; font-size: 13px; }
 .inputs label { display: block; font-size: 12.5px; }
-.inputs :is(input[type=text], select) { width: 100%; height: 28px; margin-top: 2px; padding: 0 7px; font: inherit; border-radius: 4px;
-  border: 1px solid var(--vscode-checkbox-border, var(--faint)); background: var(--vscode-input-background, var(--bg)); color: var(--vscode-input-foreground, var(--fg)); }
-.inputs [aria-invalid=true]:is(input[type=text], select) { border-color: var(--red); outline-color: var(--red); }
+.inputs :is(input[type=text], select) { width: 100%; margin-top: 2px; }
 .inputs [data-part] { margin-top: 3px; }
 .inputs small { display: block; font-size: 12px; line-height: 1.35; }
 .inputs .value { font-size: 12px; line-height: 1.35; }
@@ -49,31 +60,45 @@ export function liveParts({ title, fields, busy, status, result }: LiveParts): M
 <div><p id="status" role="status" data-part="status">${status}</p><div id="result" data-part="result"${isStale ? html` inert` : undefined}>${result}</div></div></div>`;
 }
 
-function field({
-  id: name,
-  title: label,
-  kind,
-  suggested: value,
-  choices,
-  hint,
-  problem,
-}: AnswerField): Markup {
-  const id = `input-${name}`;
-  const own = html`id="${id}" name="${name}" aria-invalid="${String(problem !== undefined)}" aria-describedby="${id}-note"`;
-  const text =
-    problem === undefined
-      ? html`<small>${hint}</small>`
-      : html`<p class="value failed">${prose(problem)}</p>`;
-  const note = html`<div id="${id}-note" data-part="note">${text}</div>`;
-  if (kind === 'switch')
-    return html`<div><label class="switch"><input type="checkbox" role="switch" ${own}${value && html` checked`}>${label}</label>${note}</div>`;
-  const options = choices.map(
-    (one) =>
-      html`<option value="${one.value}"${one.value === value ? html` selected` : undefined}>${one.label}</option>`,
+function field(one: AnswerField): Markup {
+  const [id, noteId] = [fieldId(one), `${fieldId(one)}-note`];
+  const note = html`<div id="${noteId}" data-part="note">${fieldNotes([one])}</div>`;
+  return one.kind === 'switch'
+    ? html`<div><label class="switch">${control(one, noteId)}${one.title}</label>${note}</div>`
+    : html`<div><label for="${id}">${one.title}</label>${control(one, noteId)}${note}</div>`;
+}
+
+export function fieldId({ id }: AnswerField): string {
+  return `input-${id}`;
+}
+
+/** Returns why these fields cannot be read, or else their hints. */
+export function fieldNotes(fields: readonly AnswerField[]): Markup {
+  const problems = new Set(fields.flatMap(({ problem }) => problem ?? []));
+  if (problems.size > 0)
+    return html`${[...problems].map((text) => html`<p class="value failed">${prose(text)}</p>`)}`;
+  const hints = fields.flatMap(
+    ({ hint, choices, suggested }) =>
+      hint ?? ((choices.find(({ value }) => value === suggested) ?? choices[0])?.detail || []),
   );
-  const control =
+  return html`<small>${[...new Set(hints)].join(' ')}</small>`;
+}
+
+/** Returns the control of a field. `noteId` is the element that describes it, and `name` is for one without a label of its own. */
+export function control(one: AnswerField, noteId: string, name?: string): Markup {
+  const { kind, suggested: value, choices, problem, example, isFixed } = one;
+  const id = fieldId(one);
+  const described = html`id="${id}" aria-describedby="${noteId}"${name && html` aria-label="${name}"`}`;
+  const own = html`${described} name="${one.id}" aria-invalid="${String(problem !== undefined)}"`;
+  if (kind === 'switch') return html`<input type="checkbox" role="switch" ${own}${value && html` checked`}>`;
+  if (kind === 'text')
+    return html`<input type="text" ${own} value="${value}"${example && html` placeholder="${example}"`}${isFixed ? html` readonly` : undefined} autocomplete="off" spellcheck="false">`;
+  const options = choices.map(({ value: choice, label }, at) =>
     kind === 'choice'
-      ? html`<select ${own}>${options}</select>`
-      : html`<input type="text" ${own} value="${value}" autocomplete="off" spellcheck="false">`;
-  return html`<div><label for="${id}">${label}</label>${control}${note}</div>`;
+      ? html`<option value="${choice}"${choice === value ? html` selected` : undefined}>${label}</option>`
+      : html`<label><input type="radio" id="${id}-${at}" name="${one.id}" value="${choice}"${choice === value ? html` checked` : undefined}>${label}</label>`,
+  );
+  return kind === 'choice'
+    ? html`<select ${own}>${options}</select>`
+    : html`<span class="buttons" role="radiogroup" ${described}>${options}</span>`;
 }

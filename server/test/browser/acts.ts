@@ -13,12 +13,8 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
   const shown = (text: RegExp) => report().locator('.panel.open', { hasText: text }).waitFor();
   const editor = (text: string) => page.locator('.editor:visible', { hasText: text }).waitFor();
   const undo = () => page.locator('#notice').getByRole('button', { name: 'Undo' }).click();
-  const dialog = page.getByRole('dialog');
-  const answer = async (chip: string, typed: string) => {
-    await button(chip).press('Enter');
-    await dialog.getByRole('textbox').fill(typed);
-    await page.keyboard.press('Enter');
-  };
+  const form = page.frameLocator('#form-frames iframe');
+  const field = (name: string) => form.getByRole('textbox', { name, exact: true });
 
   await tally.step('a fix is a button, and a double click applies it once', async () => {
     await page.getByRole('button', { name: 'Paste your own' }).click();
@@ -32,7 +28,8 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
   await tally.step('a chip asks one question and creates the plan, which can be undone', async () => {
     const zones = async () => {
       await button('zone of 1 PD').press('Enter');
-      await dialog.getByRole('button', { name: 'With the stores' }).press('Enter');
+      await form.getByRole('radio', { name: 'With the stores' }).check();
+      await form.getByRole('button', { name: 'Save the plan' }).click();
       await shown(/Survives the loss of any one zone/);
     };
     await zones();
@@ -43,17 +40,20 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     await report().locator('.assumed:focus').waitFor();
   });
   await tally.step(
-    'a refused answer stays, and the order of the answers is added with a button',
+    'a chip opens the form, which keeps a refused answer, and the order of the answers is added with a button',
     async () => {
       await report().getByRole('tab', { name: 'Capacity' }).click();
       await report().locator('.panel.open .capacity').waitFor();
-      await answer('disks 60 % full', '2 TX');
-      await dialog.getByRole('alert').filter({ hasText: /\S/ }).waitFor();
-      assert.equal(await dialog.getByRole('textbox').inputValue(), '2 TX');
-      await dialog.getByRole('textbox').fill('2 TB');
-      await page.keyboard.press('Enter');
-      await shown(/Each store needs a disk/);
-      await answer('TiKV disk not checked', '1 TB');
+      await button('disks 60 % full').press('Enter');
+      await field('Data').and(form.locator(':focus')).fill('2 TX');
+      await form.getByRole('radio', { name: 'raw, one copy' }).check();
+      await form.locator('.row', { hasText: '“2 TX” is not an amount' }).waitFor();
+      await page.locator('#form-close').click();
+      await button('disks 60 % full').press('Enter');
+      assert.equal(await field('Data').inputValue(), '2 TX');
+      await field('Data').fill('2T');
+      await field('TiKV: with a disk of').fill('1T');
+      await form.getByRole('button', { name: 'Save the plan' }).click();
       await button('Add to topology').waitFor();
       const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
       assert.ok(frame);

@@ -6,6 +6,7 @@ import type * as lsp from 'vscode-languageserver';
 import type { ClustersAnswer } from '#server/protocol/clusters';
 import type { DesignAnswer } from '#server/protocol/design';
 import type { ImportAnswer } from '#server/protocol/import';
+import type { PlanForm } from '#server/protocol/plan-form';
 import type * as custom from '#server/protocol/requests';
 import { commands } from '#server/protocol/requests';
 import { Desk } from '../cli/command';
@@ -246,6 +247,18 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const plan = await client.request<custom.NewPlanAnswer>(method, { uri: document });
     assert.equal(plan.uri, document.replace('.yaml', '.plan.yaml'));
     assert.match(plan.text ?? '', /^workload:/m);
+  },
+  async 'regionwise/planForm'(method) {
+    const params = {
+      uri,
+      keys: ['workload.qps'],
+      inputs: { 'workload.qps': '7k', 'workload.growth': 'fast' },
+    };
+    const { html, edit, refused } = await client.request<PlanForm>(method, params);
+    assert.match(html, /data-focus="input-workload.qps".*value="10 GB".*“Growth” cannot be read/s);
+    assert.match(JSON.stringify(edit), /data: 10 GB, qps: 7k }/);
+    assert.deepEqual(refused, ['workload.growth']);
+    assert.match((await client.request<PlanForm>(method, { uri })).html, /data-part="status"><p>/);
   },
   async 'regionwise/planQuestions'(method) {
     const params = { uri, keys: ['workload.qps'] };

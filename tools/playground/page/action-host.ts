@@ -1,4 +1,4 @@
-/** How the playground asks the questions of an action and applies its edit. */
+/** How the playground applies the edit of an action. */
 
 import type { LSPClient } from '@codemirror/lsp-client';
 import type { ActionHost, FileChange } from '../../../extension/webview/acts/actions';
@@ -11,12 +11,11 @@ import {
 import type { ChangeDialog } from './change-dialog';
 import { byId } from './document';
 import type { Editors } from './editors';
-import type { QuestionDialog } from './question-dialog';
 
 export function actionHost(
   client: LSPClient,
   editors: Editors,
-  dialog: QuestionDialog,
+  openForm: ActionHost['openForm'],
   change: ChangeDialog,
   failed: () => string,
 ): ActionHost {
@@ -29,18 +28,21 @@ export function actionHost(
       );
       return answer ?? { message: failed() };
     },
-    askAll: (next) => dialog.askAll(next),
+    openForm,
     apply: async (changes, words) => {
-      client.sync();
-      const isCurrent = ({ uri, version }: FileChange) =>
-        (client.workspace.getFile(uri)?.version ?? null) === version;
-      if (!changes.every(isCurrent)) return 'outdated';
+      if (!areCurrent(client, changes)) return 'outdated';
       apply(editors, changes, words);
       return 'done';
     },
     show: showNotice,
     showChangePlan: (params) => change.show(params),
   };
+}
+
+/** Tells whether all files still have the texts that the changes were made for. */
+export function areCurrent(client: LSPClient, changes: readonly FileChange[]): boolean {
+  client.sync();
+  return changes.every(({ uri, version }) => (client.workspace.getFile(uri)?.version ?? null) === version);
 }
 
 function apply(editors: Editors, changes: readonly FileChange[], words: ActionEdit['words']): void {

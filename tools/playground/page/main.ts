@@ -23,6 +23,7 @@ import { byId, dataOf } from './document';
 import { Editors } from './editors';
 import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
+import { FormDialog } from './form-dialog';
 import { translate, type Word, words } from './messages';
 import { QuestionDialog } from './question-dialog';
 import type { Sample, TextFile } from './sample';
@@ -76,6 +77,7 @@ const editors = new Editors(client, byId('tabs'), byId('editors'), {
 });
 const dialog = new QuestionDialog();
 const change = new ChangeDialog(client, editors, say, dataOf('frame-script'));
+const form = new FormDialog(client, editors, dataOf('frame-script'), () => say('failed'));
 const answers: Answers = new Answers(
   client,
   editors,
@@ -83,7 +85,7 @@ const answers: Answers = new Answers(
   { region: byId('answers'), frames: byId('frames'), message: byId('message') },
   say,
   dataOf('frame-script'),
-  new Actions(actionHost(client, editors, dialog, change, () => say('failed'))),
+  new Actions(actionHost(client, editors, form.open, change, () => say('failed'))),
 );
 
 const openNew = (files: readonly TextFile[]) => turnTo({ name: 'new-cluster', files });

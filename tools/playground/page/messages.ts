@@ -16,6 +16,7 @@ export const words = {
   },
   newCluster: { en: 'New cluster…', 'zh-cn': '新建集群…' },
   design: { en: 'Design…', 'zh-cn': '设计集群…' },
+  plan: { en: 'Plan', 'zh-cn': '规划' },
   designs: { en: 'Designs', 'zh-cn': '设计方案' },
   stopped: {
     en: 'The search was stopped. Press Enter in a field to search again.',

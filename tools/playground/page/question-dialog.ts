@@ -4,7 +4,7 @@ import { byId } from './document';
 
 type Reply = string | typeof goBack | undefined;
 
-/** The dialog that shows the questions of the server. */
+/** The dialog that shows the questions for a new cluster. */
 export class QuestionDialog {
   private readonly dialog = byId<HTMLDialogElement>('new-cluster');
   private readonly choices = byId('choices');
@@ -28,14 +28,11 @@ export class QuestionDialog {
   /** Asks until `next` has no more questions, and returns what it has then. Undefined if the reader gives up. */
   async askAll<Last extends object>(next: Next<Last>): Promise<Last | undefined> {
     this.isGivenUp = false;
-    const asker = document.activeElement;
     try {
       const last = await askEach<Last>(next, (question) => this.ask(question));
       return this.isGivenUp ? undefined : last;
     } finally {
       this.dialog.close();
-      // A dialog gives the focus back by itself, except to a frame.
-      if (asker instanceof HTMLIFrameElement) asker.contentWindow?.focus();
     }
   }
 

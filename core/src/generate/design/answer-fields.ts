@@ -13,20 +13,14 @@ import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { firstPlanError, readPlan } from '../../input/formats/plan/read';
 import type { InputFile } from '../../workspace/files';
-import { readData, readPlatform } from '../new/answers';
-import { choice, type Question, toQuestion } from '../new/question';
+import { readPlatform } from '../new/answers';
+import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
-import { type KeyQuestion, writes, writesKey } from '../plan/question';
+import { type AnswerField, type FieldRow, toField } from '../plan/field';
+import { type KeyQuestion, typedNumber, typedSize, writes, writesKey } from '../plan/question';
+import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
 import { dataQuestion, growthText, platformQuestion } from '../plan/workload';
 import { type PlanChanges, planLines } from './plan-lines';
-
-/**
- * A question as a form shows it. `suggested` is what the plan says, whatever was answered. A switch has the value `on` or is
- * empty.
- */
-export interface AnswerField extends Question {
-  readonly kind: 'text' | 'choice' | 'switch';
-}
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
@@ -50,24 +44,10 @@ const messages = {
   host: tr('Any one machine'),
   zone: tr('Any one zone'),
   region: tr('Any one region'),
-  flashData: tr('Data in TiFlash'),
   flashHint: tr('For analytics, such as 500 GB'),
-  tooMuch: tr('TiFlash copies a part of the data. Enter at most {data}.'),
-  flashTables: tr('Tables in TiFlash'),
-  tablesHint: tr('Names, separated by commas'),
-  noTable: tr('The plan has no table {name}. It has {names}.'),
   prices: tr('Prices in USD'),
   pricesHint: tr('AWS machines at list prices'),
 };
-
-/** TiFlash keeps serving a table when a node fails only with a second replica. */
-const tiflashReplicas = 2;
-
-/**
- * A plan has TiFlash by table, so an amount becomes a table with rows of this size.
- * It is the size that sizing assumes without tables. A smaller one would lower the traffic and the bill.
- */
-const rowBytes = 1000;
 
 /**
  * The fields for a plan, with `answers` by their ids. A field without an answer keeps what the plan says. Undefined where the
@@ -83,7 +63,6 @@ export function answerPlan(
   if ([...syntaxFindings(parsed, false), ...findings].some(({ severity }) => severity === 'error'))
     return undefined;
   const rows = rowsOf(plan, platform, answers);
-  const ids = rows.map(({ id }) => id);
   let changes: PlanChanges = {};
   const fields = rows.map((row): AnswerField => {
     const answer = answers[row.id]?.trim() ?? row.suggested;
@@ -91,8 +70,7 @@ export function answerPlan(
     const own = changesOf(read.ok && answer !== row.suggested ? read.result : []);
     const problem = read.ok ? firstPlanError(`${planLines(undefined, own).join('\n')}\n`) : read.problem;
     changes = { ...changes, ...own };
-    const kind = row.id === 'prices' ? 'switch' : row.choices.length > 0 ? 'choice' : 'text';
-    return { ...toQuestion(row, ids, problem, language), kind };
+    return toField(row, problem, language);
   });
   const chosen = readPlatform(answers.platform ?? platform);
   return chosen.ok && fields.every(({ problem }) => problem === undefined)
@@ -105,8 +83,8 @@ function changesOf(written: readonly PlanEntry[]): PlanChanges {
   return Object.fromEntries(written.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
 }
 
-function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string, string>>): KeyQuestion[] {
-  const quantity = (key: string, title: Template, toYaml = quantityText): KeyQuestion => ({
+function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string, string>>): FieldRow[] {
+  const quantity = (key: string, title: Template, toYaml = typedNumber): KeyQuestion => ({
     id: `workload.${key}`,
     title,
     choices: [],
@@ -116,8 +94,9 @@ function rowsOf(plan: Plan, platform: Platform, answers: Readonly<Record<string,
   const data = dataRow(plan);
   const level = (plan.objectives.survive ?? unstatedSurvival.machines).value;
   const levels = (['none', 'host', 'zone', 'region'] as const).map((one) => choice(one, messages[one]));
-  const prices: KeyQuestion = {
+  const prices: FieldRow = {
     id: 'prices',
+    kind: 'switch',
     title: messages.prices,
     hint: messages.pricesHint,
     choices: [],
@@ -173,58 +152,38 @@ function dataRow(plan: Plan): KeyQuestion {
 function amountRow(data: string): KeyQuestion {
   return {
     id: 'tiflash',
-    title: messages.flashData,
+    title: tiflashWords.data,
     hint: messages.flashHint,
     choices: [],
     suggested: '',
     entries: (answer) => {
       if (/^0?$/.test(answer)) return writes();
-      const read = readData(answer);
-      if (!read.ok) return read;
-      const [bytes = 0, all = bytes] = [answer, data].map(bytesOf);
-      if (bytes > all) return { ok: false, problem: message(messages.tooMuch, { data }) };
-      const rows = Math.max(1, Math.floor(bytes / rowBytes));
-      return writesKey(
-        'workload.tables',
-        `[{ name: analytics, rows: ${rows}, row: ${rowBytes} B, tiflash: ${tiflashReplicas} }]`,
-      );
+      const all = parseQuantity(typedSize(data), 'bytes');
+      const table = amountTable(answer, all.ok ? all.value.mid : Infinity, `${tiflashReplicas}`);
+      if (!table.ok) return table;
+      return writesKey('workload.tables', `[{ ${table.result.map((pair) => pair.join(': ')).join(', ')} }]`);
     },
   };
 }
 
 /** TiFlash for a plan with tables: which of them it copies. A table that has replicas keeps their number. */
 function tablesRow(plan: Plan): KeyQuestion {
-  const tables = (asSequence(inWorkload(plan, 'tables'))?.items ?? []).flatMap((item, at) => {
-    const [map, table] = [asMap(item), plan.workload.tables[at]];
-    const keys = (map ? entries(map) : []).filter(({ key }) => key.text !== 'tiflash');
-    return {
-      name: table?.name?.value ?? `#${at + 1}`,
-      replicas: table?.tiflash?.value ?? 0,
-      pairs: keys.map(({ key, value }) => `${copyInFlow(key)}: ${copyInFlow(value)}`),
-    };
-  });
-  const names = tables.map(({ name }) => name);
+  const pairs = (asSequence(inWorkload(plan, 'tables'))?.items ?? []).map((item) =>
+    entries(asMap(item))
+      .filter(({ key }) => key.text !== 'tiflash')
+      .map(({ key, value }) => `${copyInFlow(key)}: ${copyInFlow(value)}`),
+  );
   return {
     id: 'tiflash',
-    title: messages.flashTables,
-    hint: messages.tablesHint,
+    title: tiflashWords.tables,
+    hint: tiflashWords.names,
     choices: [],
-    suggested: tables.flatMap(({ name, replicas }) => (replicas > 0 ? name : [])).join(', '),
+    suggested: copiedTables(plan),
     entries: (answer) => {
-      const wanted = answer.split(/[,，]/).flatMap((name) => name.trim() || []);
-      const name = wanted.find((one) => !names.includes(one));
-      if (name !== undefined)
-        return {
-          ok: false,
-          problem: message(messages.noTable, {
-            name,
-            names: names.slice(0, 5).join(', ') + (names.length > 5 ? ', …' : ''),
-          }),
-        };
-      const items = tables.map(({ name: own, replicas, pairs }) =>
-        wanted.includes(own) ? [...pairs, `tiflash: ${replicas || tiflashReplicas}`] : pairs,
-      );
-      return writesKey('workload.tables', `[${items.map((pairs) => `{ ${pairs.join(', ')} }`).join(', ')}]`);
+      const read = replicasFor(answer, plan.workload.tables, tiflashReplicas);
+      if (!read.ok) return read;
+      const items = pairs.map((own, at) => (read.result[at] ? [...own, `tiflash: ${read.result[at]}`] : own));
+      return writesKey('workload.tables', `[${items.map((own) => `{ ${own.join(', ')} }`).join(', ')}]`);
     },
   };
 }
@@ -232,9 +191,4 @@ function tablesRow(plan: Plan): KeyQuestion {
 function inWorkload({ root }: Plan, key: string) {
   const workload = asMap(root && find(root, 'workload')?.value);
   return workload && find(workload, key)?.value;
-}
-
-function bytesOf(text: string): number | undefined {
-  const read = parseQuantity(text, 'bytes');
-  return read.ok ? read.value.mid : undefined;
 }

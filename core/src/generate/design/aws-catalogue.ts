@@ -1,25 +1,14 @@
 /** `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
 
 import { hoursOfMonth } from '../../answers/size/machines';
+import { awsInstances, gp3, localDisks } from '../../base/facts/aws';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { awsInstances, awsTrafficPerGib, gp3, localDisks, s3PerGib } from './aws';
+import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../plan/aws-prices';
 import { tidbGigabytes } from './catalogue';
 
 type InstanceName = keyof typeof awsInstances;
 
-interface Volume {
-  readonly gigabytes: number;
-  readonly iops: number;
-  readonly mibps: number;
-}
-
 const [mib, gib] = [1024 ** 2, 1024 ** 3];
-
-/** "Deploy TiDB on AWS EKS" advises 400 MiB/s and 4,000 IOPS for TiKV, and 625 MiB/s and 6,000 IOPS for TiFlash. */
-export const tikvMibps = 400;
-
-/** As a plan writes them under `prices`. */
-export const awsPlanPrices = { traffic: `${awsTrafficPerGib} USD/GiB`, s3: `${s3PerGib} USD/GiB/month` };
 
 /** Each machine has at least what TiDB's documentation asks for in production, and a store has at most 4 TB. */
 export function awsCatalogue(): CatalogueMachine[] {
@@ -36,7 +25,7 @@ export function awsCatalogue(): CatalogueMachine[] {
     ...withVolumes(
       'tiflash',
       ['m6i.12xlarge'],
-      sizes.map((gigabytes) => ({ gigabytes, iops: 6000, mibps: 625 })),
+      sizes.map((gigabytes) => ({ gigabytes, ...tiflashSpeed })),
     ),
     ...(['c6i.2xlarge', 'c6i.4xlarge'] as const).map((name) => machineOf(name, 'tiproxy')),
     ...withVolumes('ticdc', ['m6i.4xlarge'], plain(500, 2000)),
@@ -85,18 +74,14 @@ function withLocalDisk(name: keyof typeof localDisks): CatalogueMachine {
   return { ...machineOf(name, 'tikv'), diskIops: reads, diskBytesPerSecond };
 }
 
-function withVolume(machine: CatalogueMachine, { gigabytes, iops, mibps }: Volume): CatalogueMachine {
-  // AWS sells whole GiB.
-  const monthly =
-    Math.ceil((gigabytes * 1e9) / gib) * gp3.perGib +
-    (iops - gp3.freeIops) * gp3.perIops +
-    (mibps - gp3.freeMibps) * gp3.perMibps;
+function withVolume(machine: CatalogueMachine, volume: Volume): CatalogueMachine {
+  const { gigabytes, iops, mibps } = volume;
   return {
     ...machine,
     name: `${machine.name}+gp3-${gigabytes / 1000}t-${iops / 1000}k`,
     diskBytes: gigabytes * 1e9,
     // `size` judges the speed of TiKV's disks only.
     ...(machine.for?.includes('tikv') && { diskIops: iops, diskBytesPerSecond: mibps * mib }),
-    price: (machine.price ?? 0) + monthly / hoursOfMonth,
+    price: (machine.price ?? 0) + volumeCost(volume) / hoursOfMonth,
   };
 }

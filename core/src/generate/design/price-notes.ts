@@ -1,10 +1,10 @@
 /** What an answer says about the prices of a built-in catalogue. */
 
+import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
 import type { Design, PriceSource } from '../../model/results/design-result';
 import { priceSourceText } from '../../present/summaries/design';
-import { awsInstances, awsOrigins, awsRegion } from './aws';
-import { tikvMibps } from './aws-catalogue';
+import { tikvMibps } from '../plan/aws-prices';
 import { isOnAws, type Wish } from './wish';
 
 const messages = {

@@ -90,5 +90,10 @@ export function readSurvival(text: string, machines: Names, zones: Names): Resul
 export function readData(text: string): Result<string> {
   const read = parseQuantity(text, 'bytes');
   const isAmount = read.ok && read.value.mid > 0 && read.value.mid <= 1e18;
-  return isAmount ? { ok: true, result: text.trim() } : refused(messages.data, { text });
+  return isAmount ? { ok: true, result: text.trim() } : refusedData(text);
+}
+
+/** Says that a text is no amount of data. */
+export function refusedData(text: string): Result<never> {
+  return refused(messages.data, { text });
 }

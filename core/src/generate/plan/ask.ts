@@ -41,12 +41,12 @@ export function allQuestions(planned: PlannedCluster, answers: Answers): PlanQue
   const described = describeCluster(planned.cluster, planned.plan);
   return [
     ...workloadQuestions(planned, answers),
-    ...hardwareQuestions(planned.cluster),
+    ...hardwareQuestions(planned),
     // The zones of an import may be known from its dumps alone.
     ...zoneQuestions(described.demand.subject, answers),
     ...estimateQuestions(described),
     ...diskSpeedQuestions(planned),
-    ...tableQuestions(described, answers),
+    ...tableQuestions(described),
   ];
 }
 
@@ -56,7 +56,7 @@ export type SizingKey = (typeof sizingKeys)[number];
 
 /** The keys without which a cluster cannot be sized, as far as no file has them. */
 export function missingSizingKeys(planned: PlannedCluster): SizingKey[] {
-  const rows = [...workloadQuestions(planned, {}), ...hardwareQuestions(planned.cluster)];
+  const rows = [...workloadQuestions(planned, {}), ...hardwareQuestions(planned)];
   return sizingKeys.filter((key) => rows.some(({ id, isOpen }) => id === key && isOpen));
 }
 
@@ -94,21 +94,27 @@ export function askInTurn(
     const answer = answers[row.id]?.trim();
     const next = answer === undefined ? undefined : withEntries(path, written, row.entries(answer));
     if (!next?.ok) return { question: toQuestion(row, ids, next?.problem, language) };
-    if (!row.isDraft) written = next.result;
+    written = next.result;
   }
   return { text: written };
 }
 
-function withEntries(path: string, text: string, entries: Result<readonly PlanEntry[]>): Result<string> {
+/** Returns the plan's text with the entries of an answer, or the reason why the plan's reader would refuse them. */
+export function withEntries(
+  path: string,
+  text: string,
+  entries: Result<readonly PlanEntry[]>,
+): Result<string> {
   if (!entries.ok) return entries;
   // The answer is checked alone: a mistake elsewhere in the plan is no reason to refuse it.
-  const alone = withPlanEntries(
-    path,
-    '',
-    entries.result.map((entry) => ({ path: entry.path.map(firstItem), yaml: entry.yaml })),
-  );
+  const firsts = entries.result.map(({ path: own, yaml }) => ({ path: own.map(firstItem), yaml }));
+  const alone = withPlanEntries(path, '', [...new Map(firsts.map((one) => [one.path.join(), one])).values()]);
   const problem = alone.ok ? firstPlanError(alone.result) : alone.problem;
-  return problem === undefined ? withPlanEntries(path, text, entries.result) : { ok: false, problem };
+  if (problem !== undefined) return { ok: false, problem };
+  const next = withPlanEntries(path, text, entries.result);
+  // An answer may also contradict the rest of the plan.
+  const error = next.ok && firstPlanError(text) === undefined ? firstPlanError(next.result) : undefined;
+  return error === undefined ? next : { ok: false, problem: error };
 }
 
 function firstItem(key: string | number): string | number {

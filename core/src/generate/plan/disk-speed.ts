@@ -1,29 +1,16 @@
 /** The question about the speed of TiKV's disks. */
 
-import { ordinarySsd, slowestSsd } from '../../base/facts/hardware';
 import { message, tr } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
-import { asMap, find } from '../../base/text/tree/walk';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
-import type { PlanEntry } from '../../input/formats/plan/entries';
+import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
 import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
-import { choice } from '../new/question';
-import { orType, type PlannedCluster, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+import { optionalQuestion, type PlannedCluster, type PlanQuestion, writes } from './question';
 
 const messages = {
   title: tr('How fast is a data disk of TiKV?'),
-  slowest: tr('a cloud volume without added speed'),
-  ordinary: tr('an ordinary SSD'),
-  fast: tr('a local NVMe disk'),
   noSpeed: tr('Type the IOPS and the bandwidth, such as 20000 IOPS, 500 MB/s.'),
 };
-
-const mib = 1024 ** 2;
-const kinds = [
-  [slowestSsd, messages.slowest],
-  [ordinarySsd, messages.ordinary],
-  [{ iops: 100_000, bandwidth: 1000 * mib }, messages.fast],
-] as const;
 
 type Speed = Readonly<Record<'iops' | 'bandwidth', string>>;
 
@@ -36,27 +23,13 @@ export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuest
   const lacksSize = [...places.values()].some(({ hardware }) => !hasSize(hardware));
   if (open.length === 0 || open.some(({ resources }) => !resources.diskBytes) || (lacksSize && isShared))
     return [];
-  return [
-    {
-      id: 'hardware.tikv.disks',
-      title: messages.title,
-      choices: [
-        ...kinds.map(([{ iops, bandwidth }, detail]) =>
-          choice(`${iops} IOPS, ${bandwidth / mib} MiB/s`, undefined, detail),
-        ),
-        unknownChoice(),
-      ],
-      suggested: unknown,
-      hint: orType('20000 IOPS, 500 MB/s'),
-      isOpen: true,
-      isOptional: true,
-      entries: (answer) => {
-        const speed = readSpeed(answer);
-        if (speed === undefined) return { ok: false, problem: message(messages.noSpeed) };
-        return writes(...[...places.values()].flatMap((place) => speedEntries(place, speed, plan)));
-      },
-    },
-  ];
+  const entries = (answer: string) => {
+    const speed = readSpeed(answer);
+    if (speed === undefined) return { ok: false, problem: message(messages.noSpeed) } as const;
+    return writes(...[...places.values()].flatMap((place) => speedEntries(place, speed, plan)));
+  };
+  const row = { id: 'hardware.tikv.disks', title: messages.title, isOpen: true, entries };
+  return [optionalQuestion(row, '20000 IOPS, 500 MB/s')];
 }
 
 /** Where the plan has the disks of a store, or where they belong if it has none. */
@@ -82,7 +55,7 @@ function hasSize(hardware: Hardware | undefined): boolean {
 
 /** Listed disks get the speeds that they lack. A single `disk` becomes a list of one. The size of a volume stays in its manifest. */
 function speedEntries({ path, hardware }: DiskPlace, speed: Speed, plan: Plan | undefined): PlanEntry[] {
-  const single = find(asMap(find(asMap(find(plan?.root, path[0])?.value), path[1])?.value), 'disk')?.value;
+  const single = planNodeAt(plan?.root, [...path, 'disk']);
   const listed = hardware?.disks.slice(single === undefined ? 0 : 1) ?? [];
   if (listed.length > 0 && (single === undefined || (hardware && speedAlone(hardware))))
     return listed.flatMap((disk, at) =>

@@ -5,12 +5,11 @@ import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import { standings } from '../../input/cluster/location';
-import { quantityText } from '../../input/formats/plan/edit';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
-import { orType, type PlanQuestion, unknown, unknownChoice, writes, writesKey } from './question';
+import { optionalQuestion, type PlanQuestion, typedNumber, typedSize, writes, writesKey } from './question';
 
 const messages = {
   reads: tr('Which share of the queries are reads?'),
@@ -45,25 +44,18 @@ const messages = {
 interface Row extends Partial<Pick<PlanQuestion, 'entries'>> {
   readonly id: string;
   readonly title: Template;
-  readonly choices: readonly (string | Choice)[];
+  readonly choices?: readonly Choice[];
   /** Of a typed answer. Without one, only the choices count. */
   readonly example?: string;
   readonly isOpen: boolean;
 }
 
-/** No choice is suggested: Enter alone would turn a guess into a stated fact. */
 export function estimateQuestions(cluster: Description): PlanQuestion[] {
   return [...dataRows(cluster), ...queryRows(cluster), ...cpuRows(cluster), ...latencyRows(cluster)].map(
-    ({ id, title, choices, example, isOpen, entries }) => ({
-      id,
-      title,
-      choices: [...choices.map((one) => (typeof one === 'string' ? choice(one) : one)), unknownChoice()],
-      suggested: unknown,
-      ...(example !== undefined && { hint: orType(example) }),
-      isOpen,
-      isOptional: true,
-      entries: entries ?? ((answer) => writesKey(id, quantityText(answer))),
-    }),
+    ({ example, ...row }) => {
+      const toYaml = example?.includes('B') ? typedSize : typedNumber;
+      return optionalQuestion({ entries: (answer) => writesKey(row.id, toYaml(answer)), ...row }, example);
+    },
   );
 }
 
@@ -76,7 +68,6 @@ function dataRows({ demand: { subject } }: Description): Row[] {
     {
       id: 'formulas.compression_ratio',
       title: messages.compression,
-      choices: ['25 %', '40 %', '60 %', '100 %'],
       example: '45 %',
       isOpen: isModelled && !isOwn('compression_ratio'),
       entries: (answer) => {
@@ -89,35 +80,30 @@ function dataRows({ demand: { subject } }: Description): Row[] {
     {
       id: 'objectives.headroom',
       title: messages.headroom,
-      choices: ['10 %', '20 %', '30 %'],
       example: '25 %',
       isOpen: workload.knowsData && plan?.objectives.headroom === undefined,
     },
     {
       id: 'workload.hotData',
       title: messages.hot,
-      choices: ['1 %', '5 %', '20 %', '100 %'],
       example: '300 GB',
       isOpen: workload.knowsData && plan?.workload.hotData === undefined,
     },
     {
       id: 'observed.storeUsed',
       title: messages.used,
-      choices: [],
       example: '610 GiB',
       isOpen: isModelled,
     },
     {
       id: 'observed.ingest',
       title: messages.ingest,
-      choices: ['10 GB/day', '100 GB/day', '1 TB/day'],
       example: '40 GB/day',
       isOpen: workload.knowsData && plan?.observed.ingest === undefined,
     },
     {
       id: 'formulas.insert_share',
       title: messages.inserts,
-      choices: ['0 %', '50 %', '100 %'],
       example: '30 %',
       isOpen: workload.tables.length > 0 && !isOwn('insert_share'),
       entries: (answer) =>
@@ -128,7 +114,6 @@ function dataRows({ demand: { subject } }: Description): Row[] {
     {
       id: 'formulas.hot_region_rows',
       title: messages.ceiling,
-      choices: [],
       example: '30000',
       isOpen: workload.tables.length > 0 && !isOwn('hot_region_rows'),
       entries: (answer) =>
@@ -139,7 +124,6 @@ function dataRows({ demand: { subject } }: Description): Row[] {
     {
       id: 'prices.node',
       title: messages.price,
-      choices: [],
       example: '0.4 USD/h',
       isOpen: (plan?.prices.nodes.size ?? 0) > 0 && unpricedMachines(subject) > 0,
     },
@@ -162,7 +146,6 @@ function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
     {
       id: 'workload.reads',
       title: messages.reads,
-      choices: ['50 %', '80 %', '95 %'],
       example: '70 %',
       isOpen: knowsQueries && (reads ?? statements) === undefined,
     },
@@ -177,14 +160,13 @@ function queryRows({ demand: { subject, sheet }, nodes }: Description): Row[] {
     {
       id: 'workload.autocommit',
       title: messages.autocommit,
-      choices: ['0 %', '50 %', '100 %'],
       example: '30 %',
       isOpen: knowsQueries && hasWrites && autocommit === undefined && !(tidbCpu && tikvCpu),
     },
     {
       id: 'workload.cdc',
       title: messages.cdc,
-      choices: [...(knowsQueries ? [choice('all', messages.allWrites)] : []), '5k', '20k', '100k'],
+      choices: knowsQueries ? [choice('all', messages.allWrites)] : [],
       example: '30k',
       isOpen: cdc === undefined && nodes.some(({ role }) => role === 'ticdc'),
     },
@@ -200,7 +182,6 @@ function cpuRows({ demand: { subject } }: Description): Row[] {
     return {
       id: `observed.${role}Cpu`,
       title: filled(qps === undefined ? messages.cpu : messages.cpuAt, args),
-      choices: ['10 %', '25 %', '50 %', '75 %'],
       example: '45 %',
       isOpen:
         shapes[role].count > 0 &&
@@ -216,19 +197,18 @@ function latencyRows({ demand: { subject } }: Description): Row[] {
   const level = widestLevel(subject);
   if (plan?.objectives.p99 === undefined || level === undefined) return [];
   const zones = new Set([...standings(cluster).values()].flatMap((one) => one.value('zone') ?? []));
-  const { low, mid, high } = usualRoundTripMs[level];
+  const { mid } = usualRoundTripMs[level];
   return [
     {
       id: `network.${level}`,
       title: filled(messages.trip, { level }),
-      choices: [low, mid, high].map((ms) => `${ms} ms`),
       example: `${2 * mid} ms`,
       isOpen: plan.network[level] === undefined,
     },
     {
       id: 'workload.zone',
       title: messages.zone,
-      choices: [...zones],
+      choices: [...zones].map((zone) => choice(zone)),
       isOpen: zones.size > 1 && plan.workload.zone === undefined,
     },
   ];

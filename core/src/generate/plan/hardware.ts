@@ -1,14 +1,30 @@
-/** The questions about the disks and the machines of each component. */
+/** The questions about the disks and the machines of each component, and their fields in the form. */
 
 import { groupBy } from '../../base/collections/maps';
 import { isCompanion } from '../../base/facts/hardware';
-import { filled, message, tr } from '../../base/messages/message';
+import { filled, message, tr, verbatim } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
+import { asMap, asSequence, find, textAt } from '../../base/text/tree/walk';
+import { printBytes, roundFamily } from '../../base/units/print';
+import { mountOf } from '../../input/cluster/apply-plan';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { likelyMounts } from '../../input/cluster/data-dir';
-import { quantityText } from '../../input/formats/plan/edit';
+import { dataDirOf, likelyMounts } from '../../input/cluster/data-dir';
+import type { Sourced } from '../../input/cluster/source';
+import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
+import type { Plan } from '../../input/formats/plan/plan';
+import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
-import { orType, type PlanQuestion, unknown, unknownChoice, writes } from './question';
+import { type FieldRow, textField } from './field';
+import {
+  optionalQuestion,
+  type PlannedCluster,
+  type PlanQuestion,
+  typedNumber,
+  typedSize,
+  unknown,
+  unknownChoice,
+  writes,
+} from './question';
 
 const messages = {
   disk: tr('How large is the data disk of a {name}?'),
@@ -21,7 +37,13 @@ const messages = {
   pod: tr('How large is a Pod of {name}?'),
   shape: tr('{cores} cores, {memory}'),
   machineHint: tr('Choose, or type the memory, with or without cores: 24 cores, 96 GiB'),
-  noShape: tr('Type the memory with its unit, such as 96 GiB or 24 cores, 96 GiB.'),
+  noShape: tr('Type the cores and the memory, such as 16c 64G.'),
+  withDisk: tr('with a disk of'),
+  diskAlone: tr('{name} disk'),
+  each: tr('for each store'),
+  shared: tr('that its stores share'),
+  differ: tr('They differ. A value here fills in those without one, or else replaces all.'),
+  fixed: tr('The grey values are from the cluster’s own files.'),
 };
 
 /** In the order in which they are asked for. A machine that several share is asked for with the first. */
@@ -35,8 +57,6 @@ const components = [
   { role: 'monitoring', name: 'Prometheus', usualGiB: 16 },
 ] as const;
 
-type Component = (typeof components)[number];
-
 /** Cores and GiB. */
 const shapes = [
   [4, 8],
@@ -47,67 +67,147 @@ const shapes = [
   [32, 128],
 ] as const;
 
-/** For each component of the cluster its disk, if it keeps data, and its machine. */
-export function hardwareQuestions({ instances }: Cluster): PlanQuestion[] {
+/** Returns each component with the nodes whose disks are asked for, and the processes of the machines that it is first on. */
+function partsOf({ instances }: Cluster) {
   const machines = [...groupBy(instances, machineOf).values()];
   const owners = groupBy(machines, (processes) =>
     components.find(({ role }) => processes.some((instance) => instance.role === role)),
   );
-  return components.flatMap((component) => {
+  return components.map((component) => {
     const { role } = component;
-    const owned = owners.get(component);
-    const keepsData = isStore(role) || (owned !== undefined && role !== 'tidb' && role !== 'tiproxy');
+    const owned = owners.get(component) ?? [];
+    const keepsData = isStore(role) || (owned.length > 0 && role !== 'tidb' && role !== 'tiproxy');
     const stores = keepsData ? instances.filter((one) => one.role === role) : [];
+    return { ...component, stores, machines: owned, ofCluster: machines.length };
+  });
+}
+
+type Part = ReturnType<typeof partsOf>[number];
+
+/** Returns for each component of the cluster the question about its disk, if it keeps data, and those about its machine. */
+export function hardwareQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
+  return partsOf(cluster).flatMap((part) => [
+    ...(part.stores.length === 0 ? [] : [diskQuestion(part, plan)]),
+    ...(part.machines.length === 0 ? [] : [machineQuestion(part, plan), coresQuestion(part, plan)]),
+  ]);
+}
+
+/** Returns a row of the form for each component: its machine, and behind it its disk. TiFlash is last, next to its data. */
+export function hardwareFields({ cluster, plan }: PlannedCluster): FieldRow[] {
+  const parts = partsOf(cluster).toSorted(
+    (a, b) => Number(a.role === 'tiflash') - Number(b.role === 'tiflash'),
+  );
+  return parts.flatMap((part) => {
+    const { role, name, machines, stores } = part;
+    const field = (question: PlanQuestion, values: string[], isFixed: boolean, own: Partial<FieldRow>) => {
+      const isAlike = new Set(values).size === 1;
+      const hint = isFixed ? messages.fixed : isAlike ? undefined : messages.differ;
+      const suggested = isAlike || isFixed ? [...new Set(values)].join(', ') : '';
+      const isRare = !isStore(role) && role !== 'tidb';
+      return textField(question, { suggested, isFixed, isRare, ...(hint && { hint }), ...own });
+    };
+    const isFiled = (value: Sourced<number> | undefined) => value !== undefined && value.origin !== 'plan';
+    const isOfPods = machines
+      .flat()
+      .every(({ host, resources: own }) => !host && isFiled(own.cpuCores) && isFiled(own.memoryBytes));
+    const isOfVolumes = stores.every(
+      ({ resources: own }) => isFiled(own.diskBytes) && own.machineDiskBytes === undefined,
+    );
+    const { isShared } = disksOf(stores);
+    const sizes = stores.map(({ resources: own }) =>
+      sizeText((isShared ? own.machineDiskBytes : undefined) ?? own.diskBytes?.value),
+    );
+    const machine = { title: verbatim(name), example: '16c 64G' };
+    const disk = {
+      title: machines.length > 0 ? messages.withDisk : filled(messages.diskAlone, { name }),
+      ...(isStore(role) && { after: isShared ? messages.shared : messages.each }),
+      example: isStore(role) ? '2 TB' : '200 GB',
+      isJoined: machines.length > 0,
+    };
     return [
-      ...(stores.length === 0 ? [] : [diskQuestion(component, stores)]),
-      ...(owned === undefined
-        ? []
-        : [
-            machineQuestion(component, owned, machines.length),
-            coresQuestion(component, owned, machines.length),
-          ]),
+      ...(machines.length > 0
+        ? [field(machineQuestion(part, plan), machines.map(shapeText), isOfPods, machine)]
+        : []),
+      ...(stores.length > 0 ? [field(diskQuestion(part, plan), sizes, isOfVolumes, disk)] : []),
     ];
   });
+}
+
+function sizeText(bytes: number | undefined): string {
+  return bytes === undefined ? '' : printBytes(bytes, roundFamily(bytes));
+}
+
+/** Returns `16c 64G`, or as much of it as is known. */
+function shapeText(processes: readonly Instance[]): string {
+  const [cores, memory] = (['cpu', 'memory'] as const).map(
+    (what) => processes.map((one) => stated(one, what)).find(Boolean)?.value,
+  );
+  return [cores && `${cores}c`, sizeText(memory).replace(' GiB', 'G')].filter(Boolean).join(' ');
 }
 
 function isStore(role: string): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-function machineOf({ host, id }: Instance): string {
-  return host?.value ?? id;
-}
-
-function diskQuestion({ role, name }: Component, stores: readonly Instance[]): PlanQuestion {
+/** Returns the folders of stores that stand on one machine, and whether those are all on one disk instead. */
+function disksOf(stores: readonly Instance[]) {
   const crowded = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
   const paths = [...new Set(crowded.flatMap(likelyMounts))];
+  return { paths, isShared: crowded.length > 0 && paths.length === 0 };
+}
+
+function diskQuestion({ role, name, stores }: Part, plan: Plan | undefined): PlanQuestion {
+  const { paths, isShared } = disksOf(stores);
   const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
-  const title = crowded.length === 0 ? messages.disk : messages.sharedDisk;
+  const title = isShared ? messages.sharedDisk : messages.disk;
+  const open = stores.filter(({ resources }) => resources.diskBytes === undefined);
+  // A machine's own entry outranks that of its component.
+  const places = groupBy(open.length > 0 ? open : stores, (store) =>
+    plan?.hosts.get(machineOf(store))?.disks.some(({ size }) => size) ? machineOf(store) : undefined,
+  );
   return {
     id: `hardware.${role}.disk`,
     title: filled(paths.length > 0 ? messages.disks : title, { name, paths: paths.join(', ') }),
     choices: [...sizes.map((size) => choice(size)), unknownChoice()],
     suggested: isStore(role) ? '2 TB' : unknown,
     hint: messages.diskHint,
-    isOpen: stores.some(({ resources }) => resources.diskBytes === undefined),
+    isOpen: open.length > 0,
     isOptional: !isStore(role),
-    entries: (answer) => {
-      const size = quantityText(answer);
-      if (paths.length === 0) return writes({ path: ['hardware', role, 'disk'], yaml: size });
-      const disks = paths.map((path) => `{ path: ${stringText(path)}, size: ${size} }`);
-      return writes({ path: ['hardware', role, 'disks'], yaml: `[${disks.join(', ')}]` });
-    },
+    entries: (answer) =>
+      writes(
+        ...[...places].flatMap(([host, own]) =>
+          sizeEntries(
+            host === undefined ? ['hardware', role] : ['hosts', host],
+            own,
+            typedSize(answer),
+            plan,
+          ),
+        ),
+      ),
   };
 }
 
-/** `machines` has the processes of each. */
-function machineQuestion(
-  { role, name, usualGiB }: Component,
-  machines: readonly (readonly Instance[])[],
-  ofCluster: number,
-): PlanQuestion {
-  const { open, asked, targets, isPod } = lacking('memory', role, machines, ofCluster);
-  const knowsCores = asked.every((processes) => processes.some((one) => has(one, 'cpu')));
+/** Listed disks get the size and keep their speeds. Stores in different folders get a disk each. */
+function sizeEntries(place: string[], stores: readonly Instance[], size: string, plan?: Plan): PlanEntry[] {
+  const { paths } = disksOf(stores);
+  const listed = (asSequence(planNodeAt(plan?.root, [...place, 'disks']))?.items ?? []).flatMap(
+    (item, at) => {
+      const path = textAt(asMap(item), 'path');
+      return find(asMap(item), 'size') ? { at, ...(path && { path }) } : [];
+    },
+  );
+  const used = new Set(stores.flatMap((store) => mountOf(dataDirOf(store) ?? '', listed)?.at ?? []));
+  if (used.size >= Math.max(1, paths.length))
+    return [...used].map((at) => ({ path: [...place, 'disks', at, 'size'], yaml: size }));
+  if (paths.length === 0) return [{ path: [...place, 'disk'], yaml: size }];
+  const disks = paths.map((path) => `{ path: ${stringText(path)}, size: ${size} }`);
+  return [{ path: [...place, 'disks'], yaml: `[${disks.join(', ')}]`, insteadOf: 'disk' }];
+}
+
+function machineQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
+  const { role, name, usualGiB } = part;
+  const { open, asked, targets, isPod } = lacking('memory', part, plan);
+  const knowsCores = asked.every((processes) => processes.some((one) => stated(one, 'cpu')));
   const choices = shapes.map(([cores, gib]) => {
     const memory = `${gib} GiB`;
     return knowsCores
@@ -133,65 +233,51 @@ function machineQuestion(
 }
 
 /** For machines whose memory is known. The question about the memory asks for the cores of the others. */
-function coresQuestion(
-  { role, name }: Component,
-  machines: readonly (readonly Instance[])[],
-  ofCluster: number,
-): PlanQuestion {
-  const { open, targets, isPod } = lacking('cpu', role, machines, ofCluster);
-  return {
-    id: `hardware.${role}.cpu`,
-    title: filled(isPod ? messages.podCores : messages.cores, { name }),
-    choices: [...['4', '8', '16', '32'].map((cores) => choice(cores)), unknownChoice()],
-    suggested: unknown,
-    hint: orType('24'),
-    isOpen: open.length > 0 && open.every((processes) => processes.some((one) => has(one, 'memory'))),
-    isOptional: true,
-    entries: (answer) =>
-      writes(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: quantityText(answer) }))),
+function coresQuestion(part: Part, plan: Plan | undefined): PlanQuestion {
+  const { open, targets, isPod } = lacking('cpu', part, plan);
+  const row = {
+    id: `hardware.${part.role}.cpu`,
+    title: filled(isPod ? messages.podCores : messages.cores, { name: part.name }),
+    isOpen: open.length > 0 && open.every((processes) => processes.some((one) => stated(one, 'memory'))),
+    entries: (answer: string) =>
+      writes(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: typedNumber(answer) }))),
   };
+  return optionalQuestion(row, '16');
 }
 
 /**
  * The machines that lack a value, those that are asked for, and where the plan takes it. A machine with other components
  * gets its own entry, which holds for them too. If the answer is for all `ofCluster` machines, it becomes the default.
  */
-function lacking(
-  what: 'cpu' | 'memory',
-  role: string,
-  machines: readonly (readonly Instance[])[],
-  ofCluster: number,
-) {
-  const open = machines.filter((processes) => !processes.some((one) => has(one, what)));
+function lacking(what: 'cpu' | 'memory', { role, machines, ofCluster }: Part, plan: Plan | undefined) {
+  const open = machines.filter((processes) => !processes.some((one) => stated(one, what)));
   const asked = open.length > 0 ? open : machines;
   const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
-  const targets =
-    open.length === ofCluster && open.some(isShared)
-      ? [['hardware', 'default']]
-      : [
-          ...(asked.every(isShared) ? [] : [['hardware', role]]),
-          ...asked.filter(isShared).flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
-        ];
+  const isListed = ([first]: readonly Instance[]) => {
+    const { cpu, memory } = (first && plan?.hosts.get(machineOf(first))) ?? {};
+    return (cpu ?? memory) !== undefined;
+  };
+  const isDefault = asked.length === ofCluster && asked.some(isShared) && !plan?.hardware.get(role)?.[what];
+  const own = asked.filter((processes) => isListed(processes) || (!isDefault && isShared(processes)));
+  const targets = [
+    ...(own.length === asked.length ? [] : [['hardware', isDefault ? 'default' : role]]),
+    ...own.flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
+  ];
   return { open, asked, targets, isPod: asked[0]?.[0]?.host === undefined };
 }
 
 /** A limit in a TiUP file does not say how large the machine is. */
-function has({ host, resources }: Instance, what: 'cpu' | 'memory'): boolean {
+function stated({ host, resources }: Instance, what: 'cpu' | 'memory'): Sourced<number> | undefined {
   const ofPod = what === 'cpu' ? resources.cpuCores : resources.memoryBytes;
   const ofMachine = what === 'cpu' ? resources.machineCores : resources.machineMemoryBytes;
-  return (host === undefined ? ofPod : ofMachine) !== undefined;
+  return host === undefined ? ofPod : ofMachine;
 }
 
-/** `64 GiB`, `16 cores, 64 GiB` or `16c64g`, as keys of the plan. Memory is sold in GiB, so `G` alone means that. */
+/** Reads `16c 64G`, `16 cores, 64 GiB` or one half of them, as keys of the plan. */
 function readShape(answer: string): [key: string, yaml: string][] | undefined {
-  const [, cores, amount, unit] =
-    /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?([\d.]+)\s*([mgt](?:i?b|i)?)$/i.exec(answer) ?? [];
-  if (amount === undefined || unit === undefined) return undefined;
-  const memory = `${amount} ${unit.charAt(0).toUpperCase()}${/^.b$/i.test(unit) ? 'B' : 'iB'}`;
-  return cores === undefined
-    ? [['memory', memory]]
-    : [
-        ['cpu', cores],
-        ['memory', memory],
-      ];
+  const [, cpu, memory] =
+    /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?([\d.]+\s*[mgt](?:i?b|i)?)?$/i.exec(answer) ?? [];
+  const values = Object.entries({ cpu, memory: memory && typedSize(memory, 'iB') });
+  const given = values.filter((pair): pair is [string, string] => pair[1] !== undefined);
+  return given.length === 0 ? undefined : given;
 }

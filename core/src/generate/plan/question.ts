@@ -3,6 +3,7 @@
 import { filled, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Cluster } from '../../input/cluster/cluster';
+import { quantityText } from '../../input/formats/plan/edit';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Choice, choice, type QuestionRow } from '../new/question';
@@ -18,8 +19,6 @@ export type Answers = Readonly<Record<string, string>>;
 
 /** Its `id` is the key of the plan that it asks for. The wizard and the form of `design` ask such questions too. */
 export interface KeyQuestion extends QuestionRow {
-  /** Its answer is checked but not written, because it would mislead without the answers after it. */
-  readonly isDraft?: boolean;
   /** What an answer writes. The plan's reader checks the entries afterwards. */
   readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
 }
@@ -30,6 +29,8 @@ export interface PlanQuestion extends KeyQuestion {
   readonly isOpen: boolean;
   /** It is asked only by its key, not among all that are open. */
   readonly isOptional?: boolean;
+  /** Of a typed answer. */
+  readonly example?: string | undefined;
 }
 
 /** The answer that writes nothing. */
@@ -50,7 +51,35 @@ export function writesKey(key: string, yaml: string): Result<readonly PlanEntry[
   return writes({ path: key.split('.'), yaml });
 }
 
-/** The hint of a question whose answer may be typed. */
-export function orType(example: string): Template {
-  return filled(tr('Type a value, such as {example}'), { example });
+/**
+ * Returns a typed size or rate as YAML, with the unit that a plan needs: `3T` becomes `3 TB`, and `500Gi` becomes `500 GiB`.
+ * Memory is sold in GiB, so its `bare` letter ends in `iB`.
+ */
+export function typedSize(answer: string, bare: 'B' | 'iB' = 'B'): string {
+  const spelled = (_: string, amount: string, letter: string, binary?: string, bytes?: string) =>
+    `${amount} ${letter.toUpperCase()}${binary ? 'iB' : bytes ? 'B' : bare}`;
+  return typedNumber(answer.replace(/([\d.]+)\s*([mgtp])(i)?(b)?(?=\s*(?:\/|$))/i, spelled));
+}
+
+/** Returns a typed number as YAML, without the commas between its thousands. */
+export function typedNumber(answer: string): string {
+  return quantityText(answer.replace(/(?<=\d),(?=\d{3}(?!\d))/g, ''));
+}
+
+/**
+ * Returns a question that only its key asks. With an `example`, its answer is typed; a client that can only offer choices
+ * offers the example. No choice is suggested: Enter alone would turn a guess into a stated fact.
+ */
+export function optionalQuestion(
+  row: Pick<PlanQuestion, 'id' | 'title' | 'isOpen' | 'entries'> & { readonly choices?: readonly Choice[] },
+  example?: string,
+): PlanQuestion {
+  const typed = example === undefined ? [] : [choice(example)];
+  return {
+    ...row,
+    choices: [...(row.choices ?? []), ...typed, unknownChoice()],
+    suggested: unknown,
+    ...(example && { example, hint: filled(tr('Type a value, such as {example}'), { example }) }),
+    isOptional: true,
+  };
 }

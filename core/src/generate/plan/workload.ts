@@ -1,8 +1,7 @@
 /** The questions about the platform, the data and the queries. *New Topology…* asks them too. */
 
 import { tr } from '../../base/messages/message';
-import { quantityText } from '../../input/formats/plan/edit';
-import { readData, readPlatform } from '../new/answers';
+import { readData, readPlatform, refusedData } from '../new/answers';
 import { choice } from '../new/question';
 import { questions } from '../new/questions';
 import {
@@ -10,6 +9,8 @@ import {
   type KeyQuestion,
   type PlannedCluster,
   type PlanQuestion,
+  typedNumber,
+  typedSize,
   unknown,
   unknownChoice,
   writesKey,
@@ -28,8 +29,8 @@ export const dataQuestion: KeyQuestion = {
   id: 'workload.data',
   ...questions.data({}),
   entries: (answer) => {
-    const read = readData(answer);
-    return read.ok ? writesKey('workload.data', quantityText(answer)) : read;
+    const size = typedSize(answer);
+    return readData(size).ok ? writesKey('workload.data', size) : refusedData(answer);
   },
 };
 
@@ -42,7 +43,7 @@ export const qpsQuestion: KeyQuestion = {
   ],
   suggested: '10k',
   hint: tr('Choose, or type another number: 25k'),
-  entries: (answer) => writesKey('workload.qps', quantityText(answer)),
+  entries: (answer) => writesKey('workload.qps', typedNumber(answer)),
 };
 
 export const growthQuestion: KeyQuestion = {
@@ -59,7 +60,7 @@ export const growthQuestion: KeyQuestion = {
 
 /** A growth as YAML. A number or a share alone is that of a year. */
 export function growthText(answer: string): string {
-  return quantityText(answer.replace(/^([\d.]+)\s*%?$/, '$1 %/year'));
+  return typedSize(answer.replace(/^([\d.]+)\s*%?$/, '$1 %/year'));
 }
 
 /** Data, QPS and growth. Growth is open only once there is an amount that can grow. */

@@ -104,7 +104,7 @@ describe('a chip', () => {
 
   it('writes no table whose size is unknown, since it would stand for all the data', () => {
     const plan = 'workload: { data: 1 TB }\n';
-    const given = { [`${tiflash}.row`]: 'unknown' };
+    const given = { [tiflash]: 'unknown' };
     assert.equal(answered(planned(plan, 'all components'), tiflash, given).text, plan);
   });
 });

@@ -1,8 +1,13 @@
-import { changeBetween, formatIn, LineIndex, render, tr, translate } from '#core/base';
+import { changeBetween, formatIn, type Language, LineIndex, render, tr, translate } from '#core/base';
 import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
 import { refusingFile } from '#core/workspace';
-import type { PlanEdit, PlanQuestionsAnswer, PlanQuestionsParams } from '../../protocol/plan-questions';
+import type {
+  PlanEdit,
+  PlanQuestionsAnswer,
+  PlanQuestionsParams,
+  PlanUnchanged,
+} from '../../protocol/plan-questions';
 import { toRange } from '../convert';
 import type { OpenDocument, Reading } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
@@ -42,12 +47,15 @@ export function planStep(session: Session, { uri, answers = {}, keys }: PlanQues
   return nextPlanStep(planFileOf(session, document, reading), reading, { answers, keys, language });
 }
 
-/** The same for a plan that is found already. */
-export function nextPlanStep(
+/**
+ * Returns the text that answers are written into, or why there is none. `before` is the plan as it is, and is undefined
+ * if there is no plan yet.
+ */
+export function writablePlan(
   file: PlanFile | undefined,
   { clusters: [cluster], analysis }: Reading,
-  { answers, keys, language }: Omit<AskOptions, 'text'>,
-): PlanStep {
+  language: Language,
+): PlanUnchanged | { readonly file: PlanFile; readonly before: string | undefined; readonly text: string } {
   const format = formatIn(language);
   const refusal =
     file === undefined
@@ -60,6 +68,19 @@ export function nextPlanStep(
   if (before !== undefined && isBrokenPlan(before))
     return { message: format(messages.broken, { path: file.path }) };
   const text = before ?? `# ${format(messages.title, { name: file.topology.split('/').at(-1) ?? '' })}\n`;
+  return { file, before, text };
+}
+
+/** Returns the next question or the change for a plan that is found already. */
+export function nextPlanStep(
+  found: PlanFile | undefined,
+  reading: Reading,
+  { answers, keys, language }: Omit<AskOptions, 'text'>,
+): PlanStep {
+  const format = formatIn(language);
+  const plan = writablePlan(found, reading, language);
+  if ('message' in plan) return plan;
+  const { file, before, text } = plan;
   const next = askPlan(file, { text, answers, keys, language });
   if ('question' in next) return next;
   if (next.text !== text)

@@ -1,5 +1,6 @@
 /** What TiDB's documentation says that a machine is good for. */
 
+import { localDisks } from '../../../base/facts/aws';
 import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
@@ -7,7 +8,6 @@ import type { CatalogueMachine } from '../../../input/formats/plan/plan';
 import { componentNames, roleOf } from '../../../model/sizing/components';
 import type { Arrangement } from '../arrangements';
 import type { Found } from '../attempt';
-import { localDisks } from '../aws';
 import type { Hardware, Role } from '../catalogue';
 import { nodesOn } from '../sharing';
 import { type Grade, grades, isForTests, isOnAws, type Wish } from '../wish';

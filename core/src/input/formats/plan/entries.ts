@@ -5,15 +5,18 @@ import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
 import { lineBreakOf, setPath } from '../../../base/text/edit/edit';
+import { removeBranch } from '../../../base/text/edit/remove-branch';
 import { type EditValue, pairLines } from '../../../base/text/edit/render';
 import { parseFile } from '../../../base/text/parse';
 import type { Edit, MapNode, ParsedFile, YamlNode } from '../../../base/text/tree/node';
-import { asMap, find, mapAt } from '../../../base/text/tree/walk';
+import { absolute } from '../../../base/text/tree/place';
+import { asMap, asSequence, find, mapAt } from '../../../base/text/tree/walk';
 
 /** A value for the plan, as YAML on one line. */
 export interface PlanEntry {
   /** A number is an item of a list. A list that is not there yet gets one item. */
   readonly path: readonly (string | number)[];
+  /** An empty text removes the key. */
   readonly yaml: string;
   /** A key beside the last one of `path`, whose line the entry takes. */
   readonly insteadOf?: string;
@@ -27,7 +30,8 @@ const blocked = tr(
 );
 
 /** Returns the text of the plan at `path` with all entries. Refuses if an alias, a list or a scalar is in the way of one. */
-export function withPlanEntries(path: string, text: string, entries: readonly PlanEntry[]): Result<string> {
+export function withPlanEntries(path: string, text: string, all: readonly PlanEntry[]): Result<string> {
+  const entries = all.filter(({ yaml }) => yaml !== '');
   const marked = entries.map((entry, at) => ({ path: entry.path, yaml: `REGIONWISE_VALUE_${at}` }));
   const steps = [
     ...entries.flatMap((entry) =>
@@ -38,6 +42,7 @@ export function withPlanEntries(path: string, text: string, entries: readonly Pl
         (file: ParsedFile) =>
           writeKey(file, `${key}`, below),
     ),
+    ...all.flatMap((entry) => (entry.yaml === '' ? (file: ParsedFile) => removeKey(file, entry) : [])),
   ];
   let result = text;
   for (const step of steps) {
@@ -61,6 +66,25 @@ function edited(path: string, text: string, editsFor: (file: ParsedFile) => read
   const file = parseFile(path, text);
   const checked = checkEdits(editsFor(file), [file]);
   return checked.ok ? { ok: true, result: checked.result[0]?.after ?? text } : checked;
+}
+
+/** Returns the value at a path of keys and indexes. */
+export function planNodeAt(root: YamlNode | undefined, path: PlanEntry['path']): YamlNode | undefined {
+  return path.reduce<YamlNode | undefined>(
+    (node, key) => asSequence(node)?.items[Number(key)] ?? find(asMap(node), `${key}`)?.value,
+    root,
+  );
+}
+
+/** A comment behind the key stays on its line. */
+function removeKey({ text, documents }: ParsedFile, { path }: PlanEntry): readonly Edit[] {
+  const map = asMap(planNodeAt(documents[0]?.root, path.slice(0, -1)));
+  const pair = find(map, `${path.at(-1)}`);
+  if (map === undefined || pair === undefined) return [];
+  const { from, to } = absolute(pair);
+  const gap = /^[ \t]+(?=#)/.exec(text.slice(to))?.[0].length;
+  if (gap === undefined || map.flow) return removeBranch(map, pair);
+  return [{ at: { block: { path: pair.block.path, text, start: 0 }, from, to: to + gap }, newText: '' }];
 }
 
 function renameKey({ documents }: ParsedFile, { path, insteadOf = '' }: PlanEntry): Edit[] {

@@ -1,0 +1,81 @@
+import { strict as assert } from 'node:assert';
+import type { PlanForm } from '../../../server/src/protocol/plan-form';
+import { FormHost, type Inputs } from '../../webview/form/host';
+
+const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
+
+/** A form whose server appends each input that is a number to the plan, as ` name=value`. */
+function hosted(kept: Inputs = {}) {
+  const state = { plan: 'plan', saved: 'plan', kept, pages: 0, isClosed: false };
+  let next = '';
+  const host = new FormHost(
+    {
+      request: async ({ inputs = {}, base = state.plan }): Promise<PlanForm> => {
+        const refused = Object.keys(inputs).filter((name) => !Number(inputs[name]));
+        const taken = Object.entries(inputs).filter(([name]) => !refused.includes(name));
+        next = [base, ...taken.map((pair) => pair.join('='))].join(' ');
+        const edit = next !== state.plan && {
+          edit: { edit: { documentChanges: [] }, closedTexts: {}, words },
+        };
+        const plan = { uri: 'plan', text: state.plan };
+        return { title: '', html: '', plan, base, written: next, refused, ...edit };
+      },
+      apply: async () => {
+        state.plan = next;
+        return 'done';
+      },
+      load: () => void state.pages++,
+      post: () => undefined,
+      keep: (inputs) => Object.assign(state, { kept: inputs }),
+      save: async () => Boolean(Object.assign(state, { saved: state.plan })),
+      close: () => Object.assign(state, { isClosed: true }),
+    },
+    kept,
+  );
+  const type = (inputs: Inputs) => {
+    host.hear({ type: 'inputs', serial: 1, inputs });
+    return host.flush();
+  };
+  const save = async () => {
+    host.hear({ type: 'save' });
+    await new Promise((resolve) => setImmediate(resolve));
+  };
+  return { host, state, type, save };
+}
+
+describe('the host of the form', () => {
+  it('edits the plan without saving it, and takes back a value that becomes unreadable', async () => {
+    const { state, type } = hosted();
+    await type({ a: '1', b: '2' });
+    assert.deepEqual([state.plan, state.saved, state.kept], ['plan a=1 b=2', 'plan', {}]);
+    await type({ a: '1x' });
+    assert.deepEqual([state.plan, state.kept], ['plan b=2', { a: '1x' }]);
+  });
+
+  it('keeps each keystroke at once, and writes it when the form opens again', async () => {
+    const first = hosted();
+    const typed = first.type({ a: '1' });
+    const again = hosted(first.state.kept);
+    await Promise.all([typed, again.host.show()]);
+    assert.equal(again.state.plan, 'plan a=1');
+  });
+
+  it('never writes over an edit by hand, and loads the page anew for it', async () => {
+    const { state, type } = hosted();
+    await type({ a: '1' });
+    state.plan = 'plan a=5 # mine';
+    await type({ b: '2' });
+    assert.deepEqual([state.plan, state.pages], ['plan a=5 # mine b=2', 1]);
+  });
+
+  for (const [b, saved, isClosed] of [
+    ['2', 'plan a=1 b=2', true],
+    ['x', 'plan a=1', false],
+  ] as const)
+    it(`saves what was typed a moment ago, and ${isClosed ? 'closes' : 'stays for what it cannot read'}`, async () => {
+      const { host, state, save } = hosted();
+      host.hear({ type: 'inputs', serial: 1, inputs: { a: '1', b } });
+      await save();
+      assert.deepEqual([state.saved, state.isClosed], [saved, isClosed]);
+    });
+});

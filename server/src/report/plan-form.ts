@@ -1,0 +1,120 @@
+/** The page of *Size this cluster…*: a row for each figure, and the verdict at its foot. */
+
+import { formatIn, type Language, tr } from '#core/base';
+import type { AnswerField } from '#core/generate';
+import { type OutcomeStatus, statusMarks } from '#core/model';
+import { control, controlStyle, fieldId, fieldNotes } from './form';
+import { html, type Markup, prose } from './markup';
+import { wholePage } from './page';
+import { pageStyle } from './style';
+import { statusSign } from './summary';
+
+export const formTitle = tr('Size {name}');
+
+const messages = {
+  about: tr('The lenses follow each answer. Leave out what you do not know.'),
+  more: tr('More: other machines, zones, kinds of queries, measured CPU and memory'),
+  copy: tr('Copy the SQL'),
+  copied: tr('Copied'),
+  refused: tr('“{label}” cannot be read, so it is not in the plan.'),
+  save: tr('Save the plan'),
+};
+
+const style = `${controlStyle}
+html { scroll-padding: 60px 0 110px; }
+main { max-width: 760px; padding: 18px 20px 0; }
+h1 { margin: 0; font-size: 20px; }
+.sizing > p { margin-bottom: 12px; color: var(--faint); }
+.row { display: grid; grid-template-columns: 120px minmax(0, 1fr); gap: 2px 10px; padding: 7px 0; border-top: 1px solid var(--line); }
+.row > label { padding-top: 3px; color: var(--faint); }
+.row.asked { margin: 0 -10px; padding-inline: 10px; box-shadow: inset 3px 0 var(--focus); }
+.row .entry { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 7px; }
+.row input[type=text] { width: 96px; }
+.row .value { font-size: 12.5px; }
+.row .link { margin-left: 4px; }
+.sizing details { margin: 0; }
+.sizing summary { padding: 8px 0; color: var(--faint); cursor: pointer; }
+.sizing details .row { grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); }
+.sizing details .row input:only-child { width: 190px; max-width: 100%; }
+.foot { position: sticky; bottom: 0; display: flex; align-items: center; gap: 12px; min-height: 56px; padding: 8px 0; border-top: 1px solid var(--line); background: var(--bg); }
+.foot [role=status] { flex: 1; }
+.foot :is([aria-busy], [inert]) { color: var(--faint); }
+.foot p { display: flex; gap: 7px; align-items: baseline; }
+.foot p:first-child { font-weight: 600; }
+.foot button { flex: none; padding: 4px 12px; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 6px;
+  background: var(--vscode-button-background, var(--link)); color: var(--vscode-button-foreground, var(--bg)); }
+@media (max-width: 480px) { .row, .sizing details .row { grid-template-columns: minmax(0, 1fr); } }
+`;
+
+interface Line {
+  readonly status: OutcomeStatus;
+  readonly headline: string;
+}
+
+export interface FormPage {
+  readonly title: string;
+  readonly fields: readonly AnswerField[];
+  /** The keys of the plan whose rows are marked. The first gets the focus. */
+  readonly keys: readonly string[];
+  /** The verdicts of the first lens. Without them, the page keeps those on show. */
+  readonly verdict: (Line & { readonly other?: Line }) | undefined;
+  readonly language: Language;
+}
+
+type Row = [AnswerField, ...AnswerField[]];
+
+/** Returns the whole page, with `{{nonce}}` still to be filled in. */
+export function planFormPage({ title, fields, keys, verdict, language }: FormPage): string {
+  const format = formatIn(language);
+  const rows: Row[] = [];
+  for (const field of fields) {
+    if (field.isJoined) rows.at(-1)?.push(field);
+    else rows.push([field]);
+  }
+  const asked = keys.flatMap((key) => fieldFor(key, fields) ?? []);
+  const refused = rows.find((row) => row.some(({ problem }) => problem !== undefined));
+  const isAsked = (row: Row) => row.some((field) => asked.includes(field));
+  const drawn = (row: Row) => rowOf(row, isAsked(row), language);
+  const rare = rows.filter(([first]) => first.isRare);
+  const isOpen = rare.some((row) => isAsked(row) || row === refused);
+  const lines: Line[] = refused
+    ? [{ status: 'failed', headline: format(messages.refused, { label: refused[0].title }) }]
+    : [verdict ?? [], verdict?.other ?? []].flat();
+  const status = lines.map(
+    ({ status, headline }) =>
+      html`<p>${statusSign(status)}<span>${prose(headline.replace(`${statusMarks[status]} `, ''))}</span></p>`,
+  );
+  const body = html`<main><div class="sizing" data-inputs=""${asked[0] && html` data-focus="${fieldId(asked[0])}"`}><h1>${title}</h1><p>${format(messages.about)}</p>
+<div id="fields" data-part="fields">${rows.filter(([first]) => !first.isRare).map(drawn)}
+<details id="more"${isOpen ? html` open` : undefined}><summary>${format(messages.more)}</summary>${rare.map(drawn)}</details></div>
+<div class="foot"><div id="status" role="status" data-part="status"${lines.length === 0 ? html` inert` : undefined}>${status}</div><button type="button" data-ask="save">${format(messages.save)}</button></div></div></main>`;
+  return wholePage(title, language, pageStyle + style, body);
+}
+
+/** Returns the field for a key of the plan. One field holds both the cores and the memory of a machine. */
+function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | undefined {
+  const wanted = key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
+  return (
+    fields.find(({ id }) => id === wanted) ??
+    fields.find(({ id }) => id.startsWith(`${wanted}.`) || wanted.startsWith(`${id}.`))
+  );
+}
+
+/** The first field names the row. The titles of the others stand before them, unless they are buttons. */
+function rowOf(row: Row, isAsked: boolean, language: Language): Markup {
+  const format = formatIn(language);
+  const [first] = row;
+  const [id, noteId] = [fieldId(first), `${fieldId(first)}-note`];
+  const controls = row.map((field) => {
+    const { title, after, kind } = field;
+    const isText = kind === 'text';
+    const name = field !== first ? `${first.title}: ${title}` : isText ? undefined : title;
+    const before = field !== first && isText ? html`<span>${title}</span>` : undefined;
+    return html`${before}${control(field, noteId, name)}${after && html`<span>${after}</span>`}`;
+  });
+  const sql = row.find((field) => field.sql)?.sql;
+  const copy =
+    sql &&
+    html`<code class="unseen" aria-hidden="true">${sql}</code><button type="button" class="link" title="${sql}" data-copied="${format(messages.copied)}">${format(messages.copy)}</button>`;
+  return html`<div class="row${isAsked ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copy}</div></div></div>`;
+}
