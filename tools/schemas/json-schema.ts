@@ -45,7 +45,7 @@ function unitPattern(name: DimensionName): string {
     const alike = [...units].filter(
       ([, unit]) => sameExponents(unit.exponents, exponents) && (unit.bits !== true || name === 'byteRate'),
     );
-    const choice = `(?:${alike.map(([symbol]) => escaped(symbol)).join('|')})`;
+    const choice = part === 'USD' ? '[A-Z]{3}' : `(?:${alike.map(([symbol]) => escaped(symbol)).join('|')})`;
     return index === 0 && own === undefined ? `${choice}?` : choice;
   });
   return `(?:${parts.join('\\s*/\\s*')})`;

@@ -25,17 +25,17 @@ html { scroll-padding: 60px 0 110px; }
 main { max-width: 760px; padding: 18px 20px 0; }
 h1 { margin: 0; font-size: 20px; }
 .sizing > p { margin-bottom: 12px; color: var(--faint); }
-.row { display: grid; grid-template-columns: 120px minmax(0, 1fr); gap: 2px 10px; padding: 7px 0; border-top: 1px solid var(--line); }
-.row > label { padding-top: 3px; color: var(--faint); }
-.row.asked { margin: 0 -10px; padding-inline: 10px; box-shadow: inset 3px 0 var(--focus); }
-.row .entry { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 7px; }
-.row input[type=text] { width: 96px; }
-.row .value { font-size: 12.5px; }
-.row .link { margin-left: 4px; }
+.field { display: grid; grid-template-columns: 120px minmax(0, 1fr); gap: 2px 10px; padding: 7px 0; border-top: 1px solid var(--line); }
+.field > label { padding-top: 3px; color: var(--faint); }
+.field.asked { margin: 0 -10px; padding-inline: 10px; box-shadow: inset 3px 0 var(--focus); }
+.field .entry { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 7px; }
+.field input[type=text] { width: 96px; }
+.field .value { font-size: 12.5px; }
+.field .link { margin-left: 4px; }
 .sizing details { margin: 0; }
 .sizing summary { padding: 8px 0; color: var(--faint); cursor: pointer; }
-.sizing details .row { grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); }
-.sizing details .row input:only-child { width: 190px; max-width: 100%; }
+.sizing details .field { margin-bottom: 0; overflow: visible; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); }
+.sizing details .field input:only-child { width: 190px; max-width: 100%; }
 .foot { position: sticky; bottom: 0; display: flex; align-items: center; gap: 12px; min-height: 56px; padding: 8px 0; border-top: 1px solid var(--line); background: var(--bg); }
 .foot [role=status] { flex: 1; }
 .foot :is([aria-busy], [inert]) { color: var(--faint); }
@@ -43,7 +43,7 @@ h1 { margin: 0; font-size: 20px; }
 .foot p:first-child { font-weight: 600; }
 .foot button { flex: none; padding: 4px 12px; border: 1px solid var(--vscode-contrastBorder, transparent); border-radius: 6px;
   background: var(--vscode-button-background, var(--link)); color: var(--vscode-button-foreground, var(--bg)); }
-@media (max-width: 480px) { .row, .sizing details .row { grid-template-columns: minmax(0, 1fr); } }
+@media (max-width: 480px) { .field, .sizing details .field { grid-template-columns: minmax(0, 1fr); } }
 `;
 
 interface Line {
@@ -116,5 +116,5 @@ function rowOf(row: Row, isAsked: boolean, language: Language): Markup {
   const copy =
     sql &&
     html`<code class="unseen" aria-hidden="true">${sql}</code><button type="button" class="link" title="${sql}" data-copied="${format(messages.copied)}">${format(messages.copy)}</button>`;
-  return html`<div class="row${isAsked ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copy}</div></div></div>`;
+  return html`<div class="field${isAsked ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copy}</div></div></div>`;
 }

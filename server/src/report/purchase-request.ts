@@ -12,9 +12,9 @@ const messages = {
   now: tr('Now'),
   nodes: tr('What to buy'),
   each: tr('Each node'),
-  cost: tr('USD a month'),
-  price: tr('The cluster costs {usd} USD a month.'),
-  rises: tr('The bill rises from {usd} to {after} USD a month.'),
+  cost: tr('{currency} a month'),
+  price: tr('The cluster costs {cost} {currency} a month.'),
+  rises: tr('The bill rises from {cost} to {after} {currency} a month.'),
   noPrices: tr('The cost is unknown, because the plan lacks prices.'),
   assumptions: tr('The assumptions that matter most'),
   range: tr('{name} needs {low} to {high} nodes, and a measurement would narrow that'),
@@ -25,13 +25,14 @@ const assumptionsMost = 3;
 /** Returns what to buy, by when and for how much, and the assumptions that move this most. `chips` are those of the cluster. */
 export function purchaseRequest(size: SizeResult, chips: readonly Chip[], language: Language): string {
   const format = formatIn(language);
-  const { cluster, outcome, answer, notes = [], costPerMonth } = size;
+  const { cluster, outcome, answer, notes = [], costPerMonth, currency = 'USD' } = size;
   const after = priceAfterOrder(size);
   const price =
     costPerMonth === null || (after === undefined && size.additions.length > 0)
       ? format(messages.noPrices)
       : format(after === undefined ? messages.price : messages.rises, {
-          usd: printNumber(costPerMonth),
+          cost: printNumber(costPerMonth),
+          currency,
           after: printNumber(after ?? 0),
         });
   const assumptions = isEnough(size.needs) === undefined ? [] : assumptionLines(size, chips, language);
@@ -61,7 +62,13 @@ function orderTable(size: SizeResult, language: Language): string {
   });
   const columns = [messages.nodes, messages.each, messages.when].map((head) => left(format(head)));
   return tableMarkdown(
-    { columns: [...columns, ...(isPriced ? [right(format(messages.cost))] : [])], rows },
+    {
+      columns: [
+        ...columns,
+        ...(isPriced ? [right(format(messages.cost, { currency: size.currency ?? 'USD' }))] : []),
+      ],
+      rows,
+    },
     language,
   );
 }

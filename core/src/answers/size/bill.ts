@@ -11,7 +11,7 @@ import { listedCosts } from './machines';
 
 const services = { s3: 'object_cost', traffic: 'traffic_cost', backups: 'backup_cost' } as const;
 
-/** Returns the bill of `month` in USD, for the nodes that the files list. Empty where a machine has no price. */
+/** Returns the bill of `month` in the plan's currency, for the nodes that the files list. Empty where a machine has no price. */
 export function billOf(cluster: Description, month: number): BillLine[] {
   const machines = listedCosts(cluster.demand.subject);
   if (machines === undefined) return [];

@@ -39,7 +39,7 @@ export function machineInputs({ cluster, plan }: Subject, needs: readonly Order[
 
 export const hoursOfMonth = 730;
 
-/** Returns USD a month for the machines that a component needs. Null without prices. */
+/** Returns the monthly cost of the machines that a component needs. Null without prices. */
 export function costOf(
   component: Component,
   { cluster, plan }: Subject,
@@ -70,7 +70,7 @@ type HourlyPrice = (payer: Payer) => number | undefined;
 
 type Payer = Component | 'other';
 
-/** Returns USD a month for the machines that the files list, by the component that pays. Undefined where one has no price. */
+/** Returns the monthly cost of the machines that the files list, by the component that pays. Undefined where one has no price. */
 export function listedCosts(
   { cluster, plan }: Subject,
   prices?: HourlyPrice,

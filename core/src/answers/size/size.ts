@@ -6,6 +6,7 @@ import type { Result } from '../../base/result';
 import { toEnd } from '../../base/steps';
 import { otherProfile } from '../../engines/formula/catalogue';
 import type { GivenValue } from '../../engines/formula/sheet';
+import { currencyOf } from '../../input/formats/plan/plan';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { observedMemory } from '../../model/budgets/memory/observed';
 import { cpuSkew, usesOf } from '../../model/budgets/uses';
@@ -146,6 +147,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     needs,
     lasts: lastsOf(described, orders, horizon),
     bill,
+    ...(currencyOf(subject.plan) !== 'USD' && { currency: currencyOf(subject.plan) }),
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
     additions,
     measureNext: measureNext(described, needs, horizon),

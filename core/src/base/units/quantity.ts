@@ -16,6 +16,8 @@ export interface Quantity<D extends DimensionName = DimensionName> extends Inter
   readonly dimension: D;
   /** For sizes and their rates: how the user wrote it, so that it is shown again so. */
   readonly family?: ByteFamily;
+  /** The code of a price's currency, where that is not USD. The value is in that currency. */
+  readonly currency?: string;
 }
 
 export function exactly(value: number): Interval {

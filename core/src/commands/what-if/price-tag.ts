@@ -8,7 +8,7 @@ import { type Lasting, lastingOf } from './lasting';
 import { type Capacity, capacityOf } from './prospects';
 
 const messages = {
-  cost: tr('{usd} USD a month'),
+  cost: tr('{cost} {currency} a month'),
   longer: tr('lasts {months} months longer'),
   monthLonger: tr('lasts 1 month longer'),
   shorter: tr('lasts {months} months less'),
@@ -36,10 +36,11 @@ export function* priceTag(before: Description, after: Description, language: Lan
 }
 
 /** Returns `+2,400 USD a month` or `−300 USD a month`. Undefined where the cost stays the same, or is unknown. */
-export function addedCost({ costUsd: was }: Capacity, { costUsd }: Capacity, language: Language) {
-  const more = was === null || costUsd === null ? 0 : Math.round(costUsd) - Math.round(was);
-  const usd = (more < 0 ? '−' : '+') + printNumber(Math.abs(more));
-  return more === 0 ? undefined : formatIn(language)(messages.cost, { usd });
+export function addedCost(was: Capacity, { cost: now, currency }: Capacity, language: Language) {
+  if (was.cost === null || now === null || was.currency !== currency) return undefined;
+  const more = Math.round(now) - Math.round(was.cost);
+  const cost = (more < 0 ? '−' : '+') + printNumber(Math.abs(more));
+  return more === 0 ? undefined : formatIn(language)(messages.cost, { cost, currency });
 }
 
 function lastingWords(was: Lasting, now: Lasting, language: Language): string[] {

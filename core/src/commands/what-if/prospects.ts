@@ -9,6 +9,7 @@ import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
 import type { Cluster } from '../../input/cluster/cluster';
+import { currencyOf } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { OverallVerdict } from '../../model/results/report';
@@ -31,7 +32,8 @@ export interface Capacity {
   /** Why `size` refuses. */
   readonly sizeProblem?: string;
   /** The total of the bill, as `size` has it. Null where a machine has no price. */
-  readonly costUsd: number | null;
+  readonly cost: number | null;
+  readonly currency: string;
 }
 
 export interface ProspectOptions {
@@ -78,6 +80,7 @@ export function* capacityOf(described: Description, options: ProspectOptions): S
   return {
     size: size.ok ? size.result : null,
     ...(!size.ok && { sizeProblem: render(size.problem, options.language) }),
-    costUsd: monthlyPrice(described) ?? null,
+    cost: monthlyPrice(described) ?? null,
+    currency: currencyOf(described.demand.subject.plan),
   };
 }

@@ -80,6 +80,7 @@ function linesOf(pair: Pair, spec: KeySpec, language: Language): string[] {
 /** A size in both families, so that nobody takes the one for the other. */
 function inEveryUnit(quantity: Quantity): string {
   const first = printInterval(quantity, quantity.dimension, quantity.family);
+  if (quantity.currency !== undefined) return first.replaceAll('USD', quantity.currency);
   if (quantity.dimension !== 'bytes' || !isExact(quantity)) return first;
   const other = printBytes(quantity.mid, quantity.family === 'binary' ? 'decimal' : 'binary');
   return other === first ? first : `${first} = ${other}`;

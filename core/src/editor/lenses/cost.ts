@@ -5,13 +5,16 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import { currencyOf } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
-const cost = tr('{usd} USD a month');
+const cost = tr('{cost} {currency} a month');
 
 /** Returns the total of the bill. Returns undefined where a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string | undefined {
   if (!plan?.prices.nodes.size) return undefined;
-  const usd = monthlyPrice(describeCluster(cluster, plan));
-  return usd === undefined ? undefined : formatIn(language)(cost, { usd: printNumber(usd) });
+  const total = monthlyPrice(describeCluster(cluster, plan));
+  return total === undefined
+    ? undefined
+    : formatIn(language)(cost, { cost: printNumber(total), currency: currencyOf(plan) });
 }

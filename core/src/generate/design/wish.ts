@@ -12,6 +12,7 @@ import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
+import { currencyOf, pricesOf } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { readParsed } from '../../input/formats/read';
 import { levelWord } from '../../model/results/names';
@@ -89,6 +90,7 @@ const messages = {
   rto: tr(
     'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or set objectives.survive to host.',
   ),
+  currency: tr('Designs are priced in USD. Give `prices` in USD, or remove them.'),
   budget: tr('A budget needs prices. Write `catalogue: aws`, or list your machines with their prices there.'),
 };
 
@@ -106,6 +108,8 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   };
   const error = [...syntaxFindings(parsed, false), ...own.findings].find(isError);
   if (error !== undefined) return { ok: false, problem: problemAt(() => error.at, error.message) };
+  if (currencyOf(own.plan) !== 'USD')
+    return { ok: false, problem: problemAt((plan) => pricesOf(plan)[0]?.at, message(messages.currency)) };
   const [size, second] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
   if (size !== undefined && second !== undefined)
     return { ok: false, problem: message(messages.twoSizes, { size, second }) };

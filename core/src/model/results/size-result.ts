@@ -21,7 +21,9 @@ export interface SizeResult extends Warned {
   readonly lasts: number | null;
   /** What the nodes that the files list cost in the month of the horizon. Empty where a machine has no price. */
   readonly bill: readonly BillLine[];
-  /** USD: the sum of the middle values of `bill`. Null where that is empty. */
+  /** The code of the currency of all costs. Absent for USD. */
+  readonly currency?: string;
+  /** The sum of the middle values of `bill`. Null where that is empty. */
   readonly costPerMonth: number | null;
   /** The machines to add, the earliest first. */
   readonly additions: readonly Addition[];
@@ -91,7 +93,7 @@ export interface Duration {
 export interface BillLine {
   /** `traffic`: between zones. `s3`: TiFlash's data. `other`: machines that run nothing that is sized, such as Grafana. */
   readonly what: Component | 'other' | 'traffic' | 's3' | 'backups';
-  /** USD, or the `costUnit` of a design. */
+  /** In the `currency` of the result, or the `costUnit` of a design. */
   readonly costPerMonth: Interval;
 }
 
@@ -156,7 +158,7 @@ export interface Need {
   } | null;
   /** What each must have where more of them are no help: one PD leads. Null where it has it. */
   readonly larger: { readonly cores: number } | null;
-  /** USD for the machines that it needs. A shared machine counts for its most expensive component. Null without prices. */
+  /** The cost of the machines that it needs. A shared machine counts for its most expensive component. Null without prices. */
   readonly costPerMonth: number | null;
   /** `count.mid` as the load grows, from now on. */
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];

@@ -46,9 +46,9 @@ const messages = {
   nodes: tr('The nodes and their limits'),
   machine: tr('Each node'),
   limit: tr('Limited by'),
-  cost: tr('USD a month'),
+  cost: tr('{currency} a month'),
   billed: tr('The bill is that of month {month}.'),
-  ordered: tr('With the new nodes, the bill is {usd} USD a month.'),
+  ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
   later: tr('Then add {nodes} by {when}.'),
   latest: tr('Then add {nodes} by {when}, and more later.'),
   some: tr('{more} {name}'),
@@ -160,7 +160,9 @@ function billNotes(result: SizeResult, format: Format): string[] {
   const ordered = priceAfterOrder(result);
   return [
     ...(grows ? [format(messages.billed, { month: horizonOf(result) })] : []),
-    ...(ordered === undefined ? [] : [format(messages.ordered, { usd: printNumber(ordered) })]),
+    ...(ordered === undefined
+      ? []
+      : [format(messages.ordered, { cost: printNumber(ordered), currency: result.currency ?? 'USD' })]),
   ];
 }
 
@@ -216,14 +218,14 @@ export function roleTable(result: SizeGlance, language: Language): Table & { com
 
 /** Returns the table of the roles with the bill. */
 function needsTable(result: SizeResult, language: Language): Table {
-  const { needs, costPerMonth: total } = result;
+  const { needs, costPerMonth: total, currency = 'USD' } = result;
   const { columns, rows, components } = roleTable(result, language);
   const format = formatIn(language);
   const money = (text: string): Cell[] => (total === null ? [] : [text]);
   const costOf = (component: Component) => money(printNumber(Math.round(costIn(result, component))));
   const counts = (of: (need: Need) => number) => printNumber(sum(needs.map(of)));
   return {
-    columns: [...columns, ...(total === null ? [] : [right(format(messages.cost))])],
+    columns: [...columns, ...(total === null ? [] : [right(format(messages.cost, { currency }))])],
     rows: [
       ...components.map((component, at) => [...(rows[at] ?? []), ...costOf(component)]),
       ...serviceCosts(result, format).map(({ name, cost }) => [name, '', '', '', '', '', cost]),

@@ -112,7 +112,7 @@ describe('What if, once it is applied', function () {
         const first = toEnd(whatIfOn(question.files).budgeting(wanted));
         const compared = toEnd(whatIf.comparing(wanted, true));
         assert.ok(compared.ok);
-        const { survival, size: glance, costUsd } = compared.result.after;
+        const { survival, size: glance, cost } = compared.result.after;
         const [survived, sized] = [
           survive(applied, { language: 'en' }),
           size(applied, { language: 'en', today }),
@@ -134,7 +134,7 @@ describe('What if, once it is applied', function () {
           assert.equal(text, sized.result.figures.find((figure) => figure.name === name)?.text, name);
         const { cluster, plan } = opened(applied);
         const lens = costLens(cluster, plan, 'en')?.replace(/\D/g, '');
-        assert.equal(costUsd === null ? undefined : String(Math.round(costUsd)), lens);
+        assert.equal(cost === null ? undefined : String(Math.round(cost)), lens);
       }),
       runs(10),
     );

@@ -74,6 +74,8 @@ describe('the form for sizing', () => {
       { [tiflash]: 'a' },
       'workload:\n  tables:\n    - name: a # big\n      tiflash: 2\n    - { name: b, tiflash: 0 }\n',
     ],
+    ['', { prices: 'own', 'prices.node': '6,500元' }, 'prices:\n  node: 6500 CNY/month\n'],
+    ['', { prices: 'own', 'prices.node': '€1.2/h' }, 'prices:\n  node: 1.2 EUR/h\n'],
     ['', { prices: 'own', 'prices.node': '900 usd' }, 'prices:\n  node: 900 USD/month\n'],
     ['version: v8.5.0\nprices:\n  node: 1 USD/h\n  pd: 2 USD/h\n', { prices: 'none' }, 'version: v8.5.0\n'],
   ];
@@ -94,6 +96,7 @@ describe('the form for sizing', () => {
     ['workload: { data: 1 TB }', { [tiflash]: '2T' }, /at most 1 TB/],
     ['', { 'workload.analytics.0.perHour': '600' }, /both/],
     ['', { prices: 'own', 'prices.node': '900' }, /currency/],
+    ['prices: { pd: 1 USD/h }', { 'prices.node': '900 EUR' }, /one currency/],
   ];
   for (const [plan, answers, problem] of refused)
     it(`refuses ${JSON.stringify(answers)}, and still writes the other answers`, () => {
@@ -141,6 +144,13 @@ describe('the form for sizing', () => {
     assert.match(text, /tikv: 659 USD\/month/);
     assert.match(field('prices')?.hint ?? '', /us-east-1.*m6i\.4xlarge/);
     assert.match(filled(text, { [machine]: '32c 128G' }, 'no labels').text, /tikv: 1219 USD\/month/);
+  });
+
+  it('gives all costs in the currency of the price', () => {
+    const answers = { 'workload.data': '1T', prices: 'own', 'prices.node': '15000000 IDR' };
+    const { size } = read(filled('', answers, 'no labels').files);
+    assert.deepEqual([size.costPerMonth, size.currency], [9 * 15_000_000, 'IDR']);
+    assert.doesNotMatch(JSON.stringify(size), /USD/);
   });
 
   it('cannot change what a manifest says', () => {

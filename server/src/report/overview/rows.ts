@@ -43,13 +43,13 @@ const messages = {
   qps: tr('{qps} QPS'),
   noLoad: tr('The plan has no data size and no QPS'),
   size: tr('Size this cluster…'),
-  price: tr('{usd} USD a month'),
-  ordered: tr('{price}. With {nodes}: {usd}'),
+  price: tr('{cost} {currency} a month'),
+  ordered: tr('{price}. With {nodes}: {cost}'),
   more: tr('{more} more {name}'),
   noPrices: tr('The plan lacks prices'),
   prices: tr('Add prices…'),
   item: trAs('line of a bill', 'Item'),
-  perMonth: tr('USD a month'),
+  perMonth: tr('{currency} a month'),
 };
 
 const recoveryKeys = ['rto', 'rpo', 'restore'];
@@ -147,7 +147,8 @@ function headroom(
 function costRow(size: SizeResult, total: number, view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
-  const price = format(messages.price, { usd: printNumber(total) });
+  const { currency = 'USD' } = size;
+  const price = format(messages.price, { cost: printNumber(total), currency });
   const after = priceAfterOrder(size);
   const nodes = size.needs.flatMap(({ component, present, count, short }) =>
     short === null
@@ -157,7 +158,7 @@ function costRow(size: SizeResult, total: number, view: View): Markup {
   const text =
     after === undefined
       ? price
-      : format(messages.ordered, { price, nodes: joinList(nodes, language), usd: printNumber(after) });
+      : format(messages.ordered, { price, nodes: joinList(nodes, language), cost: printNumber(after) });
   const machines = size.needs.flatMap(({ component, present }) =>
     size.bill
       .filter(({ what, costPerMonth }) => what === component && costPerMonth.mid > 0)
@@ -171,7 +172,7 @@ function costRow(size: SizeResult, total: number, view: View): Markup {
     cost,
   ]);
   const bill = {
-    columns: [left(format(messages.item)), right(format(messages.perMonth))],
+    columns: [left(format(messages.item)), right(format(messages.perMonth, { currency }))],
     rows: [...machines, ...services],
   };
   return html`<details id="${id}-bill"><summary class="row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${tableBlock(bill, view)}</div></details>`;

@@ -6,6 +6,7 @@ import type { Interval } from '../../../base/units/quantity';
 import { exactly } from '../../../base/units/quantity';
 import type { ByteFamily } from '../../../base/units/unit';
 import { type Derivation, printFigureInterval } from '../../../engines/formula/derivation';
+import { currencyOf } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
 import type { Figure } from '../../../model/results/size-result';
 import type { Families } from '../../../model/sizing/families';
@@ -27,7 +28,16 @@ export function figureContextOf(cluster: Description, language: Language): Figur
 
 /** Returns a derivation as a figure. */
 export function figure(context: FigureContext, name: string, scope: string, derivation: Derivation): Figure {
-  return { name, scope, ...printed(derivation, familyOf(context, name)) };
+  const own = inCurrency(derivation, currencyOf(context.subject.plan));
+  return { name, scope, ...printed(own, familyOf(context, name)) };
+}
+
+/** The formulas call all money USD. */
+function inCurrency(derivation: Derivation, currency: string): Derivation {
+  if (currency === 'USD' || !derivation.unit.startsWith('USD')) return derivation;
+  const children = derivation.children.map((child) => inCurrency(child, currency));
+  const named = (text: string) => text.replaceAll('USD', currency);
+  return { ...derivation, unit: named(derivation.unit), expression: named(derivation.expression), children };
 }
 
 /** Counts and bytes are whole, and all else keeps twelve digits. A thousand stores share a few derivations. */

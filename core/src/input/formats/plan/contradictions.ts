@@ -6,8 +6,10 @@ import { find, firstToken } from '../../../base/text/tree/walk';
 import { printShare } from '../../../base/units/print';
 import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
+import { currencyOf, pricesOf } from './plan';
 
 const messages = {
+  currencies: tr('The other prices are in {currency}. Give all in one currency.'),
   zone: tr('The application’s zone “{zone}” is not in `sites`. Add it there, or name one of {zones}'),
   budget: tr(
     'A budget needs prices, and this catalogue has none. Write `catalogue: aws`, or give each machine a price',
@@ -32,6 +34,10 @@ export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
     findings.push(
       schemaError(codes.value, zone.at, messages.zone, { zone: zone.value, zones: zones.join(', ') }),
     );
+  const currency = currencyOf(plan);
+  for (const { value, at } of pricesOf(plan))
+    if (at && value.high > 0 && (value.currency ?? 'USD') !== currency)
+      findings.push(schemaError(codes.value, at, messages.currencies, { currency }));
   const isUnpriced =
     catalogueName?.value === 'generic' ||
     (catalogue.length > 0 && catalogue.every(({ price }) => price === undefined));

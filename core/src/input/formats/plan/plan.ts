@@ -213,6 +213,16 @@ export interface Prices {
   readonly traffic?: Planned<'trafficPrice'>;
 }
 
+/** Returns all prices of a plan. */
+export function pricesOf({ prices: { nodes, s3, traffic } }: Plan) {
+  return [...nodes.values(), s3, traffic].filter((price) => price !== undefined);
+}
+
+/** Returns the code of the currency that the plan's prices, and so all costs, are in. */
+export function currencyOf(plan: Plan | undefined): string {
+  return (plan && pricesOf(plan).find(({ value }) => value.high > 0)?.value.currency) ?? 'USD';
+}
+
 /** Hours of the day: `from` 6 to `to` 24. */
 export interface ScheduledNodes {
   readonly from: number;

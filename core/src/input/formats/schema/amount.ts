@@ -28,7 +28,15 @@ export function readAmount(node: YamlNode | undefined, type: QuantityType, codes
   return { ok: false, findings: [schemaError(codes.quantity, found, messages.notAQuantity, wanted)] };
 }
 
+const currencyCode = /[A-Z]{3}(?=\s*\/)/;
+
 function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): Amount {
+  const currency = (type.anyCurrency && currencyCode.exec(node.text)?.[0]) ?? 'USD';
+  if (currency !== 'USD') {
+    const read = parseQuantity(node.text.replace(currency, 'USD'), type.dimension);
+    // The upper limit is in USD, and says nothing of another currency.
+    if (read.ok) return bounded(node, { ...read.value, currency }, { ...type, max: '' }, codes);
+  }
   const tried = dimensionsOf(type).map((dimension) => parseQuantity(node.text, dimension));
   const good = tried.find((parsed) => parsed.ok);
   const [bad] = tried.filter((parsed) => !parsed.ok).sort((a, b) => weight(a.problem) - weight(b.problem));
@@ -104,7 +112,9 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): Amount {
   if (findings.length > 0 || low === undefined || mid === undefined || high === undefined) {
     return { ok: false, findings };
   }
-  if (low.dimension !== mid.dimension || mid.dimension !== high.dimension) {
+  if (
+    [low, high].some(({ dimension, currency }) => dimension !== mid.dimension || currency !== mid.currency)
+  ) {
     return { ok: false, findings: [schemaError(codes.interval, map, messages.intervalMixed)] };
   }
   if (low.mid > mid.mid || mid.mid > high.mid)

@@ -32,6 +32,8 @@ export interface QuantityType {
   readonly max: string;
   /** May be given as `{low, mid, high}`. */
   readonly interval: boolean;
+  /** The code of any currency may stand in place of USD. Nothing is converted. */
+  readonly anyCurrency?: true;
   /** One of these may stand in place of a quantity. */
   readonly words?: readonly string[];
 }

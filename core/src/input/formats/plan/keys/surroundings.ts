@@ -155,12 +155,12 @@ export const prices: readonly KeySpec[] = [
   {
     path: 'prices',
     type: { kind: 'map' },
-    description: tr('What nodes and storage cost.'),
+    description: tr('What nodes and storage cost, all in one currency: USD, EUR, CNY or any other code.'),
   },
   ...['node', ...sizedRoles].map(
     (role): KeySpec => ({
       path: `prices.${role}`,
-      type: price,
+      type: { ...price, anyCurrency: true },
       description:
         role === 'node'
           ? tr('Price of any node.')
@@ -170,13 +170,13 @@ export const prices: readonly KeySpec[] = [
   ),
   {
     path: 'prices.s3',
-    type: upTo('storagePrice', '10 USD/GB/month'),
+    type: { ...upTo('storagePrice', '10 USD/GB/month'), anyCurrency: true },
     description: tr('Price of object storage.'),
     example: '0.023 USD/GB/month',
   },
   {
     path: 'prices.traffic',
-    type: upTo('trafficPrice', '10 USD/GB'),
+    type: { ...upTo('trafficPrice', '10 USD/GB'), anyCurrency: true },
     description: tr('Price of traffic between zones, both directions together.'),
     example: '0.02 USD/GB',
   },
