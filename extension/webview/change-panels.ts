@@ -8,12 +8,15 @@ import {
   workspace,
 } from 'vscode';
 import type { ChangePlan } from '../../server/src/protocol/requests';
+import type { AppliedEdit } from './acts/applied-edit';
 import { readMessage, readState } from './messages';
 import { revealSource } from './reveal-source';
 import { showPage } from './show-page';
 import { withTicks } from './ticks';
 
 const viewType = 'regionwise.change';
+
+const undoButton = /<button[^>]* data-ask="undo".*?<\/button>/;
 
 /** The change plans that are open. A change takes hours, so a plan keeps its steps and its ticks until its tab is closed. */
 export class ChangePanels implements WebviewPanelSerializer {
@@ -23,7 +26,9 @@ export class ChangePanels implements WebviewPanelSerializer {
     return window.registerWebviewPanelSerializer(viewType, this);
   }
 
-  async open(plan: ChangePlan): Promise<void> {
+  /** Opens a plan. If it follows an `edit`, it closes when that is taken back. */
+  async open(plan: ChangePlan, edit?: AppliedEdit): Promise<void> {
+    if (edit?.isUndone) return;
     // From the report, a third column would leave all three too narrow.
     const viewColumn = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
     const panel = window.createWebviewPanel(
@@ -33,7 +38,8 @@ export class ChangePanels implements WebviewPanelSerializer {
       { retainContextWhenHidden: true, enableFindWidget: true },
     );
     const key = `${viewType}:${globalThis.crypto.randomUUID()}`;
-    this.adopt(panel, key, plan);
+    edit?.onUndone(() => panel.dispose());
+    this.adopt(panel, key, plan, edit);
     await this.kept.update(key, plan);
   }
 
@@ -41,16 +47,18 @@ export class ChangePanels implements WebviewPanelSerializer {
     const key = readState(state)?.uri ?? '';
     const plan = this.kept.get<ChangePlan>(key);
     if (plan === undefined) panel.dispose();
-    else this.adopt(panel, key, plan);
+    // The edit is not known after a restart.
+    else this.adopt(panel, key, { ...plan, html: plan.html.replace(undoButton, '') });
   }
 
-  private adopt(panel: WebviewPanel, key: string, first: ChangePlan): void {
+  private adopt(panel: WebviewPanel, key: string, first: ChangePlan, edit?: AppliedEdit): void {
     let plan = first;
     panel.webview.options = { enableScripts: true, localResourceRoots: [] };
     panel.onDidDispose(() => this.kept.update(key, undefined));
     panel.webview.onDidReceiveMessage(async (value: unknown) => {
       const message = readMessage(value);
       if (message?.type === 'reveal') await revealSource(plan.files?.[message.path ?? ''], message);
+      if (message?.type === 'undo') await edit?.undo();
       if (message?.type === 'markdown')
         await window.showTextDocument(
           await workspace.openTextDocument({ language: 'markdown', content: plan.markdown }),

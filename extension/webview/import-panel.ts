@@ -1,5 +1,6 @@
-import { type Uri, ViewColumn, type WebviewPanel, window } from 'vscode';
+import { commands as editorCommands, type Uri, ViewColumn, type WebviewPanel, window } from 'vscode';
 import type { ImportPage } from '../../server/src/protocol/import';
+import { commands } from '../../server/src/protocol/requests';
 import { readMessage } from './messages';
 import { showPage } from './show-page';
 
@@ -38,7 +39,11 @@ export class ImportPanel {
       this.panel = undefined;
     });
     panel.webview.onDidReceiveMessage((value: unknown) => {
-      if (readMessage(value)?.type === 'paste' && this.cluster !== undefined) this.paste(this.cluster);
+      const [type, { cluster }] = [readMessage(value)?.type, this];
+      if (cluster === undefined) return;
+      if (type === 'paste') this.paste(cluster);
+      if (type === 'size') void editorCommands.executeCommand(commands.sizeCluster, cluster);
+      if (type === 'designs') void editorCommands.executeCommand(commands.design, cluster);
     });
     return panel;
   }

@@ -29,12 +29,23 @@ export interface DownMessage {
   readonly remove: readonly string[];
 }
 
-/** A click on a button beside a played failure: to choose another, a scenario or a second run, to save it, or to have it gone. In a change plan: for its Markdown. After an import: to add the clipboard. In the form: to save the plan. */
+/** A click on a button beside a played failure: to choose another, a scenario or a second run, to save it, or to have it gone. In a change plan: for its Markdown, or to undo its edit. After an import: to add the clipboard, to size or to design. In the form: to save the plan. */
 export interface AskMessage {
   readonly type: (typeof asks)[number];
 }
 
-export const asks = ['another', 'scenarios', 'compare', 'save', 'clear', 'markdown', 'paste'] as const;
+export const asks = [
+  'another',
+  'scenarios',
+  'compare',
+  'save',
+  'clear',
+  'markdown',
+  'undo',
+  'paste',
+  'size',
+  'designs',
+] as const;
 
 /** The boxes of a change plan, after a click on one. */
 export interface TicksMessage {

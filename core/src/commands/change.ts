@@ -42,7 +42,7 @@ const messages = {
     'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
   ),
   noVersion: tr(
-    '{to} is for {version}, and nothing says which version runs today. Give it with --cluster-version, or with a comment `# regionwise: version=…` in {from}.',
+    '{to} is for {version}, and nothing says which version runs today. Give it with a comment `# regionwise: version=…` in {from}. You can also use --cluster-version.',
   ),
   unknownVersion: tr(
     'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
@@ -52,7 +52,7 @@ const messages = {
 
 const invalid: RefusalKind = {
   reason: tr('{problem}'),
-  instead: tr('Correct the new file first: `regionwise check` shows the place.'),
+  instead: tr('Correct the new file first. `regionwise check` shows the place.'),
 };
 
 /** Errors of these families are about what the cluster survives or holds, which the plan judges by itself. */

@@ -29,7 +29,7 @@ const harmless = new Set([
 ]);
 
 const messages = tr(
-  '{path} is a template, and `{found}` has no value yet. Use the rendered file instead, or pipe it in, as in `helm template . | regionwise survive -`.',
+  '{path} is a template, and `{found}` has no value yet. Use the rendered file instead. You can pipe it in, as in `helm template . | regionwise survive -`.',
 );
 
 /** What a file is told to be a template with: how many places, and the first of them. */

@@ -8,6 +8,7 @@ import {
   deployedRequest,
 } from '../../../server/src/protocol/requests';
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
+import type { AppliedEdit } from '../../webview/acts/applied-edit';
 import type { ChangePanels } from '../../webview/change-panels';
 import type { Session } from '../client';
 
@@ -22,20 +23,22 @@ export async function compareDeployed(
   if (deployed !== undefined) await showChangePlan(session, panels, { uri: uri.toString(), deployed });
 }
 
-/** Plans a change and opens its page, or says why there is none. */
+/** Plans a change and opens its page, or says why there is none. `edit` is the one that has just made the change. */
 export async function showChangePlan(
   session: Session,
   panels: ChangePanels,
   params: RolloutParams,
+  edit?: AppliedEdit,
 ): Promise<void> {
+  const asked: RolloutParams = { ...params, offersUndo: edit !== undefined };
   const answer = await session.requestWithProgress<ChangeAnswer | null>(
     l10n.t('Planning the change'),
     changeRequest,
-    params,
+    asked,
   );
   if (answer === null) return;
   if ('problem' in answer) await window.showErrorMessage(answer.problem);
-  else await panels.open(answer);
+  else await panels.open(answer, edit);
 }
 
 async function pickDeployed(session: Session, uri: Uri): Promise<Deployed | undefined> {
@@ -43,7 +46,7 @@ async function pickDeployed(session: Session, uri: Uri): Promise<Deployed | unde
   const others = [
     { label: l10n.t('A revision of git…'), source: 'revision' },
     { label: l10n.t('A file…'), description: '~/.tiup/storage/cluster/clusters/…/meta.yaml', source: 'file' },
-    { label: l10n.t('A folder with dumps of PD…'), description: 'regionwise collect', source: 'dumps' },
+    { label: l10n.t('A folder with dumps of PD…'), description: 'store.json, config.json', source: 'dumps' },
   ] as const;
   const found = choices.map(({ label, detail, deployed }) => ({ label, description: detail, deployed }));
   const picked = await window.showQuickPick([...found, ...others], {

@@ -22,9 +22,7 @@ export function registerRulePages(session: Session): Disposable {
     async provideTextDocumentContent(uri) {
       const params: ExplainParams = { code: ruleCode(uri.path) };
       const answer = await session.request<ExplainAnswer | null>(explainRequest, params);
-      return (
-        answer?.markdown ?? l10n.t('There is no rule {0}. `regionwise explain` lists them all.', params.code)
-      );
+      return answer?.markdown ?? l10n.t('There is no rule {0}.', params.code);
     },
   });
 }

@@ -36,12 +36,12 @@ export async function importClipboard(
     return;
   }
   const isAddition = answer.isAddition === true && open !== undefined;
-  const cluster = isAddition ? await addTo(open, answer.files) : await create(answer.files);
+  const cluster = isAddition ? await addTo(open, answer.files) : await create(answer.files, answer.name);
   if (cluster !== undefined) panel.show(answer.page, cluster);
 }
 
-/** Writes a new cluster, and gives the file that it opens. */
-async function create(given: readonly NewFile[]): Promise<Uri | undefined> {
+/** Writes a new cluster, into a folder of its name if that is free. Returns the file that it opens. */
+async function create(given: readonly NewFile[], name = ''): Promise<Uri | undefined> {
   const folder = folderOf(window.activeTextEditor?.document);
   // A topology that is there would take the new plan or state for its own, and the other way round.
   const isTaken = async (path: string) =>
@@ -49,7 +49,10 @@ async function create(given: readonly NewFile[]): Promise<Uri | undefined> {
     ((await exists(folder, path)) ||
       (path === 'topology.plan.yaml' &&
         ((await exists(folder, 'topology.yaml')) || (await exists(folder, 'state')))));
-  const files = await withFreePaths(given, isTaken);
+  const hasOwnFolder = folder !== undefined && /^\w[\w.-]*$/.test(name) && !(await exists(folder, name));
+  const files = hasOwnFolder
+    ? given.map((file) => ({ ...file, name: `${name}/${file.name}` }))
+    : await withFreePaths(given, isTaken);
   let first: Uri | undefined;
   // The first file last: it is read with the others, and is what the reader wants to see.
   for (const file of [...files].reverse()) {

@@ -12,14 +12,14 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
   await tally.step('the side bar judges a closed file, marks what is down, and fails a machine', async () => {
     await workbench.closeAll();
     writeFileSync(
-      join(editor.workspace, '../inherited/cluster/second.scenario.yaml'),
+      join(editor.workspace, '../inherited/shop/second.scenario.yaml'),
       'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',
     );
     await workbench.clickUntil(
       page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }),
       row(/^10\.8\.2\.1\s*down/),
     );
-    await row(/^cluster\s*\w.* · v8\.5\.0/).waitFor();
+    await row(/^shop\s*\w.* · v8\.5\.0/).waitFor();
     const machine = row(/^10\.8\.3\.1/);
     await machine.getByText('do not take down').waitFor();
     await workbench.repeatUntil(

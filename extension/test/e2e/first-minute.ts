@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { audit, everyRule } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import { assertSome, type Workbench } from './workbench';
@@ -31,6 +32,18 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
     const report = workbench.webview();
     await report.locator('.panel.open .verdict', { hasText: /✓\sSurvives/ }).waitFor();
     await workbench.screenshot('first-overview');
+    const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
+    assert.ok(frame);
+    assert.deepEqual(await audit(frame, everyRule), []);
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await workbench.clickUntil(
+      report.getByRole('button', { name: 'Copy the purchase request' }),
+      report.getByRole('button', { name: 'Copied' }),
+    );
+    assert.match(
+      await page.evaluate(() => navigator.clipboard.readText()),
+      /^# Purchase request: sample\n\n/,
+    );
     await workbench.clickUntil(
       report.locator('.panel.open').getByRole('button', { name: /^Fail .*z3$/, pressed: false }),
       report.locator('.simulation .verdict', { hasText: /✓.*z3/ }).first(),

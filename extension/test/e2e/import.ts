@@ -23,9 +23,9 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
     await copy(display.replace(/(10\.8\.2\.1:.*)Up {2}/, '$1Down'));
     await workbench.runCommand('Regionwise: Import from Clipboard');
     await workbench.tab('topology.yaml').waitFor();
-    await entry('pd-ctl store').waitFor();
+    await entry('2379 store').waitFor();
     await workbench.screenshot('import-written');
-    assert.match(read('cluster/topology.yaml'), /^tikv_servers:.*10\.8\.2\.3/ms);
+    assert.match(read('shop/topology.yaml'), /^tikv_servers:.*10\.8\.2\.3/ms);
     assert.equal(read('topology.yaml'), '# mine\n');
   });
 
@@ -33,23 +33,26 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
     'what is missing is copied as a command, and its output is added to the cluster',
     async () => {
       await workbench.clickUntil(
-        entry('pd-ctl store').getByRole('button', { name: 'Copy command' }),
-        entry('pd-ctl store').getByRole('button', { name: 'Copied' }),
+        entry('2379 store').getByRole('button', { name: 'Copy command' }),
+        entry('2379 store').getByRole('button', { name: 'Copied' }),
       );
-      assert.equal(await page.evaluate(() => navigator.clipboard.readText()), 'pd-ctl store');
+      assert.equal(
+        await page.evaluate(() => navigator.clipboard.readText()),
+        'tiup ctl:v8.5.0 pd -u http://10.8.1.1:2379 store',
+      );
       await workbench.goTo(1, 1);
       await workbench.type('# Rack 4 is new.\n');
       await workbench.save();
       await copy(stores);
       await workbench.clickUntil(
-        entry('pd-ctl store').getByRole('button', { name: 'Paste' }),
+        entry('2379 store').getByRole('button', { name: 'Paste' }),
         workbench.webview().getByText('Added to:'),
       );
       await workbench.screenshot('import-added');
-      assert.equal(await entry('pd-ctl store').count(), 0);
-      assert.match(read('cluster/topology.yaml'), /^# Rack 4 is new\..*^pd_servers:/ms);
-      assert.doesNotMatch(read('cluster/topology.yaml'), /store-labels/);
-      assert.match(read('cluster/state/store.json'), /10\.8\.2\.3/);
+      assert.equal(await entry('2379 store').count(), 0);
+      assert.match(read('shop/topology.yaml'), /^# Rack 4 is new\..*^pd_servers:/ms);
+      assert.doesNotMatch(read('shop/topology.yaml'), /store-labels/);
+      assert.match(read('shop/state/store.json'), /10\.8\.2\.3/);
     },
   );
 
@@ -60,13 +63,13 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
       await workbench.focusEditor();
       await workbench.runCommand('Regionwise: Import from Clipboard');
       await workbench.webview().getByText('state/config.json').waitFor();
-      assert.match(read('cluster/topology.yaml'), /max-replicas: 3/);
+      assert.match(read('shop/topology.yaml'), /max-replicas: 3/);
       assert.deepEqual(
-        ['cluster-2', 'cluster/cluster'].filter((name) => existsSync(join(folder, name))),
+        ['cluster', 'shop/shop'].filter((name) => existsSync(join(folder, name))),
         [],
       );
       await workbench.closeAll();
-      await workbench.openFile('cluster/topology.yaml');
+      await workbench.openFile('shop/topology.yaml');
       await workbench.runCommand('Regionwise: Show Report');
       await workbench.webview().locator('.store[data-state=failed][title*="10.8.2.1"]').first().waitFor();
       await workbench.screenshot('import-report');

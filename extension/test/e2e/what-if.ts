@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
+import { audit, everyRule } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
@@ -28,15 +29,21 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.screenshot('what-if');
   });
 
-  await tally.step('Apply opens the change plan, and one Undo takes back both files', async () => {
-    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
-    await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
-    await workbench.screenshot('what-if-applied');
-    await workbench.tab('Change plan').click({ button: 'middle' });
-    await answered(/^(?!.*Storage: 2\.4 TB).*12 TiKV last until.*TiKV−12\+/s).waitFor();
-    await page.locator('.notification-toast').getByRole('button', { name: 'Undo' }).click();
-    await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
-    await workbench.save();
-    assert.doesNotMatch(editor.log(), /\[error\]/i);
-  });
+  await tally.step(
+    'Apply opens the change plan, whose Undo takes back both files and closes it',
+    async () => {
+      await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+      await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+      await workbench.screenshot('what-if-applied');
+      const frame = await (await button('Undo').elementHandle())?.ownerFrame();
+      assert.deepEqual(frame && (await audit(frame, everyRule)), []);
+      await workbench.clickUntil(
+        button('Undo'),
+        page.locator('body:not(:has(.tab:has-text("Change plan")))'),
+      );
+      await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
+      await workbench.save();
+      assert.doesNotMatch(editor.log(), /\[error\]/i);
+    },
+  );
 }

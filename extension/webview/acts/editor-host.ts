@@ -4,7 +4,6 @@ import {
   commands as editorCommands,
   l10n,
   Range,
-  type TextDocument,
   Uri,
   ViewColumn,
   WorkspaceEdit,
@@ -22,8 +21,10 @@ import { showChangePlan } from '../../src/commands/compareDeployed';
 import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';
+import { AppliedEdit, type Changed } from './applied-edit';
 
 export function editorHost(session: Session, changes: ChangePanels): ActionHost {
+  let latest: AppliedEdit | undefined;
   return {
     request: async (params) => {
       await reopen(Uri.parse(params.uri));
@@ -35,21 +36,13 @@ export function editorHost(session: Session, changes: ChangePanels): ActionHost 
     apply: async (files, words) => {
       const changed = await applyChanges(files, true);
       if (typeof changed === 'string') return changed;
-      void offerUndo(changed, words);
+      latest = new AppliedEdit(changed, words.notUndone);
+      void offerUndo(changed, latest, words);
       return 'done';
     },
-    showChangePlan: (params) => showChangePlan(session, changes, params),
+    showChangePlan: (params) => showChangePlan(session, changes, params, latest),
     show: (message) => void window.showInformationMessage(message),
   };
-}
-
-/** A changed file. `before` is undefined if it is new. */
-interface Changed {
-  readonly document: TextDocument;
-  readonly before: string | undefined;
-  readonly after: string;
-  /** No editor shows it and it had no unsaved changes, so nobody else would save it. */
-  readonly isSaved: boolean;
 }
 
 /** Makes all changes as one step, or none. With `savesUnseen`, it saves the files that no editor shows. */
@@ -66,7 +59,7 @@ export async function applyChanges(
         uri,
         old,
         before: old?.getText(),
-        isSaved: savesUnseen && old?.isDirty === false && !editorOf(old),
+        isSaved: savesUnseen && old?.isDirty === false && !editorOf(uri),
       };
     }),
   );
@@ -81,41 +74,29 @@ export async function applyChanges(
   return Promise.all(
     files.map(async ({ uri, before, isSaved, edits: [first] }): Promise<Changed> => {
       const document = await workspace.openTextDocument(uri);
-      if (first !== undefined) editorOf(document)?.revealRange(toRange(first.range));
+      if (first !== undefined) editorOf(uri)?.revealRange(toRange(first.range));
       if (isSaved) await document.save();
-      return { document, before, after: document.getText(), isSaved };
+      return { uri, before, after: document.getText(), isSaved };
     }),
   );
 }
 
 /** The focus stays in the report, where Undo does not reach the files. */
-async function offerUndo(changed: readonly Changed[], words: ActionEdit['words']): Promise<void> {
-  const unseen = changed.find(({ document }) => editorOf(document) === undefined);
+async function offerUndo(
+  changed: readonly Changed[],
+  edit: AppliedEdit,
+  words: ActionEdit['words'],
+): Promise<void> {
+  const unseen = changed.find(({ uri }) => editorOf(uri) === undefined);
   const text = [words.done, words.note].join(' ').trim();
   const chosen = await window.showInformationMessage(text, ...(unseen ? [words.open] : []), words.undo);
   if (unseen !== undefined && chosen === words.open)
-    await window.showTextDocument(unseen.document.uri, { viewColumn: ViewColumn.One, preview: false });
-  if (chosen === words.undo && !(await undo(changed))) void window.showWarningMessage(words.notUndone);
+    await window.showTextDocument(unseen.uri, { viewColumn: ViewColumn.One, preview: false });
+  if (chosen === words.undo) await edit.undo();
 }
 
-async function undo(changed: readonly Changed[]): Promise<boolean> {
-  // VS Code closes a document that no editor shows after a while.
-  const files = await Promise.all(
-    changed.map(async (one) => ({ ...one, document: await workspace.openTextDocument(one.document.uri) })),
-  );
-  if (files.some(({ document, after }) => document.getText() !== after)) return false;
-  const edit = new WorkspaceEdit();
-  for (const { document, before } of files) {
-    if (before === undefined) edit.deleteFile(document.uri);
-    else edit.replace(document.uri, new Range(0, 0, document.lineCount, 0), before);
-  }
-  if (!(await workspace.applyEdit(edit))) return false;
-  for (const { document, isSaved } of files) if (isSaved) await document.save();
-  return true;
-}
-
-function editorOf(document: TextDocument) {
-  return window.visibleTextEditors.find((editor) => editor.document === document);
+function editorOf(uri: Uri) {
+  return window.visibleTextEditors.find((editor) => editor.document.uri.toString() === uri.toString());
 }
 
 function toRange({ start, end }: FileChange['edits'][number]['range']): Range {

@@ -30,6 +30,8 @@ export type ImportAnswer =
       readonly files: readonly ChangedFile[];
       /** The text was added to the cluster of `into`. The names of the files start at its folder. */
       readonly isAddition?: true;
+      /** The name of the cluster, where the text has it. */
+      readonly name?: string;
       /** What the text does not say and how to get it, and what else the reader should know. */
       readonly warnings: readonly string[];
       readonly page: ImportPage;

@@ -51,6 +51,8 @@ export interface Rollout {
 export interface RolloutParams extends ChangeParams {
   /** With it, `regionwise/change` plans this edit. That needs no deployed version, and the lenses keep theirs. */
   readonly rollout?: Rollout;
+  /** The page gets a button that asks the client to take the edit back. */
+  readonly offersUndo?: boolean;
 }
 
 /** The JSON in the `data-control` of a slider, or of a pair of − and +. */

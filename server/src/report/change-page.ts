@@ -3,15 +3,16 @@
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
 import { changeSummary, changeWords, linksMost, stepFacts } from '#core/present';
-import { commandBlock, nameFields } from './command';
+import { commandBlock, setupBlock } from './command';
 import { placeLink } from './links';
-import { html, type Markup } from './markup';
+import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
 import { pageStyle } from './style';
 import { headline, tableBlock } from './summary';
 
 const words = {
   ...changeWords,
+  undo: tr('Undo'),
   markdown: tr('Open as Markdown'),
   facts: tr('Time, impact and rollback'),
   fixed: tr('This plan does not follow later edits. Regionwise runs none of its commands.'),
@@ -19,7 +20,8 @@ const words = {
 
 const style = `
 main { max-width: 110ch; }
-header { display: flex; gap: 12px; justify-content: space-between; align-items: center; }
+header { display: flex; flex-wrap: wrap; gap: 0 8px; align-items: center; }
+h1 { flex: 1 1 14em; }
 section { margin-top: 18px; padding-top: 14px; border-top: 1px solid var(--line); }
 h2 { font-size: 16px; margin-bottom: 4px; }
 ul { padding-left: 20px; list-style: disc; }
@@ -34,8 +36,8 @@ details { margin-top: 18px; }
 section details { margin: 8px 0 0 28px; border: 0; }
 `;
 
-/** The whole page, with `{{nonce}}` still to be filled in. */
-export function changePage(result: ChangeResult, language: Language): string {
+/** The whole page, with `{{nonce}}` still to be filled in. `offersUndo`: it follows an edit that the editor can take back. */
+export function changePage(result: ChangeResult, language: Language, offersUndo = false): string {
   const { setup, rollback, refused, steps, assumptions } = result;
   const { outcome, diff = [], table } = changeSummary(result, language);
   const view = { id: 'change', language };
@@ -43,17 +45,17 @@ export function changePage(result: ChangeResult, language: Language): string {
   const risks = [...(result.warnings ?? []), ...result.risks];
   const refusals = refused.map(
     ({ subject, reason, instead, lines }) =>
-      html`<section><h2>${translate(words.refused, language)} · ${subject}</h2>${links(lines)}<p>${reason}</p><p><b>${translate(words.instead, language)}</b>${punctuation(language).colon}${instead}</p></section>`,
+      html`<section><h2>${translate(words.refused, language)} · ${subject}</h2>${links(lines)}<p>${prose(reason)}</p><p><b>${translate(words.instead, language)}</b>${punctuation(language).colon}${prose(instead)}</p></section>`,
   );
   const body = html`<main>
-<header><h1>${title}</h1><button type="button" class="again" data-ask="markdown" hidden>${translate(words.markdown, language)}</button></header>
+<header><h1>${title}</h1>${offersUndo ? html`<button type="button" class="again" data-ask="undo" hidden>${translate(words.undo, language)}</button>` : undefined}<button type="button" class="again" data-ask="markdown" hidden>${translate(words.markdown, language)}</button></header>
 ${headline(outcome, 2)}
 ${diff.length === 0 ? undefined : html`<ul class="diff">${diff.map(({ text, status }) => html`<li class="value ${status}">${text}</li>`)}</ul>`}
 ${table && tableBlock(table, view)}
 <p class="note">${translate(words.fixed, language)}</p>
 ${refusals}
 ${risks.length === 0 ? undefined : html`<section><h2>${translate(words.risks, language)}</h2>${list(risks)}</section>`}
-${setup.length === 0 ? undefined : html`<section><h2>${translate(words.setup, language)}</h2>${nameFields(setup, language)}${commandBlock(setup.join('\n'), language)}</section>`}
+${setup.length === 0 ? undefined : html`<section><h2>${translate(words.setup, language)}</h2>${setupBlock(setup, view)}</section>`}
 ${steps.map((step) => stepSection(step, rollback.find(({ n }) => n === step.n)?.commands, language))}
 ${assumptions.length === 0 ? undefined : html`<details><summary>${translate(words.assumptions, language)}</summary>${list(assumptions)}</details>`}
 </main>`;
@@ -78,7 +80,7 @@ function links(lines: readonly ChangedLine[]): Markup {
 }
 
 function list(items: readonly string[]): Markup {
-  return html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
+  return html`<ul>${items.map((item) => html`<li>${prose(item)}</li>`)}</ul>`;
 }
 
 function commandList(commands: readonly string[], language: Language): Markup[] {

@@ -1,9 +1,13 @@
 import { type Language, type Template, tr, translate } from '#core/base';
+import { tabLink, type View } from './links';
 import { html, type Markup } from './markup';
 
 const messages = {
   copy: tr('Copy'),
   copied: tr('Copied'),
+  simulate: tr('Simulate'),
+  capacity: tr('Capacity'),
+  findings: tr('Findings'),
 };
 
 /** The variables that a page has fields for. A secret does not belong into a page. */
@@ -13,15 +17,31 @@ const fieldLabels = {
   VERSION: tr('TiDB version'),
 };
 
-/** A field for each name that these lines of setup ask for. The page's script fills it into all commands. */
-export function nameFields(setup: readonly string[], language: Language): Markup | undefined {
+/** Returns the lines to run first, below a field for each name that they ask for. The page's script fills it into all commands. */
+export function setupBlock(setup: readonly string[], { language, hrefOf }: View): Markup | undefined {
+  if (setup.length === 0) return undefined;
   const fields = Object.entries(fieldLabels)
     .filter(([name]) => setup.some((line) => line.startsWith(`export ${name}=`)))
     .map(
       ([name, label]) =>
         html`<label>${translate(label, language)}<input type="text" data-variable="${name}" autocomplete="off" spellcheck="false"></label>`,
     );
-  return fields.length === 0 ? undefined : html`<div class="names scripted">${fields}</div>`;
+  // In an editor, the field says what the shell's error message would.
+  const lines = setup.map((line) =>
+    hrefOf ? line : line.replace(/^(export CLUSTER="\$\{CLUSTER:\?).*/, '$1}"'),
+  );
+  return html`${fields.length === 0 ? undefined : html`<div class="names scripted">${fields}</div>`}${commandBlock(lines.join('\n'), language)}`;
+}
+
+/** Returns the button with which an editor shows the answer of a `regionwise` command about the same cluster. */
+export function commandButton(command: string, view: View): Markup {
+  const { language, cluster } = view;
+  const [, quoted, plain] = / --fail (?:'([^']*)'|(\S+))$/.exec(command) ?? [];
+  const fail = quoted ?? plain;
+  if (fail !== undefined)
+    return html`<button type="button" class="act" data-simulate="${fail}"${cluster && html` data-cluster="${cluster}"`} hidden>${translate(messages.simulate, language)}</button>`;
+  const tab = command.startsWith('regionwise size') ? 'capacity' : 'findings';
+  return tabLink(tab, `${translate(messages[tab], language)} ›`, view);
 }
 
 /** A command for a shell, with a button that copies it. The button needs the page's script. */

@@ -18,6 +18,8 @@ const messages = {
   how: tr('Run a command, copy its output, and click Paste. The output is added to this cluster.'),
   copy: tr('Copy command'),
   paste: tr('Paste'),
+  size: tr('Size this cluster…'),
+  designs: tr('Design…'),
 };
 
 const style = `
@@ -34,11 +36,13 @@ export function importPage(result: ImportResult, isAddition: boolean, language: 
     items.length === 0 ? undefined : html`<ul class="import-list">${items}</ul>`;
   const step = (command: string) =>
     html`<div class="import-step">${commandBlock(command, language, messages.copy)}<button type="button" class="again" data-ask="paste" hidden>${translate(messages.paste, language)}</button></div>`;
-  // Our own commands write files, and print nothing to paste.
+  const button = (ask: 'size' | 'designs') =>
+    html`<div class="import-step"><button type="button" class="again" data-ask="${ask}" hidden>${translate(messages[ask], language)}</button></div>`;
+  // The editor has a button for what our own commands do.
   const isPasted = (command: string) => !command.startsWith('regionwise ');
   const lacks = missing.map(
-    ({ what, how, command }) =>
-      html`<li><b>${what}</b>${isPasted(command) ? step(command) : html`<p>${prose(how)}</p>${commandBlock(command, language, messages.copy)}`}</li>`,
+    ({ what, command }) =>
+      html`<li><b>${what}</b>${isPasted(command) ? step(command) : button(command.startsWith('regionwise design') ? 'designs' : 'size')}</li>`,
   );
   const hasCommands = missing.some(({ command }) => isPasted(command));
   const body = html`<main><h1 class="unseen">${translate(importTitle, language)}</h1>${headline(outcome)}

@@ -1,4 +1,5 @@
 import { sanitize } from '#core/base';
+import { namesOwnCommand, sentencesOf } from './sentences';
 
 /** Text that is markup already. Only `html` and `trusted` make it, so that nothing else goes in unescaped. */
 export class Markup {
@@ -26,6 +27,21 @@ const amount =
 
 /** A sentence: `code` between backticks is set as code, and no line breaks between a number and its unit. */
 export function prose(text: string): Markup {
+  if (!namesOwnCommand(text)) return typeset(text);
+  return html`${sentencesOf(text).map((one) => (namesOwnCommand(one) ? html`<!--shell-->${typeset(one)}<!--/shell-->` : typeset(one)))}`;
+}
+
+/** Returns a page without the sentences that name our own commands, and without the items and paragraphs that had no others. */
+export function withoutOwnCommands(page: Markup): Markup {
+  return new Markup(
+    page.text.replace(
+      /<(li|p)>(?:<!--shell-->(?:(?!<!--).)*<!--\/shell-->)+<\/\1>|<!--shell-->.*?<!--\/shell-->/gs,
+      '',
+    ),
+  );
+}
+
+function typeset(text: string): Markup {
   const words = (part: string) =>
     part.split(amount).map((piece, at) => (at % 2 === 0 ? piece : html`<span class="unit">${piece}</span>`));
   return html`${text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? words(part) : html`<code>${part}</code>`))}`;

@@ -8,7 +8,7 @@ import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, outcomesOf, tabNames } from './cluster';
 import { findingList } from './findings';
 import type { Links, View } from './links';
-import { html, type Markup, prose, trusted } from './markup';
+import { html, type Markup, prose, trusted, withoutOwnCommands } from './markup';
 import { pageScript } from './script';
 import { pageStyle } from './style';
 import { statusSign } from './summary';
@@ -64,11 +64,17 @@ ${isAlone ? sections : html`${list}${sections}`}
 <p class="notice" role="status"></p>
 <footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
-  return wholePage(data.title, language, pageStyle, body);
+  return wholePage(data.title, language, pageStyle, body, links.hrefOf !== undefined);
 }
 
-/** What stands around every page. */
-export function wholePage(title: string, language: Language, style: string, body: Markup): string {
+/** Returns a whole page. Only a saved one names commands of Regionwise. */
+export function wholePage(
+  title: string,
+  language: Language,
+  style: string,
+  body: Markup,
+  isSaved = false,
+): string {
   const page = html`<!doctype html>
 <html lang="${translate(trAs('language tag of HTML', 'en'), language)}">
 <head>
@@ -80,7 +86,7 @@ export function wholePage(title: string, language: Language, style: string, body
 <style nonce="${trusted(noncePlaceholder)}">${trusted(style)}</style>
 </head>
 <body>
-${body}
+${isSaved ? body : withoutOwnCommands(body)}
 <script nonce="${trusted(noncePlaceholder)}">${trusted(pageScript())}</script>
 </body>
 </html>

@@ -11,7 +11,7 @@ import {
   toValue,
 } from '#core/present';
 import { askStepButton, chipRows } from './acts/chips';
-import { commandBlock, nameFields } from './command';
+import { commandBlock, commandButton, setupBlock } from './command';
 import { placeLink, type View } from './links';
 import { html, type Markup, prose } from './markup';
 
@@ -96,8 +96,11 @@ function list(items: readonly ListItem[], view: View, kind = 'items'): Markup | 
 export function nextSteps([first, ...later]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
-  const step = ({ title, setup = [], commands, unless, keys = [] }: NextStep) =>
-    html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`} ${askStepButton(keys, view)}</p>${nameFields(setup, language)}${[setup.join('\n'), ...commands].filter(Boolean).map((command) => commandBlock(command, language))}`;
+  const step = ({ title, setup = [], commands, unless, keys = [] }: NextStep) => {
+    const own = view.hrefOf === undefined ? commands.filter((one) => one.startsWith('regionwise ')) : [];
+    const others = commands.filter((one) => !own.includes(one));
+    return html`<p>${prose(title)}${unless && html` <b>${prose(unless)}</b>`} ${askStepButton(keys, view)}${own.map((one) => commandButton(one, view))}</p>${setupBlock(setup, view)}${others.map((one) => commandBlock(one, language))}`;
+  };
   const steps = html`<ol class="steps" start="2">${later.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
   return html`<div class="next"><h4>${translate(messages.next, language)}</h4>${step(first)}</div>${later.length === 0 ? undefined : fold(`${id}-steps`, translate(messages.later, language), later.length, steps)}`;
 }

@@ -93,21 +93,29 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
       for (const { what } of result.events) assert.ok(seen.join().includes(what), what);
     },
   );
-  await tally.step('a button copies its command', async () => {
-    await page.context().grantPermissions(['clipboard-read']);
-    await page.locator('.command', { hasText: 'tiup cluster start' }).first().getByRole('button').click();
-    assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^tiup cluster start .*:4000$/);
-  });
-  await tally.step('a field fills the name of the cluster into all commands', async () => {
-    const field = page.getByRole('textbox', { name: 'Cluster name' }).first();
-    const commands = async () => (await page.locator('.command code').allTextContents()).join('\n');
-    const unfilled = await commands();
-    await field.fill('shop');
-    assert.match(await commands(), /^tiup cluster start shop -N /m);
-    assert.doesNotMatch(await commands(), /\$\{CLUSTER/);
-    await field.fill('shop; reboot');
-    assert.deepEqual([await commands(), await field.getAttribute('aria-invalid')], [unfilled, 'true']);
-  });
+  await tally.step(
+    'a field fills the name of the cluster into all commands, which a button then copies',
+    async () => {
+      const field = page.getByRole('textbox', { name: 'Cluster name' }).first();
+      const commands = async () => (await page.locator('.command code').allTextContents()).join('\n');
+      const unfilled = await commands();
+      assert.doesNotMatch(unfilled, /export CLUSTER/);
+      const copy = page.locator('.command', { hasText: 'tiup cluster start' }).first().getByRole('button');
+      await copy.click();
+      assert.equal(await field.and(page.locator(':focus')).count(), 1);
+      await field.fill('shop');
+      await page.context().grantPermissions(['clipboard-read']);
+      await copy.click();
+      assert.match(
+        await page.evaluate(() => navigator.clipboard.readText()),
+        /^tiup cluster start shop .*:4000$/,
+      );
+      assert.match(await commands(), /^tiup cluster start shop -N /m);
+      assert.doesNotMatch(await commands(), /\$\{CLUSTER/);
+      await field.fill('shop; reboot');
+      assert.deepEqual([await commands(), await field.getAttribute('aria-invalid')], [unfilled, 'true']);
+    },
+  );
   await tally.step('without a script, and on paper, all tabs can be read', async () => {
     const plain = await browser.newPage({ javaScriptEnabled: false });
     await open(plain, threeZones);

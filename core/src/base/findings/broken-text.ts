@@ -14,7 +14,7 @@ interface ReadFile {
 
 const messages = {
   syntax: tr('{path}, line {line}: {problem} Correct this first.'),
-  empty: tr('{path} is empty. Write a topology into it, or make one with `regionwise new`.'),
+  empty: tr('{path} is empty. Write a topology into it. `regionwise new` can make one.'),
 };
 
 /** Slips of typing after which all of the text is still read. */

@@ -192,6 +192,7 @@ function resultOf(
       ),
       language,
     ),
+    ...(found.name !== undefined && { name: found.name }),
     ...(version !== undefined && { version }),
     nodes: nodes.map(({ component, address, labels = {}, state }) => ({
       component,

@@ -1,5 +1,6 @@
 /** What the imported files do not say, and how to get it. */
 
+import { pdCtlOf } from '../../answers/actions/pd-ctl';
 import type { Role } from '../../base/facts/roles';
 import { type Template, tr } from '../../base/messages/message';
 import { factSources } from '../../model/description/facts';
@@ -100,5 +101,15 @@ export function missingIn(found: Found): Missing[] {
   return [
     ...missingPolicies(schema, dumps),
     ...Object.entries(all).flatMap(([key, missing]) => (lacking.has(key) ? missing : [])),
-  ];
+  ].map((one) => ({ ...one, command: withPdAddress(one.command, found) }));
+}
+
+/** Returns a command of pd-ctl in the form that reaches a PD of a TiUP cluster, where its address and version are known. */
+function withPdAddress(command: string, { nodes, name, namespace, version, hasTls = false }: Found): string {
+  const pd = nodes.find(
+    ({ component, state = 'Up' }) => component === 'pd' && /^(?:Up|Healthy)/i.test(state),
+  );
+  if (!command.startsWith('pd-ctl ') || !pd || !version || !name || namespace !== undefined) return command;
+  const pdCtl = pdCtlOf({ platform: 'tiup', cluster: name, version, pdAddress: pd.address, hasTls });
+  return pdCtl(command.slice('pd-ctl '.length));
 }

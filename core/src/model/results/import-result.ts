@@ -8,6 +8,7 @@ export interface ImportResult extends Warned {
   readonly schema: 'regionwise/import/1';
   /** Those that are written. */
   readonly files: readonly string[];
+  readonly name?: string;
   readonly version?: string;
   readonly nodes: readonly {
     readonly component: Role;

@@ -15,7 +15,7 @@ export interface IdleKey {
 export const reasons = {
   without: tr('{key} changes no answer without {other}.'),
   outranked: tr('{key} changes no answer: it is overridden by {other}.'),
-  onlyDesign: tr('{key} changes no answer about this cluster: only `regionwise design` reads it.'),
+  onlyDesign: tr('{key} changes no answer about this cluster: only the design of a new one reads it.'),
   notSized: tr('{key} changes no answer: only the cores and memory of this component are counted.'),
   onlyTiKV: tr('{key} changes no answer: it is used only for TiKV.'),
   noTiflash: tr('{key} changes no answer: the cluster has no TiFlash.'),

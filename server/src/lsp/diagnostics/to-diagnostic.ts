@@ -1,5 +1,6 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver';
 import { type Finding, type Language, render, type Severity } from '#core/base';
+import { forEditor } from '../../report/sentences';
 import type { Client } from '../client';
 import { toRange } from '../convert';
 import type { Reading } from '../documents/document';
@@ -35,7 +36,7 @@ export function toDiagnostic(finding: Finding, context: DiagnosticContext): Diag
     code: finding.code,
     ...(page === undefined ? {} : { codeDescription: { href: page } }),
     source: 'regionwise',
-    message: render(finding.message, language),
+    message: forEditor(render(finding.message, language)),
     ...(finding.tags === undefined ? {} : { tags: finding.tags.map((tag) => tags[tag]) }),
     ...(related.length === 0 ? {} : { relatedInformation: related }),
     ...(fixes.length === 0 ? {} : { data: { fixes } }),

@@ -18,8 +18,8 @@ const messages = {
     'Git is used only for files on a disk, in a folder that you trust. Compare with a file or with dumps instead.',
   ),
   notInGit: tr('Git cannot show this file at {at}: {reason}. Compare with a file or with dumps instead.'),
-  unreadable: tr('{path} is missing, unreadable or too large. `regionwise change` also reads larger files.'),
-  noDumps: tr('{path} has no dumps. `regionwise collect` prints the commands that make them.'),
+  unreadable: tr('{path} is missing, unreadable or too large.'),
+  noDumps: tr('{path} has no dumps. Save the output of `pd-ctl store` there as store.json.'),
 };
 
 /** `regionwise/deployed`: the choice made last, git's `HEAD`, and `meta.yaml` and `state` beside the document, where they exist. */

@@ -12,6 +12,7 @@ import { type Cluster, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
+import { forEditor } from '../../report/sentences';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerAtRest } from '../idle-answer';
@@ -56,7 +57,9 @@ export async function hover(
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return null;
   const text = await Promise.all(parts.map((part) => part(session, document, position, token, simulated)));
-  const value = sanitize(text.flat().join('\n\n---\n\n'));
+  const whole = sanitize(text.flat().join('\n\n---\n\n'));
+  // Another editor has started the server as `regionwise lsp`, so its user has the command.
+  const value = session.client.runsCommands ? forEditor(whole) : whole;
   return value === '' ? null : { contents: { kind: 'markdown', value } };
 }
 

@@ -58,7 +58,7 @@ export async function changePlan(
     ok: result.ok,
     summary: result.summary,
     title: `${translate(changeWords.title, language)} · ${path.split('/').at(-1)}`,
-    html: changePage(result, language),
+    html: changePage(result, language, params.offersUndo),
     markdown: changeDocument(
       result,
       changeSummary(result, language),

@@ -21,7 +21,7 @@ const messages: Readonly<Record<MenuWord, Template>> = {
   tickOne: tr('Tick at least one part, then press Enter.'),
   nothingElse: tr('Nothing else'),
   how: tr('What kind of failure?'),
-  asTyped: tr('as --fail takes it'),
+  asTyped: tr('as typed'),
   scenarios: tr('Scenarios…'),
   scenariosDetail: tr('also a year of growth, a bulk load, peak load'),
 };

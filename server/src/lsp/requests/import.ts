@@ -4,6 +4,7 @@ import { addToImport, type EarlierImport, importedPaths, importFiles } from '#co
 import { isPlanName } from '#core/workspace';
 import type { ImportAnswer, ImportParams } from '../../protocol/import';
 import { importPage, importTitle } from '../../report/import-page';
+import { forEditor } from '../../report/sentences';
 import { resolveUri } from '../documents/neighbours';
 import { languageOfAll, type Session } from '../session';
 
@@ -22,7 +23,7 @@ export async function importText(
   const added = earlier && addToImport(earlier, pasted, { language });
   const isAddition = added !== undefined && (added.ok || added.isUnrelated !== true);
   const answer = isAddition ? added : importFiles(pasted, { language });
-  if (!answer.ok) return { problem: render(answer.problem, language) };
+  if (!answer.ok) return { problem: forEditor(render(answer.problem, language)) };
   const { result } = answer.result;
   const old = new Map(isAddition ? earlier?.files.map((file) => [file.path, file.text]) : []);
   return {
@@ -31,6 +32,7 @@ export async function importText(
       return { name: path, text, ...(before !== undefined && { before }) };
     }),
     ...(isAddition && { isAddition }),
+    ...(result.name !== undefined && { name: result.name }),
     warnings: importWarnings(result, language),
     page: { title: translate(importTitle, language), html: importPage(result, isAddition, language) },
   };

@@ -4,6 +4,7 @@ import type { Analysis } from '#core/check';
 import { type ChangeFiles, changing, openBoth, priceTag } from '#core/commands';
 import { type ChangeResult, describeCluster } from '#core/model';
 import { type InputFile, withNeighbours } from '#core/workspace';
+import { forEditor } from '../../report/sentences';
 import type { Asked } from './asked';
 
 /** The deployed files, or the document's folder as it was then. */
@@ -25,7 +26,7 @@ export function* change(
 ): Generator<unknown, ChangeResult | { readonly problem: string }> {
   const { language, cluster } = asked;
   const answer = yield* changing(sidesOf(asked), { language, ...(cluster !== undefined && { cluster }) });
-  return answer.ok ? answer.result : { problem: render(answer.problem, language) };
+  return answer.ok ? answer.result : { problem: forEditor(render(answer.problem, language)) };
 }
 
 /** A change as its lenses show it. */

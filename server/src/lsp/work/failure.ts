@@ -8,6 +8,7 @@ import { type Description, describeCluster, type SimulateResult, toJson } from '
 import { failureScript, failureWords, operationScript, type Script, scenarioScript } from '#core/simulator';
 import { analyseFile, unanswerable } from '#core/workspace';
 import type { Run } from '../../protocol/requests';
+import { forEditor } from '../../report/sentences';
 import { messages } from '../messages';
 import type { Asked } from './asked';
 import { basisOf } from './basis';
@@ -42,7 +43,7 @@ export function* failure(
   for (const cluster of clusters.filter(({ fragment }) => !fragment)) {
     const template = unanswerable(cluster, analysis);
     if (template !== undefined) {
-      refused ??= { problem: render(template, language) };
+      refused ??= { problem: forEditor(render(template, language)) };
       continue;
     }
     const plan = analysis.plans.get(cluster);

@@ -5,6 +5,7 @@ import { statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
 import { refusingFile, unanswerable, unfilled, unreadHeadline } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
+import { forEditor } from '../../report/sentences';
 import { messages } from '../messages';
 
 /** An answer as a lens and its hover show it. */
@@ -24,7 +25,7 @@ export function refusalOf(
 ): (LensAnswer & { readonly sentence: string }) | undefined {
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
-  const sentence = render(problem, language);
+  const sentence = forEditor(render(problem, language));
   const unread = refusingFile(cluster, analysis);
   const title =
     unread === undefined

@@ -65,7 +65,11 @@ export function* plan(
     const outcome = sizeVerdict(answer, language);
     if (!answer.ok) return answerOf(outcome, render(answer.problem, language), 'capacity');
     const summary = sizeSummary(withErrors(answer.result, cluster, analysis, language), { language });
-    return { ...answerOf(outcome, '', 'capacity'), markdown: summaryMarkdown(summary, { language }) };
+    const next = summary.next.filter(({ commands }) => commands.length === 0);
+    return {
+      ...answerOf(outcome, '', 'capacity'),
+      markdown: summaryMarkdown({ ...summary, next }, { language }),
+    };
   }
   const described = describeCluster(cluster, own);
   const [judgement] = yield* judgements.answer(basisOf(cluster, own, { question }), () =>

@@ -1,4 +1,5 @@
 import { on } from '../../protocol/page-events';
+import { fieldLacking } from './names';
 
 const confirmMs = 1500;
 
@@ -9,6 +10,10 @@ export function connectCopy(): void {
     const { copied = '', text } = button.dataset;
     const source = text === undefined ? button.previousElementSibling : button;
     if (source === null) return;
+    // Without its name, a command would fail or act on another cluster.
+    const field = fieldLacking(source);
+    field?.setAttribute('aria-invalid', 'true');
+    if (field !== undefined) return field.focus();
     getSelection()?.selectAllChildren(source);
     const putText = (event: ClipboardEvent) => {
       if (text === undefined) return;

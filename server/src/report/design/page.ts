@@ -22,7 +22,7 @@ const messages = {
   write: tr('Write this design'),
   more: tr('costs {share} more'),
   less: tr('costs {share} less'),
-  order: tr('The whole order: {name}'),
+  order: tr('What to buy: {name}'),
   answers: tr('Your answers'),
   searching: tr('Searching for designs…'),
   searchingMore: tr('Searching for other designs…'),
@@ -74,7 +74,7 @@ type Options = Pick<DesignSummaryOptions, 'language'> & Partial<DesignSummaryOpt
 
 /** The whole page, with `{{nonce}}` still to be filled in. Without `input` it names no command, as in an editor. */
 export function designPage(designed: Designed, options: Options): string {
-  return pageOf(designsBlock(designed, options, false), style, options.language);
+  return pageOf(designsBlock(designed, options, false), style, options.language, options.input !== undefined);
 }
 
 /**
@@ -106,13 +106,14 @@ export function liveDesignPage(
   return pageOf(parts, style + formStyle, language);
 }
 
-function pageOf(content: Markup, own: string, language: Language): string {
+function pageOf(content: Markup, own: string, language: Language, isSaved = false): string {
   const title = translate(designsTitle, language);
   return wholePage(
     title,
     language,
     pageStyle + own,
     html`<main><h1 class="unseen">${title}</h1>${content}</main>`,
+    isSaved,
   );
 }
 

@@ -24,7 +24,10 @@ describe('language server: a second import', () => {
 
   it('is asked for in a list, with a command and a button for each entry', async () => {
     const { html } = (await paste(display)).page;
-    assert.match(textOf(html), /Still missing .* fill of the stores pd-ctl store Copy command Paste PD’s/);
+    assert.match(
+      textOf(html),
+      /Still missing .* fill of the stores tiup ctl:\S+ pd -u \S+ store Copy command Paste PD’s/,
+    );
   });
 
   for (const name of ['prod.yaml', 'prod.plan.yaml']) {
@@ -44,7 +47,7 @@ describe('language server: a second import', () => {
       );
       assert.ok(answer.files[1]?.text.startsWith(plan));
       assert.match(textOf(answer.page.html), /3 TiKV, 2 TiDB and 3 PD Added to: prod\.yaml/);
-      assert.doesNotMatch(textOf(answer.page.html), /pd-ctl store/);
+      assert.doesNotMatch(textOf(answer.page.html), /2379 store/);
     });
   }
 

@@ -13,7 +13,7 @@ const risk = tr(
 
 export const noOrder: RefusalKind = {
   reason: tr('Regionwise found no order of the steps that avoids this error: {why}'),
-  instead: tr('Make it two changes, with a file between them that `regionwise check` accepts.'),
+  instead: tr('Make it two changes, with a file between them that has no errors.'),
 };
 
 /** One entry for each run of states with the same flaw. `states`: after each step; the last is the end of the change. */

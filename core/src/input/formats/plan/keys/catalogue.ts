@@ -15,7 +15,7 @@ export const catalogue: readonly KeySpec[] = [
     path: 'catalogue',
     type: { kind: 'list', words: builtInCatalogues },
     description: tr(
-      'The machines from which `regionwise design` chooses: a list, `generic` for built-in machines with relative costs, or `aws` for EC2 with list prices.',
+      'The machines from which a design chooses: a list, `generic` for built-in machines with relative costs, or `aws` for EC2 with list prices.',
     ),
     fallback: 'generic',
   },
@@ -78,7 +78,7 @@ export const catalogue: readonly KeySpec[] = [
     path: 'environment',
     type: { kind: 'word', words: environments },
     description: tr(
-      'What a cluster from `regionwise design` is for. With `test`, it may take the small machines that TiDB documents for tests, and monitoring shares a machine.',
+      'What a designed cluster is for. With `test`, it may take the small machines that TiDB documents for tests, and monitoring shares a machine.',
     ),
     fallback: 'production',
     example: 'test',
@@ -87,7 +87,7 @@ export const catalogue: readonly KeySpec[] = [
     path: 'sharing',
     type: { kind: 'list' },
     description: tr(
-      'What may share a machine in a TiUP cluster from `regionwise design`: `pd` for PD beside TiDB, `tikv` for several stores on a machine with more than 4 TB. By default, each node has its own machine.',
+      'What may share a machine in a designed TiUP cluster: `pd` for PD beside TiDB, `tikv` for several stores on a machine with more than 4 TB. By default, each node has its own machine.',
     ),
   },
   {

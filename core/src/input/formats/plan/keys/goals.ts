@@ -86,7 +86,7 @@ export const observed: readonly KeySpec[] = [
     path: `observed.${role}Memory`,
     type: { ...size('1 PB'), interval: false },
     description: tr(
-      'Resident memory of the {name} process that uses most. `regionwise size` says whether that is normal.',
+      'Resident memory of the {name} process that uses most. The sizing says whether that is normal.',
       { name: roleName(role) },
     ),
     example: role === 'tikv' ? '38 GiB' : '4 GiB',
@@ -145,9 +145,7 @@ export const objectives: readonly KeySpec[] = [
   {
     path: 'objectives.budget',
     type: { ...price, max: '1000000 USD/h', interval: false },
-    description: tr(
-      'The most that a cluster from `regionwise design` may cost. It needs a `catalogue` with prices.',
-    ),
+    description: tr('The most that a designed cluster may cost. It needs a `catalogue` with prices.'),
     example: '20000 USD/month',
   },
 ];

@@ -57,7 +57,7 @@ export const machines: readonly KeySpec[] = [
     path: 'sites',
     type: { kind: 'list' },
     description: tr(
-      'The zones in which machines may stand. `regionwise design` chooses among them. Pods that a manifest spreads evenly by zone are placed in them.',
+      'The zones in which machines may stand. A design chooses among them. Pods that a manifest spreads evenly by zone are placed in them.',
     ),
   },
   { path: 'sites[]', type: { kind: 'map' }, description: tr('One zone.') },

@@ -45,7 +45,7 @@ const load: readonly KeySpec[] = [
     path: 'workload.hotData',
     type: { ...share, or: 'bytes' },
     description: tr(
-      'The data that is read often: a share of all data, or bytes of one copy before compression. `regionwise size` says how much of it the caches hold.',
+      'The data that is read often: a share of all data, or bytes of one copy before compression. The sizing says how much of it the caches hold.',
     ),
     example: '10 %',
   },
@@ -171,7 +171,7 @@ const load: readonly KeySpec[] = [
     path: 'workload.zone',
     type: { kind: 'text', pattern: /^[A-Za-z0-9][-A-Za-z0-9_.]*$/ },
     description: tr(
-      'The zone in which the application runs. It uses the TiDB servers there while any is up, and `regionwise design` keeps the leaders there.',
+      'The zone in which the application runs. It uses the TiDB servers there while any is up, and a design keeps the leaders there.',
     ),
     example: 'z1',
   },

@@ -1,0 +1,76 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import { analyse } from '#core/check/analyse';
+import { report } from '#core/commands/report';
+import { simulate } from '#core/commands/simulate';
+import { importFiles } from '#core/generate';
+import { change } from '#core/index';
+import { changePage } from '#server/report/change-page';
+import { importPage } from '#server/report/import-page';
+import { reportPage } from '#server/report/page';
+import { forEditor } from '#server/report/sentences';
+import { display } from '../pasted';
+import { reportData, textOf, topologyText } from './fixture';
+
+/** Returns the commands and flags of Regionwise in a page. The commands of other programs have flags of their own. */
+function deadEnds(page: string): string[] {
+  const text = textOf(page.replace(/<code>(?![^<]*regionwise [a-z]|--)[^<]*<\/code>/g, ''));
+  return text.match(/.{0,60}(?:regionwise [a-z]|(?<![\w-])--(?!force)[a-z]).{0,30}/g) ?? [];
+}
+
+const read = (path: string) => ({ path, text: readFileSync(path, 'utf8') });
+
+describe('the editor names no command of Regionwise', () => {
+  const folders = readdirSync('samples', { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  for (const [at, { name }] of folders.filter(({ name }) => name !== 'changes').entries()) {
+    const language = at % 2 === 0 ? 'en' : 'zh-cn';
+    it(`in the report and the diagnostics of ${name}, in ${language}`, () => {
+      const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
+        .filter((path) => /\.(?:yaml|json|sql)$/.test(path) && !/scenario|scale-out/.test(path))
+        .map((path) => ({
+          ...read(`samples/${name}/${path}`),
+          ...(path.startsWith('state') && { state: true as const }),
+        }));
+      const data = report(analyse(files, { language }), { title: '', madeBy: { version: '' } });
+      assert.deepEqual(deadEnds(reportPage(data)), []);
+      const clusters = data.clusters.map((cluster) => {
+        const fail = cluster.survive?.levels[0]?.failures[0]?.domains[0] ?? '';
+        const run = simulate(files, { fail, seed: 1, language, cluster: cluster.id });
+        return run.ok ? { ...cluster, simulations: [run.result] } : cluster;
+      });
+      assert.deepEqual(deadEnds(reportPage({ ...data, clusters })), []);
+      for (const { message } of data.clusters
+        .flatMap(({ file, otherFiles }) => [file, ...otherFiles])
+        .flatMap(({ findings }) => findings))
+        assert.doesNotMatch(forEditor(message), /regionwise [a-z]/);
+    });
+  }
+
+  it('in the page of an import or of a change', () => {
+    const imported = importFiles([{ path: 'pasted', text: display }], { language: 'en' });
+    const planned = change([read('samples/changes/today.yaml')], [read('samples/changes/add-stores.yaml')], {
+      language: 'en',
+    });
+    assert.ok(imported.ok && planned.ok);
+    const page = importPage(imported.result.result, false, 'en');
+    assert.match(page, /tiup ctl:v8\.5\.0 pd -u http:\/\/10\.8\.1\.1:2379 store.*data-ask="size"/s);
+    assert.deepEqual([...deadEnds(page), ...deadEnds(changePage(planned.result, 'en'))], []);
+  });
+
+  it('but has a button where a saved report has the command', () => {
+    const data = reportData(topologyText(3, 1));
+    assert.match(reportPage(data), /class="act" data-simulate="zone=z\d/);
+    assert.match(textOf(reportPage(data, { hrefOf: () => undefined })), /regionwise \w+ \S+ --fail zone=z\d/);
+  });
+
+  for (const [text, wanted] of [
+    ['Add 3 TiKV now. `regionwise size` shows the figures.', 'Add 3 TiKV now.'],
+    ['请先修正新文件。`regionwise check` 会指出位置。', '请先修正新文件。'],
+    ['One. Give it with --qps. Three.\n\n- Four', 'One. Three.\n\n- Four'],
+    [
+      'regionwise size/a.yaml is empty. Do not use --force.',
+      'regionwise size/a.yaml is empty. Do not use --force.',
+    ],
+  ] as const)
+    it(`in ${JSON.stringify(text)}`, () => assert.equal(forEditor(text), wanted));
+});
