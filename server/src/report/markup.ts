@@ -31,14 +31,14 @@ export function prose(text: string): Markup {
   return html`${sentencesOf(text).map((one) => (namesOwnCommand(one) ? html`<!--shell-->${typeset(one)}<!--/shell-->` : typeset(one)))}`;
 }
 
-/** Returns a page without the sentences that name our own commands, and without the items and paragraphs that had no others. */
-export function withoutOwnCommands(page: Markup): Markup {
-  return new Markup(
-    page.text.replace(
-      /<(li|p)>(?:<!--shell-->(?:(?!<!--).)*<!--\/shell-->)+<\/\1>|<!--shell-->.*?<!--\/shell-->/gs,
-      '',
-    ),
-  );
+/**
+ * Settles the sentences that `prose` has marked because they name our own commands. A saved page keeps them. Another loses
+ * them, with the items and paragraphs that have no other sentence.
+ */
+export function settleOwnCommands(page: Markup, isSaved: boolean): Markup {
+  const sentences =
+    /<(li|p)>(?:<!--shell-->(?:(?!<!--).)*<!--\/shell-->)+<\/\1>|<!--shell-->.*?<!--\/shell-->/gs;
+  return new Markup(page.text.replace(isSaved ? /<!--\/?shell-->/g : sentences, ''));
 }
 
 function typeset(text: string): Markup {

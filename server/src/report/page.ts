@@ -8,7 +8,7 @@ import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, outcomesOf, tabNames } from './cluster';
 import { findingList } from './findings';
 import type { Links, View } from './links';
-import { html, type Markup, prose, trusted, withoutOwnCommands } from './markup';
+import { html, type Markup, prose, settleOwnCommands, trusted } from './markup';
 import { pageScript } from './script';
 import { pageStyle } from './style';
 import { statusSign } from './summary';
@@ -86,7 +86,7 @@ export function wholePage(
 <style nonce="${trusted(noncePlaceholder)}">${trusted(style)}</style>
 </head>
 <body>
-${isSaved ? body : withoutOwnCommands(body)}
+${settleOwnCommands(body, isSaved)}
 <script nonce="${trusted(noncePlaceholder)}">${trusted(pageScript())}</script>
 </body>
 </html>

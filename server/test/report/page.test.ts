@@ -157,7 +157,7 @@ describe('the report page', () => {
   it('is Chinese where it is asked to be', () => {
     const chinese = reportPage(reportData(healthy, { language: 'zh-cn' }));
     assert.match(chinese, /<html lang="zh-Hans">/);
-    for (const text of ['概览', '故障范围', '集群拓扑', '复制']) assert.ok(chinese.includes(text), text);
+    for (const text of ['概览', '故障范围', '集群拓扑', '模拟']) assert.ok(chinese.includes(text), text);
   });
 
   it('leads to the source: marks for an editor, addresses for a browser', () => {

@@ -31,8 +31,14 @@ export function mainBars(budgets: readonly Budget[], language: Language): Markup
 }
 
 /** Returns one fold with what else *Apply* would change, every part of the main bars, the factors behind them, and the other bars. */
-export function detailsFold(size: SizeGlance | null, notes: readonly string[], { id, language }: View): Markup | undefined {
-  const items = [...notes, ...(size ? derivations(size, language) : [])].map((text) => html`<li>${prose(text)}</li>`);
+export function detailsFold(
+  size: SizeGlance | null,
+  notes: readonly string[],
+  { id, language }: View,
+): Markup | undefined {
+  const items = [...notes, ...(size ? derivations(size, language) : [])].map(
+    (text) => html`<li>${prose(text)}</li>`,
+  );
   const budgets = size?.budgetsToday ?? [];
   const main = mainBudgets(budgets);
   const others = budgets
@@ -41,7 +47,12 @@ export function detailsFold(size: SizeGlance | null, notes: readonly string[], {
     .slice(0, foldedMost)
     .map((budget) => budgetBar(budget, language, budgetScope(budget, language)));
   if (items.length + others.length === 0) return undefined;
-  return fold(`${id}-calculation`, translate(messages.details, language), undefined, html`<ul class="items">${items}</ul>${others}`);
+  return fold(
+    `${id}-calculation`,
+    translate(messages.details, language),
+    undefined,
+    html`<ul class="items">${items}</ul>${others}`,
+  );
 }
 
 function derivations(size: SizeGlance, language: Language): string[] {

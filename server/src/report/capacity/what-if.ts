@@ -64,7 +64,12 @@ export function whatIfParts(
   return html`${statusPart(verdict, view, isChanged)}${controlsPart(controls, view)}${resultParts(results, view)}`;
 }
 
-function pictures(size: SizeGlance | null, files: SizeGlance | null, notes: readonly string[], view: View): Results {
+function pictures(
+  size: SizeGlance | null,
+  files: SizeGlance | null,
+  notes: readonly string[],
+  view: View,
+): Results {
   const folds = detailsFold(size, notes, view);
   if (size === null) return { folds };
   return {

@@ -40,7 +40,6 @@ const messages = {
   unjudged: tr('Not judged until the files are corrected'),
   takes: tr('Takes up to {most}'),
   takesMore: tr('Takes up to {most}. Today: {today}'),
-  qps: tr('{qps} QPS'),
   noLoad: tr('The plan has no data size and no QPS'),
   size: tr('Size this cluster…'),
   price: tr('{cost} {currency} a month'),
@@ -65,10 +64,10 @@ export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: Vie
       action && view.hrefOf === undefined
         ? translate(action, language)
         : html`<span class="unseen">${name}</span>`;
-    return html`<div class="row">${cells(name, answer, language)}${tabLink(tab, html`${words} ›`, view, 'onward')}</div>`;
+    return html`<div class="answer-row">${cells(name, answer, language)}${tabLink(tab, html`${words} ›`, view, 'onward')}</div>`;
   };
   const files = row(messages.files, 'findings', outcomes.findings);
-  if (survive === undefined) return html`<div class="rows">${files}</div>`;
+  if (survive === undefined) return html`<div class="answer-rows">${files}</div>`;
   const ofCapacity = objectives.filter(
     ({ key, topic }) => topic === 'capacity' && !recoveryKeys.includes(key),
   );
@@ -84,7 +83,7 @@ export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: Vie
     hasFaultyFiles && survive.outcome.status === 'failed' && size && !leadsWithOrder(size.outcome);
   const isUnasked = size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || isEcho);
   const asking = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
-    html`<div class="row">${cells(translate(label, language), text, language)}${actButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
+    html`<div class="answer-row">${cells(translate(label, language), text, language)}${actButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
   const rows = [
     row(messages.survival, 'failures', worst(outcomes.failures, ofSurvival), messages.simulate),
     row(messages.recovery, found?.key === 'restore' ? 'capacity' : 'failures', recovery),
@@ -97,7 +96,7 @@ export function answerRows(cluster: ClusterReport, outcomes: Outcomes, view: Vie
         ? asking(messages.cost, messages.noPrices, messages.prices, ['prices'])
         : costRow(size, size.costPerMonth, view)),
   ];
-  return html`<div class="rows">${rows}</div>`;
+  return html`<div class="answer-rows">${rows}</div>`;
 }
 
 /** Returns the name of a row and its answer. A template says why there is no answer, and gets no mark. */
@@ -122,10 +121,7 @@ function headroom(
   const format = formatIn(language);
   const amounts = (bytes?: number | null, queries?: number | null) =>
     joinList(
-      [
-        ...(bytes ? [printBytes(bytes)] : []),
-        ...(queries ? [format(messages.qps, { qps: printNumber(queries) })] : []),
-      ],
+      [...(bytes ? [printBytes(bytes)] : []), ...(queries ? [`${printNumber(queries)} QPS`] : [])],
       language,
     );
   const rounded = (value = 0) => Number(value.toPrecision(2));
@@ -175,5 +171,5 @@ function costRow(size: SizeResult, total: number, view: View): Markup {
     columns: [left(format(messages.item)), right(format(messages.perMonth, { currency }))],
     rows: [...machines, ...services],
   };
-  return html`<details id="${id}-bill"><summary class="row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${tableBlock(bill, view)}</div></details>`;
+  return html`<details id="${id}-bill"><summary class="answer-row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${tableBlock(bill, view)}</div></details>`;
 }
