@@ -22,6 +22,8 @@ const unlikely = {
   short: tr('Only {share} likely to last'),
 };
 
+const unlikelyToday = tr('The nodes are only {share} likely to be enough today');
+
 /** Below this share of the futures, nodes that are enough by the middle figures get a warning. */
 const doubtfulShare = 0.5;
 
@@ -58,7 +60,8 @@ export function withLasting(
   if (isUnknown(cluster, orders)) return outcome;
   if (!isDoubtful(cluster, orders, horizon)) return withCheck(outcome, { what: 'lasts' });
   const args = { share: printLikelihood(holdsOf(cluster, horizon)), months: horizon };
-  return withCheck(outcome, { what: 'lasts', trouble: trouble('warning', message(unlikely, args)) });
+  const why = message(horizon === 0 ? unlikelyToday : unlikely, args);
+  return withCheck(outcome, { what: 'lasts', trouble: trouble('warning', why) });
 }
 
 export interface SafeCount {

@@ -286,6 +286,9 @@ describe('a tick for a change', () => {
         const { outcome, steps } = planOf(today, changed);
         if (outcome.status !== 'ok' || steps.length === 0) return;
         const before = new Map(conditionsOf(filesIn(today)));
+        // Where nodes are ordered, `lasts` is not judged: the order is the worse form of the same fault.
+        const nodes = before.get('size nodes') ?? 'ok';
+        if (nodes !== 'ok') before.set('size lasts', nodes);
         const worse = conditionsOf(measuredAnew(today, changed)).filter(([name, status]) =>
           isWorse(status, before.get(name) ?? 'ok'),
         );
