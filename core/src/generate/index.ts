@@ -28,7 +28,7 @@ export {
   writeTitles,
 } from './new/write-drafts';
 export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './plan/ask';
-export { type RankedChips, rankChips } from './plan/chips';
+export { confirmedZones, type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
 export { answerForm } from './plan/form';

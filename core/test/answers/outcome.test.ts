@@ -7,7 +7,7 @@ import { filesOf } from '../model/capacity/clusters';
 /** A sample, and what stands above its stores. */
 const rows: Readonly<Record<string, string>> = {
   'three-zones': '✓ Survives the loss of any one zone',
-  isolation: '? Survives the loss of a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones',
+  isolation: '? Probably survives the loss of any one zone',
   'pd-majority': '✕ Losing one zone can stop the cluster',
 };
 

@@ -31,19 +31,17 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.closeAll();
     await workbench.openFile('pasted/pasted.yaml');
     await workbench.runCommand('Regionwise: Show Report');
-    await workbench.clickUntil(button('ssh_port'), shown('Survives the loss of a zone, if'));
+    await workbench.clickUntil(button('ssh_port'), shown('Probably survives'));
     await page.locator('.view-line', { hasText: /ssh_port:\s22/ }).waitFor();
   });
 
-  await tally.step('a chip creates the plan, and Undo removes it', async () => {
-    const question = page.locator('.quick-input-title', { hasText: 'In which zone' });
-    await workbench.repeatUntil(() => button('zones of 3 PD').press('Enter'), question);
-    await workbench.pick('With the stores');
-    await shown('Survives the loss of any one zone').waitFor();
+  await tally.step('one click confirms the zones by subnet in a new plan, and Undo removes it', async () => {
+    const firm = workbench.webview().locator('.panel.open', { hasText: /Survives the loss of any one zone/ });
+    await workbench.repeatUntil(() => button('zones by subnet').press('Enter'), firm);
     assert.match(readFileSync(plan, 'utf8'), /10\.9\.3\.8:\s+labels:\s+zone: z3/);
     await workbench.screenshot('chips');
     const notice = page.locator('.notification-list-item', { hasText: 'pasted.plan.yaml' });
-    await workbench.clickUntil(notice.getByRole('button', { name: 'Undo' }), button('zones of 3 PD'));
+    await workbench.clickUntil(notice.getByRole('button', { name: 'Undo' }), button('zones by subnet'));
     assert.equal(existsSync(plan), false);
     await workbench.save();
     await workbench.closeAll();

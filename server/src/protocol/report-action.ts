@@ -20,7 +20,7 @@ export interface ReportActionParams {
   readonly answers?: Readonly<Record<string, string>>;
 }
 
-export type ReportAction = FixAction | OrderAction | AskAction | WhatIfAction;
+export type ReportAction = FixAction | OrderAction | ZonesAction | AskAction | WhatIfAction;
 
 /** Applies a quick fix of a finding. */
 export interface FixAction {
@@ -36,6 +36,11 @@ export interface OrderAction {
   readonly kind: 'order';
   /** Of the edits, as for a fix. */
   readonly digest: string;
+}
+
+/** Writes the zones that the subnets suggest into the plan. */
+interface ZonesAction {
+  readonly kind: 'zones';
 }
 
 /** Asks for keys of the plan. A client that can show pages opens `regionwise/planForm` for them instead of sending this. */

@@ -21,15 +21,13 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
     await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
     await page.keyboard.insertText(topology);
     await button('ssh_port').dblclick();
-    await shown(/Survives the loss of a zone, if/);
+    await shown(/Probably survives the loss of any one zone/);
     await editor('ssh_port: 22');
     assert.match((await page.locator('#notice').textContent()) ?? '', /^Changed topology\.yaml/);
   });
-  await tally.step('a chip asks one question and creates the plan, which can be undone', async () => {
+  await tally.step('a chip confirms the zones by subnet in a new plan, which can be undone', async () => {
     const zones = async () => {
-      await button('zone of 1 PD').press('Enter');
-      await form.getByRole('radio', { name: 'With the stores' }).check();
-      await form.getByRole('button', { name: 'Save the plan' }).click();
+      await button('zones by subnet').press('Enter');
       await shown(/Survives the loss of any one zone/);
     };
     await zones();

@@ -224,7 +224,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const answer = await client.request<custom.SimulateAnswer>(method, { uri, fail: 'zone=z3' });
     assert.deepEqual(
       answer.lines.filter(({ state }) => state === 'failed').map(({ line }) => line),
-      [25, 28],
+      [8, 25, 28],
     );
   },
   async 'regionwise/deployed'(method) {

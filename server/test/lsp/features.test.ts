@@ -173,7 +173,7 @@ spec:
     assert.match(played.sentence, /z1/);
     assert.deepEqual(
       played.lines.filter(({ state }) => state === 'failed').map(({ line }) => line),
-      [13, 16],
+      [6, 10, 13, 16],
     );
     assert.match(played.html, /^<!doctype html>/);
     const unknown = await client.request<SimulateAnswer>('regionwise/simulate', { uri, fail: 'zone=z9' });

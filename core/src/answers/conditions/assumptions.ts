@@ -9,6 +9,7 @@ import { podsInTurn } from '../../input/formats/operator/domains';
 import { cpuUnchecked } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { type Fact, factSources } from '../../model/description/facts';
+import { guessedMachines } from '../../model/description/nodes';
 import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
 import type { Assumption } from '../../model/results/verdict';
@@ -18,6 +19,7 @@ const messages = {
   withSource: tr('{clause} (`{source}`)'),
   noTidb: tr('a TiDB server stays up, although the files list none'),
   ownNodes: tr('each Pod has a Node of its own'),
+  bySubnet: tr('the zones follow the subnets'),
   inTurn: tr('the Pods stand in the zones in turn'),
   load: tr('the remaining {scopes} can carry the load'),
 };
@@ -95,8 +97,12 @@ export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[
 }
 
 /** The key of the plan that says where nodes stand. */
-export function locationAssumption({ isKubernetes }: Description): Assumption {
-  return { sources: [isKubernetes ? 'sites' : 'hosts'] };
+export function locationAssumption({ isKubernetes, nodes }: Description): Assumption {
+  const clause = message(messages.withSource, { clause: message(messages.bySubnet), source: 'hosts' });
+  return {
+    sources: [isKubernetes ? 'sites' : 'hosts'],
+    ...(guessedMachines(nodes).length > 0 && { clause }),
+  };
 }
 
 /**

@@ -27,6 +27,8 @@ export interface AfterLoss {
   readonly load: LoadAfter;
   /** What keeps PD from rebuilding copies for which the rules have a place. */
   readonly repair: RepairObstacle | undefined;
+  /** Returns the states after this loss and its equivalents if the zones follow the subnets. Absent where nothing is guessed. */
+  readonly likely?: () => readonly { readonly after: AfterLoss; readonly paths: readonly string[] }[];
 }
 
 /** Shares of the Regions, 0..1. */

@@ -22,6 +22,7 @@ import {
   lossConditions,
   worstBreachFirst,
 } from './breaches';
+import { likelyHeadlines, likelyOf, probablyHolds } from './likely';
 import { tiflashAssumptions } from './tiflash';
 
 const messages = {
@@ -57,6 +58,8 @@ export interface WordedLoss {
   readonly breaks: (breach: Breach) => readonly Message[];
   /** Among losses that fail, the heaviest makes the headline. */
   readonly weight?: number;
+  /** The word for its level, where the loss stands for that of any one domain. */
+  readonly level?: string;
 }
 
 /** Returns one condition for each part of the cluster that a loss can break. The worst loss decides each. */
@@ -71,6 +74,10 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
         (a.breach.status === b.breach.status ? b.weight - a.weight : 0) ||
         worstBreachFirst(a.breach, b.breach),
     );
+  const likely = likelyOf(
+    cluster,
+    losses.map(({ after }) => after),
+  );
   const isThere = (what: LossCondition) =>
     (what !== 'tiflash' && what !== 'tiproxy') || cluster.nodes.some(({ role }) => role === what);
   return lossConditions.filter(isThere).map((what) => {
@@ -88,6 +95,14 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
         rests,
         trouble: { ...trouble('failed', message(messages.overfull)), weight: Number.POSITIVE_INFINITY },
       };
+    if (breach.status === 'unknown' && likely !== undefined) {
+      const headlines = likelyHeadlines(likely, losses[0]?.level);
+      return {
+        what,
+        rests,
+        trouble: { ...trouble('unknown', ...headlines), likelyHolds: probablyHolds(likely) },
+      };
+    }
     const headlines = headlinesOf(breach, loss);
     // An outage says more than an overload, and a blocked repair more than a busy node.
     return {

@@ -6,6 +6,7 @@ import { loadAfter, usualLoad } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
+import { asLikely } from '../../model/description/failures/failed-domain';
 import { type FailureDomain, membersAmong } from '../../model/description/failures/levels';
 import { serviceAfter } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
@@ -33,8 +34,6 @@ export type Models = readonly [SurvivalModel, ...SurvivalModel[]];
  */
 export function afterLoss(models: Models, failed: Failed, alike: readonly Failed[] = [failed]): AfterLoss {
   const [main] = models;
-  const { cluster, where, gone } = main;
-  const { lost, perhaps } = nodesLost(main, failed);
   const [quorums] = models
     .map((model) => quorumsAfter(model, failed, alike))
     .sort(
@@ -44,13 +43,29 @@ export function afterLoss(models: Models, failed: Failed, alike: readonly Failed
         b.unwritable - a.unwritable ||
         b.mostOffline - a.mostOffline,
     );
+  const after = {
+    quorums: quorums ?? allServed,
+    repair: repairAfter(main, failed),
+    ...servingAfter(main, failed),
+  };
+  if (!failed.some(({ likely }) => likely)) return after;
+  // No TiKV is ever guessed, so the quorums stay the same.
+  const likely = () =>
+    alike.map((one) => ({
+      after: { ...after, ...servingAfter(main, one.map(asLikely)) },
+      paths: one.map(({ path }) => path),
+    }));
+  return { ...after, likely };
+}
+
+function servingAfter(main: SurvivalModel, failed: Failed): Pick<AfterLoss, 'service' | 'tiflash' | 'load'> {
+  const { cluster, where, gone } = main;
+  const { lost, perhaps } = nodesLost(main, failed);
   const load = loadWithout(main, failed);
   return {
-    quorums: quorums ?? allServed,
     service: serviceAfter(cluster, [...failed, gone], true),
     tiflash: tiflashAfter(cluster, where.tiflash, lost, perhaps, failed),
     load: { ...load, busy: busiestFirst([...load.busy, ...disksBeyondLine(cluster, lost)]) },
-    repair: repairAfter(main, failed),
   };
 }
 

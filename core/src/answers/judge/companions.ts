@@ -2,7 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
 import type { CompanionLoss } from '../../model/results/results';
 import { listed } from '../conditions/name-lists';

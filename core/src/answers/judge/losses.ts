@@ -6,8 +6,12 @@ import { toEnd } from '../../base/steps';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
-import { type FailureDomain, type FailureLevel, membersAmong } from '../../model/description/failures/levels';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
+import {
+  type FailureDomain,
+  type FailureLevel,
+  toFailureDomain,
+} from '../../model/description/failures/levels';
 import { whereabouts } from '../../model/description/failures/whereabouts';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
@@ -143,11 +147,7 @@ export function afterNamedLoss(
 ): AfterLoss | undefined {
   const models = modelsToJudge(cluster, 'sample');
   const where = whereabouts(cluster.nodes);
-  const failed = domains.map(({ path, nodes, perhaps }) => ({
-    path,
-    ...membersAmong(where, nodes),
-    perhaps: membersAmong(where, perhaps),
-  }));
+  const failed = domains.map((domain) => toFailureDomain(where, domain));
   return models && afterLoss(models, failed);
 }
 

@@ -8,7 +8,7 @@ import { kindOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import {
   type FailureDomain,
   type FailureLevel,

@@ -6,7 +6,9 @@ import { printDuration } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 import { partName } from '../../model/results/names';
 import { backOff } from '../../simulator/simulation/retries';
-import { simulating } from '../simulate/simulate';
+import { failureScript } from '../../simulator/simulation/script/failure';
+import { likelyHeadlines, probablyHolds } from '../conditions/likely';
+import { simulatingAsKnown } from '../simulate/simulate';
 import type { SafetyJudgement } from '../survive/safety';
 import type { Judgement } from './judgement';
 
@@ -27,6 +29,7 @@ const messages = {
   keeps: tr('Loses no writes'),
   mayLose: tr('May lose the latest writes if a {level} fails'),
   recovers: tr('Recovers within {got}'),
+  likely: tr('Probably recovers within {got}'),
   late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
   never: tr('Does not recover by itself'),
 };
@@ -34,8 +37,19 @@ const messages = {
 const duration = (ms: number) => unhashed(printDuration(ms));
 
 /** `objectives.survive` today, as `survive --require` answers it. */
-export function judgeSurvival({ answer, why, troubles: [worst] }: SafetyJudgement, level: string): Judgement {
+export function judgeSurvival(
+  { answer, why, likely, troubles: [worst] }: SafetyJudgement,
+  level: string,
+): Judgement {
   if (why === undefined) return { status: 'met', message: message(messages.survives, { level }) };
+  const headline = likely && likelyHeadlines(likely, level).at(-1);
+  if (headline !== undefined)
+    return {
+      status: 'unknown',
+      missing: 'places',
+      message: headline,
+      likelyHolds: likely && probablyHolds(likely),
+    };
   if (answer === 'unknown' || worst === undefined)
     return { status: 'unknown', missing: 'places', message: message(messages.unknown, { level, why }) };
   const [failure] = worst.paths;
@@ -78,7 +92,8 @@ export function* judgingRecovery(
   if (fatal !== undefined) return { ...missed, failure: fatal.paths[0], message: message(messages.never) };
   let worst: { readonly ms: number; readonly failure?: string } = { ms: 0 };
   for (const failure of safety.examples) {
-    const simulated = yield* simulating(cluster, { fail: failure, seed: 1, language: 'en' });
+    const script = failureScript(cluster, { fail: failure, seed: 1 });
+    const simulated = script.ok ? yield* simulatingAsKnown(script.result, 'en') : script;
     if (!simulated.ok) return { status: 'unknown', message: simulated.problem };
     const ms = simulated.result.client.longestMs;
     if (ms === null) return { ...missed, failure, message: message(messages.never) };
@@ -88,7 +103,10 @@ export function* judgingRecovery(
   const args = { got: duration(ms), wanted: duration(wantedMs) };
   if (ms > wantedMs) return { ...missed, failure, message: message(messages.late, args) };
   // Applications do not recover on time for certain where the rest is overloaded, or may be gone too.
-  if (safety.answer !== 'safe') return { ...judgeSurvival(safety, level), failure };
+  if (safety.answer !== 'safe') {
+    const open = { ...judgeSurvival(safety, level), failure };
+    return open.likelyHolds ? { ...open, message: message(messages.likely, args) } : open;
+  }
   return { status: 'met', failure, message: message(messages.recovers, args) };
 }
 

@@ -14,6 +14,8 @@ export interface Judgement {
   readonly cause?: 'capacity' | 'quorum' | 'service' | 'time';
   /** What would decide an unknown objective. */
   readonly missing?: 'places' | 'hardware' | 'workload' | 'measurement';
+  /** Of an unknown objective that the zones by subnet decide: whether it is met with them. */
+  readonly likelyHolds?: boolean | undefined;
   /** The failure that decides. */
   readonly failure?: string | undefined;
   readonly shortfall?: Shortfall;

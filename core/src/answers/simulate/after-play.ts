@@ -10,6 +10,7 @@ import { busiestFirst } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
 import type { OutageResult } from '../../model/results/simulation/lasting';
+import type { Failure, Script } from '../../simulator/simulation/script/script';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import type { Period, Progress } from '../../simulator/simulation/stage';
 import type { AfterLoss } from '../conditions/breaches';
@@ -29,10 +30,15 @@ type Played = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load'
  * Regions could put a disk on the other side of a limit. Any other script is judged by the worst that happened in it.
  */
 export function afterPlay(ending: Ending, played: Played): AfterLoss {
-  const { start, steps, writing } = ending.script;
-  const [step, other] = steps;
-  const isOneLoss = step?.kind === 'fail' && silences(step) && other === undefined && writing === undefined;
-  return (isOneLoss && afterNamedLoss(start, step.domains)) || worstOf(ending, played);
+  const loss = oneLossOf(ending.script);
+  return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstOf(ending, played);
+}
+
+/** Returns the failure of a script in which nothing happens but one lasting loss. */
+export function oneLossOf({ steps: [step, other], writing }: Script): Failure | undefined {
+  return step?.kind === 'fail' && silences(step) && other === undefined && writing === undefined
+    ? step
+    : undefined;
 }
 
 function worstOf(ending: Ending, { unavailable, outage, load, repair }: Played): AfterLoss {

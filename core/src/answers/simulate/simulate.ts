@@ -1,7 +1,7 @@
 /** A failure or a scenario, played from beginning to end. */
 
 import { type Language, message, tr } from '../../base/messages/message';
-import { rendered } from '../../base/messages/rendered';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
@@ -15,6 +15,7 @@ import { runningSimulation, simulatedRegions } from '../../simulator/simulation/
 import { expectedOutage, preparingOutages } from '../judge/outage';
 import { type Ending, endingOf } from './ending';
 import { cureOf, cureStep } from './hot-cure';
+import { likelyScript, withKnownMarks } from './likely';
 import { resultOf } from './result';
 
 export interface FailureRequest extends OneFailure {
@@ -45,11 +46,21 @@ export function* simulating(
   return script.ok ? yield* simulatingScript(script.result, request.language, most) : script;
 }
 
-/** The same for any script, such as that of a scenario. */
+/** The same for any script, such as that of a scenario. Where zones are guessed from the subnets, it is played with and without them. */
 export function* simulatingScript(
   script: Script,
   language: Language,
   most?: number,
+): Generator<unknown, Result<SimulateResult>> {
+  return yield* simulatingAsKnown(script, language, most, likelyScript(script));
+}
+
+/** Simulates a script with the locations that the files state. The script `guessed`, if there is one, gives the figures. */
+export function* simulatingAsKnown(
+  script: Script,
+  language: Language,
+  most?: number,
+  guessed?: Script,
 ): Generator<unknown, Result<SimulateResult>> {
   const horizonMaxDays = daysMost(script);
   const horizonMaxMs = horizonMaxDays * 86_400_000;
@@ -62,9 +73,15 @@ export function* simulatingScript(
   }
   const ending = yield* runningScript(script, untilMs, most);
   if (!ending.ok) return ending;
+  const likely = guessed && (yield* mapProgress(runningScript(guessed, untilMs, most), () => undefined));
+  const finished = (known: Unrendered<SimulateResult>) =>
+    rendered<SimulateResult>(
+      likely?.ok ? withKnownMarks(resultOf(likely.result), known, script) : known,
+      language,
+    );
   const cure = cureOf(ending.result);
   const { horizonMs } = ending.result;
-  if (cure !== undefined) yield new Preview(rendered<SimulateResult>(resultOf(ending.result), language));
+  if (cure !== undefined) yield new Preview(finished(resultOf(ending.result)));
   const cured =
     cure &&
     (yield* mapProgress(
@@ -72,7 +89,7 @@ export function* simulatingScript(
       () => undefined,
     ));
   const tried = cure && cured?.ok ? cureStep(cure, ending.result, cured.result) : [];
-  return { ok: true, result: rendered(resultOf(ending.result, tried), language) };
+  return { ok: true, result: finished(resultOf(ending.result, tried)) };
 }
 
 /** Lays the Regions out and plays the script up to `untilMs` at most. */

@@ -8,12 +8,13 @@ import { grows } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import { shortageMark } from '../../model/results/outcome';
+import { headlineOf, shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
+import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
 import { guessBehind } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
@@ -61,7 +62,20 @@ export function sizeOutcome(
 ): Unrendered<AnswerOutcome> {
   const months = monthsAhead(cluster, horizon);
   const enough = months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
-  return verdictOf(checks, [enough]);
+  const isFine = (check: Check) => check.trouble?.likelyHolds === true;
+  const outcome = verdictOf(checks, [enough]);
+  if (outcome.status !== 'unknown' || !checks.some(isFine)) return outcome;
+  // The guessed zones leave the mark unknown, but the headline says what the other conditions find.
+  const {
+    status,
+    headline,
+    short = headline,
+  } = verdictOf(
+    checks.filter((check) => !isFine(check)),
+    [enough],
+  );
+  if (status === 'unknown') return { ...outcome, headline, short };
+  return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifBySubnet)) };
 }
 
 /** `objectives`: those of the plan, judged on the nodes that are there. `losses`: the conditions of `sizeLossChecks`. */
@@ -172,7 +186,7 @@ export function orderTrouble(
 
 function objectiveCheck(
   cluster: Description,
-  { objective, status, missing = 'places', message: why }: ObjectiveJudgement,
+  { objective, status, missing = 'places', message: why, likelyHolds }: ObjectiveJudgement,
 ): Check {
   const what = `objectives.${objective}`;
   if (status === 'missed')
@@ -188,7 +202,11 @@ function objectiveCheck(
   if (status === 'met') return { what, rests };
   const sources = { hardware: 'hardware', workload: 'workload', measurement: 'observed' };
   const gap = missing === 'places' ? locationAssumption(cluster) : { sources: [sources[missing]] };
-  return { what, trouble: trouble('unknown', message(messages[missing])), rests: [gap, ...rests] };
+  const found =
+    likelyHolds === undefined
+      ? trouble('unknown', message(messages[missing]))
+      : { ...trouble('unknown', why), likelyHolds };
+  return { what, trouble: found, rests: [gap, ...rests] };
 }
 
 /** The resources whose use rests on a guess, such as disks of an assumed size. */

@@ -1,5 +1,6 @@
 import { cached } from '../../base/collections/maps';
 import type { Unrendered } from '../../base/messages/rendered';
+import { asLikely } from '../../model/description/failures/failed-domain';
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { kinds, loneDomains, membersAmong } from '../../model/description/failures/levels';
 import { bucketPath, hasBucket } from '../../model/results/bucket';
@@ -145,7 +146,8 @@ export function* judgingAlone(
   for (const domain of domains) {
     const footing = equivalence.footing(domain);
     const counted = count === undefined || domains.length > countedMax ? '' : count([domain]);
-    classes.put(`${footing.key} ${counted}`, footing, undefined, 1);
+    const guess = domain.likely && equivalence.footing(domain.likely).key;
+    classes.put(`${footing.key} ${guess} ${counted}`, footing, undefined, 1);
     yield;
   }
   const found: Unrendered<LoneResult>[] = [];
@@ -153,7 +155,9 @@ export function* judgingAlone(
     const judgement = judge(example, alike);
     for (const [domain] of members) {
       if (domain === undefined) continue;
-      const ids = kinds.flatMap((kind) => domain[kind].map((index) => where[kind][index]?.id ?? ''));
+      const ids = kinds.flatMap((kind) =>
+        asLikely(domain)[kind].map((index) => where[kind][index]?.id ?? ''),
+      );
       found.push({ domains: [domain.path], count: 1, ...judgement, members: ids });
     }
     yield;

@@ -122,6 +122,7 @@ export function levelChecks(cluster: Description, levels: readonly LossLevel[]):
       return losses.map(({ after }) => ({
         after,
         survives,
+        level,
         weight: depth + 1,
         breaks: (breach: Breach) =>
           breach.status === 'unknown'

@@ -12,6 +12,7 @@ import { levelWord, partName } from '../../model/results/names';
 import type { Safety } from '../../model/results/safety';
 import { stopsService } from '../../model/results/service';
 import { type AfterLoss, type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
+import { type Likely, likelyOf } from '../conditions/likely';
 import { placementDoubt } from '../conditions/placement';
 import { afterLoss, type Models } from '../judge/after-loss';
 import { nodesLost } from '../judge/damage';
@@ -46,6 +47,8 @@ interface Trouble {
 export interface SafetyJudgement extends Pick<Safety, 'answer' | 'unsafe' | 'unknown'> {
   /** Why it is not safe, or not known. */
   readonly why?: Message;
+  /** Of an unknown answer that the zones by subnet decide. It only words the answer. */
+  readonly likely?: Likely | undefined;
   /** The worst first. */
   readonly troubles: readonly Trouble[];
   /** The files do not say enough to try every failure. */
@@ -79,7 +82,15 @@ export function* judgingSafety(models: Models, question: SafetyQuestion): Genera
   };
   if (worst?.isCertain) return { ...found, answer: 'unsafe', why: worst.why };
   const why = gap ?? worst?.why;
-  if (why !== undefined) return { ...found, answer: 'unknown', why };
+  if (why !== undefined) {
+    const likely = gap
+      ? undefined
+      : likelyOf(
+          main.cluster,
+          losses.map(({ after }) => after),
+        );
+    return { ...found, answer: 'unknown', why, likely };
+  }
   return { ...found, answer: 'safe', notes: [...notes, ...uncheckedLoad(main.cluster)] };
 }
 

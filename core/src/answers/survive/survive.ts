@@ -9,7 +9,8 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import type { DataClassResult, SurviveResult } from '../../model/results/results';
 import type { Safety } from '../../model/results/safety';
 import { verdictSentence } from '../../model/results/verdict';
-import { breachesOf, worstBreachFirst } from '../conditions/breaches';
+import { type Breach, breachesOf, worstBreachFirst } from '../conditions/breaches';
+import { likelyOf } from '../conditions/likely';
 import { afterLoss, type Models } from '../judge/after-loss';
 import { failureKeyOf, judge } from '../judge/damage';
 import { survivalClasses } from '../judge/data-classes';
@@ -191,12 +192,16 @@ function* answering(
 /** The figures are those of the first model's data, and the marks cover all `models`. */
 export function judgeOf(models: Models): Judge {
   const [model] = models;
-  return (failed, alike) => ({
-    breaches: breachesOf(model.cluster, afterLoss(models, failed, alike))
-      .sort(worstBreachFirst)
-      .map(({ what, status, cause, why }) => ({ what, status, cause, reason: why })),
-    ...judge(model, failed, alike),
-  });
+  const toResult = ({ what, status, cause, why }: Breach) => ({ what, status, cause, reason: why });
+  return (failed, alike) => {
+    const after = afterLoss(models, failed, alike);
+    const likely = after.likely && likelyOf(model.cluster, [after]);
+    return {
+      breaches: breachesOf(model.cluster, after).sort(worstBreachFirst).map(toResult),
+      ...(likely && { likely: likely.breach ? [toResult(likely.breach)] : [] }),
+      ...judge(model, failed, alike),
+    };
+  };
 }
 
 function* classResult(

@@ -6,7 +6,7 @@ import { rendered, type Words } from '../../base/messages/rendered';
 import { podsInTurn } from '../../input/formats/operator/domains';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { membersAmong } from '../../model/description/failures/levels';
 import type { Node } from '../../model/description/nodes';
 import { partName } from '../../model/results/names';

@@ -3,7 +3,7 @@
 import type { Role } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
 import { listed } from '../conditions/name-lists';

@@ -63,12 +63,19 @@ export function whyOutcome(
     after !== undefined &&
     stuck > 0 &&
     overall?.blockedBy.every(({ reason }) => waiting.includes(reason)) === true;
+  const breaks = ({ status, why }: Breach) => [
+    message(status === 'failed' ? messages.fails : messages.open, { failure, why }),
+  ];
+  const losses =
+    after && lossChecks(whole, [{ after, survives: [message(messages.survives, { failure })], breaks }]);
+  const ofLoss = losses?.find(({ what }) => what === 'pd')?.trouble;
   const isOpen = service.pd === 'unknown' || whole.openIsolation.length > 0;
   const location = isOpen ? [locationAssumption(whole)] : [];
   const pd = {
     what: 'pd',
     trouble:
       when(service.pd === 'lost', 'failed', messages.noPd) ??
+      (ofLoss?.likelyHolds === undefined ? undefined : ofLoss) ??
       when(service.pd === 'unknown', 'unknown', messages.unknown),
     rests: [...location, ...pdAssumptions(whole)],
   };
@@ -87,11 +94,6 @@ export function whyOutcome(
     trouble: when(failed.size > 0 && !waits && !knowsFill({ cluster: whole }), 'unknown', messages.room),
     rests: roomAssumptions(whole),
   };
-  const breaks = ({ status, why }: Breach) => [
-    message(status === 'failed' ? messages.fails : messages.open, { failure, why }),
-  ];
-  const losses =
-    after && lossChecks(whole, [{ after, survives: [message(messages.survives, { failure })], breaks }]);
   const others = losses?.filter(({ what }) => what !== 'pd') ?? [{ what: 'repair', rests: room.rests }];
   // After a failure only the lost copies are judged. Others may wait as they did before.
   const good = waits

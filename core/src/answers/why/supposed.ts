@@ -2,7 +2,7 @@ import { toEnd } from '../../base/steps';
 import type { Region } from '../../engines/placement/model/region';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { serviceWithout } from '../../model/description/failures/service';
 import { deadMembers } from '../../model/description/nodes';
 import { withoutOpenPeers } from '../../model/description/open-peers';

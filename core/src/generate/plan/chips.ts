@@ -3,17 +3,23 @@
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
+import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
+import type { ParsedFile } from '../../base/text/tree/node';
 import { printBytes, printNumber, printShare, printValue, roundFamily } from '../../base/units/print';
 import { usualLoad } from '../../model/capacity/serving-load';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { guessedMachines } from '../../model/description/nodes';
 import { usualReplicas } from '../../model/description/tiflash/spread';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { Condition } from '../../model/results/outcome';
 import type { Chip, ChipTopic } from '../../model/results/report';
+import { subnetEdits } from '../../rules/labels/subnet-zones';
 import { allQuestions } from './ask';
 import type { PlannedCluster } from './question';
 
 const messages = {
+  bySubnet: tr('zones by subnet'),
+  confirm: tr('Write these zones into the plan'),
   hosts: tr('machines in any zone'),
   sites: tr('Nodes in any zone'),
   data: tr('disks {share} full'),
@@ -51,14 +57,25 @@ type Row = readonly [key: string, label: Message, topics: readonly ChipTopic[], 
 /** Returns the chips for all that the files of a cluster leave open, in the order in which they are best answered. */
 export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
   const open = new Map(allQuestions(planned, {}).flatMap((one) => (one.isOpen ? [[one.id, one]] : [])));
-  return rowsOf(describeCluster(planned.cluster, planned.plan)).flatMap(
-    ([key, label, topics, settles = []]) => {
-      const title = open.get(key)?.title;
-      if (title === undefined) return [];
-      const question = translate(title, language);
-      return { key, label: render(label, language), question, settles: [key, ...settles], topics };
-    },
-  );
+  const cluster = describeCluster(planned.cluster, planned.plan);
+  return rowsOf(cluster).flatMap(([key, label, topics, settles = []]) => {
+    const isGuess = label.template === messages.bySubnet;
+    const title = isGuess ? messages.confirm : open.get(key)?.title;
+    if (title === undefined) return [];
+    const words = { label: render(label, language), question: translate(title, language) };
+    return { key, ...words, settles: [key, ...settles], topics, ...(isGuess && { isGuess }) };
+  });
+}
+
+/** Returns the change of the plan that confirms the zones by subnet. Undefined if none is guessed, or the plan cannot take it. */
+export function confirmedZones(
+  { cluster, plan }: PlannedCluster,
+  files: readonly ParsedFile[],
+): readonly FileChange[] | undefined {
+  const { nodes, demand } = describeCluster(cluster, plan);
+  if (guessedMachines(nodes).length === 0) return undefined;
+  const checked = checkEdits(subnetEdits(demand.subject.cluster, plan), files);
+  return checked.ok ? checked.result : undefined;
 }
 
 /** Returns a row for each key that can have a chip. Its label names the value that the answers use while the key is missing. */
@@ -75,7 +92,7 @@ function rowsOf(cluster: Description): Row[] {
     rate: printValue(rate, 'byteRate'),
   });
   return [
-    ['hosts', message(messages.hosts), both],
+    ['hosts', message(guessedMachines(cluster.nodes).length > 0 ? messages.bySubnet : messages.hosts), both],
     ['sites', message(messages.sites), both],
     ['workload.data', message(messages.data, { share: printShare(assumedFill.mid) }), both, ['workload']],
     ['workload.qps', message(messages.qps), both, ['workload']],

@@ -4,9 +4,9 @@ import { databaseRoles } from '../../base/facts/hardware';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
+import { locationsBySubnet } from '../../input/cluster/subnets';
 import { unnamedZoneSpread } from '../../input/formats/operator/domains';
 import { advisedMachine } from '../../input/formats/plan/advised-machine';
-import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { zoneLevel } from './zones';
 
 const messages = {
@@ -45,10 +45,7 @@ export function planDraft(cluster: Cluster, language: Language): string {
       `  # headroom: 20 % # ${format(messages.headroom)}`,
     ],
     titled(`hardware: # ${format(messages.hardware)}`, hardwareLines(cluster, format)),
-    titled(
-      `hosts: # ${format(messages.hosts)}`,
-      level === undefined ? [] : hostLines(cluster, level, format),
-    ),
+    titled(`hosts: # ${format(messages.hosts)}`, hostLines(cluster, format)),
     cluster.kubernetes?.podSets.some(unnamedZoneSpread)
       ? [`# sites: [{ zone: zone-a }, { zone: zone-b }, { zone: zone-c }] # ${format(messages.sites)}`]
       : [],
@@ -70,10 +67,9 @@ function hardwareLines(cluster: Cluster, format: Format): string[] {
 }
 
 /** One line a machine, since each stands somewhere else. */
-function hostLines(cluster: Cluster, level: string, format: Format): string[] {
-  return [...zonesBySubnet(cluster, level)].flatMap(([host, zone]) =>
-    zone === undefined
-      ? []
-      : `  ${stringText(host)}: ${flowText({ labels: { [level]: zone } })} # ${format(messages.subnet)}`,
+function hostLines(cluster: Cluster, format: Format): string[] {
+  return [...locationsBySubnet(cluster)].map(
+    ([host, labels]) =>
+      `  ${stringText(host)}: ${flowText({ labels: Object.fromEntries(labels) })} # ${format(messages.subnet)}`,
   );
 }

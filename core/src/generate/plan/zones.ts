@@ -6,10 +6,10 @@ import { flowText, stringText } from '../../base/text/edit/render';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { standings } from '../../input/cluster/location';
+import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 import { takesSites } from '../../input/formats/operator/domains';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { domainsOf } from '../../model/sizing/domains';
-import { zonesBySubnet } from '../../rules/labels/subnet-zones';
 import { choice } from '../new/question';
 import {
   type Answers,
@@ -58,7 +58,7 @@ export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): Pl
 
 function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWidest: boolean): PlanQuestion[] {
   const zones = [...new Set([...standings(cluster).values()].flatMap((one) => one.value(level) ?? []))];
-  const hosts = [...zonesBySubnet(cluster, level)];
+  const hosts = [...hostsWithout(cluster, level)];
   if (zones.length < 2 || hosts.length === 0) return [];
   const entry = (host: string, zone: string): PlanEntry => ({
     path: ['hosts', host, 'labels', level],
@@ -100,6 +100,21 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
     }),
   );
   return [all, ...each];
+}
+
+/** The components whose location decides a verdict. */
+const servingRoles: readonly string[] = ['pd', 'tidb', 'tiflash', 'tiproxy'];
+
+/** Returns the machines whose `level` is unknown, each with the value that its subnet suggests. Only a guess covers the other roles. */
+function hostsWithout(cluster: Cluster, level: string): ReadonlyMap<string, string | undefined> {
+  return new Map(
+    [...standings(cluster)].flatMap(([instance, standing]) => {
+      const host = instance.host?.value;
+      if (host === undefined || statedValue(instance, standing, level) !== undefined) return [];
+      const guess = locationsBySubnet(cluster).get(host)?.get(level);
+      return guess !== undefined || servingRoles.includes(instance.role) ? [[host, guess]] : [];
+    }),
+  );
 }
 
 interface Placed {

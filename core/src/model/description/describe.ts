@@ -34,7 +34,7 @@ import { hardwareOf, type NodeHardware } from './hardware';
 import { likelyCluster, unknownFactMessages } from './likely';
 import { messages } from './messages';
 import { besideNeighbours, type Neighbours, neighboursOf } from './neighbours';
-import { deadMembers, type Node, nodesOf } from './nodes';
+import { deadMembers, guessedMachines, type Node, nodesOf } from './nodes';
 import { type RegionSource, regionSource } from './regions';
 import { rulesOf } from './rules';
 import { type DiskReserve, diskReserveOf } from './settings/disk-reserve';
@@ -119,7 +119,7 @@ export interface Description {
   readonly refusedRules: readonly Message[];
   /** Those of them that are about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
-  /** Those of them that every answer lists: a version that is not known, the assumed zones of Pods, and the labels and sizes of TiFlash replicas. */
+  /** Those of them that every answer lists: a version that is not known, the assumed zones of machines and Pods, and the labels and sizes of TiFlash replicas. */
   readonly commonAssumptions: readonly Message[];
 }
 
@@ -204,7 +204,9 @@ export function describeAnew(written: Cluster, plan: Plan | undefined, earlier?:
   });
   const unknownFacts = unknownFactMessages(cluster, standings);
   const unlabelled = unlabelledReplicas(cluster, tables);
+  const guessed = guessedMachines(nodes).length;
   const commonAssumptions = [
+    ...(guessed > 0 ? [message(messages.bySubnet, { count: guessed })] : []),
     ...versionRangeMessages(version),
     ...(podsInTurn(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
     ...unlistedAssumption(tables),

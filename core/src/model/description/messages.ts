@@ -25,6 +25,9 @@ export const messages = {
   schedulerStores: tr(
     '{type}-scheduler runs, but its stores are not known. Save the output of `pd-ctl scheduler config {type}-scheduler` as {type}.json beside the other dumps.',
   ),
+  bySubnet: tr(
+    'Zones by subnet: machines without labels ({count}) are probably where the TiKV of their subnet are. `hosts` in the plan confirms it.',
+  ),
   podsInTurn: tr(
     'Pods are assumed to stand in the zones in turn, which Kubernetes does not promise. Give the zone of each under `hosts` in the plan: `kubectl get pods -o wide` shows their Nodes.',
   ),

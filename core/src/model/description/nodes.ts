@@ -8,6 +8,7 @@ import { shownStateOf } from '../../input/cluster/as-running';
 import type { Cluster, Instance, TiFlashMode } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { isDownState } from '../../input/cluster/shown';
+import { locationsBySubnet } from '../../input/cluster/subnets';
 import { memberOf } from '../../input/formats/pd/match';
 import { computeCacheBytes } from '../sizing/compute-cache';
 
@@ -33,6 +34,8 @@ export interface Node {
   readonly labels: readonly StoreLabel[];
   /** The known failure domains of the node: label values by their key in lower case. */
   readonly domains: ReadonlyMap<string, string>;
+  /** The same with those that its subnet suggests. Absent where nothing is guessed. No mark and no advice may rest on them. */
+  readonly likelyDomains?: ReadonlyMap<string, string>;
 }
 
 export function nodesOf(cluster: Cluster): readonly Node[] {
@@ -40,11 +43,16 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
   const stores = cluster.instances.filter(({ role }) => role === 'tikv' || role === 'tiflash');
   const neighbours = groupBy(stores, (instance) => machines.get(instance) ?? '');
   const shared = new Map([...neighbours].map(([machine, own]) => [machine, sharedDomains(own)]));
+  const guesses = locationsBySubnet(cluster);
   return cluster.instances.map((instance): Node => {
     const { id, role, tiflashMode, name, host, labels, namespace } = instance;
     const machine = machines.get(instance) ?? '';
     const own = ownDomains(instance);
     const around = shared.get(machine) ?? own;
+    const domains = around === own ? own : new Map([...around, ...own]);
+    const guess = [...(guesses.get(host?.value ?? '') ?? [])].map(
+      ([key, value]) => [key.toLowerCase(), value] as const,
+    );
     return {
       id,
       role,
@@ -58,9 +66,20 @@ export function nodesOf(cluster: Cluster): readonly Node[] {
       machineName: host?.value ?? id,
       ...(host === undefined ? {} : { address: host.value }),
       labels: labels.map(({ key, value }) => ({ key, value })),
-      domains: around === own ? own : new Map([...around, ...own]),
+      domains,
+      ...(guess.length > 0 && { likelyDomains: new Map([...guess, ...domains]) }),
     };
   });
+}
+
+/** Returns a copy of the node in the place that its subnet suggests, for comparing places. */
+export function atLikelyPlace(node: Node): Node {
+  return node.likelyDomains === undefined ? node : { ...node, domains: node.likelyDomains };
+}
+
+/** Returns the addresses of the machines whose zone is guessed from their subnet. */
+export function guessedMachines(nodes: readonly Node[]): string[] {
+  return [...new Set(nodes.flatMap(({ likelyDomains, machineName }) => (likelyDomains ? machineName : [])))];
 }
 
 /** The PD members that are shown as down. */

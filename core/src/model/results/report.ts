@@ -105,4 +105,6 @@ export interface Chip {
   readonly settles: readonly string[];
   /** The answers that show it even if no condition rests on it. */
   readonly topics: readonly ChipTopic[];
+  /** The chip of the zones by subnet. A click confirms them, and asks nothing. */
+  readonly isGuess?: boolean;
 }

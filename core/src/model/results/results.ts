@@ -124,6 +124,8 @@ export interface FailureResult {
   readonly overloaded: readonly Overload[];
   /** The conditions that do not hold after this failure, the worst first. */
   readonly breaches: readonly BreachResult[];
+  /** Where the zones by subnet decide an unknown breach: the worst breach with them, or none. */
+  readonly likely?: readonly BreachResult[];
 }
 
 export interface Healing {

@@ -6,6 +6,7 @@ import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { domainPath, processDomain, type Standing, standings } from '../../input/cluster/location';
+import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 
 export type TopologyKind =
   /** The whole cluster. */
@@ -55,14 +56,16 @@ interface Building {
   readonly instances: TopologyInstance[];
 }
 
-/** The cluster's tree: location labels coarse to fine, then machines. `linesOf`: line starts by path. */
+/** The cluster's tree: location labels coarse to fine, then machines. A machine without labels is in the zone of its subnet. `linesOf`: line starts by path. */
 export function topologyOf(cluster: Cluster, linesOf: ReadonlyMap<string, LineIndex>): TopologyNode {
   const root = building('cluster', '', cluster.name);
   const levels = cluster.replication.locationLabels.value;
   const where = standings(cluster);
   for (const instance of cluster.instances) {
     if (!drawn.includes(instance.role)) continue;
-    const home = homeOf(root, instance, where.get(instance), levels);
+    const [stated, guess] = [where.get(instance), locationsBySubnet(cluster).get(instance.host?.value ?? '')];
+    const location = levels.map((level) => statedValue(instance, stated, level) ?? guess?.get(level));
+    const home = homeOf(root, instance, stated && instance.host ? { ...stated, location } : stated, levels);
     const { path } = instance.head.block;
     const { tiflashMode } = instance;
     home.instances.push({

@@ -22,6 +22,8 @@ export interface Trouble {
   readonly weight?: number;
   /** The share of a limit that is needed, where the trouble is about one. It tells two troubles of one status apart. */
   readonly amount?: number;
+  /** Of an unknown trouble that the zones by subnet decide: whether the condition holds with them. */
+  readonly likelyHolds?: boolean;
 }
 
 /** A condition with all its wordings. It holds if it has no trouble. */

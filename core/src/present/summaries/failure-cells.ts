@@ -16,6 +16,8 @@ import { marked } from './parts';
 const messages = {
   up: tr('stays up'),
   unknown: tr('unknown'),
+  likelyUp: tr('probably stays up'),
+  likelyDown: tr('probably down'),
   dependsOn: tr('stays up if {role} does'),
   perhapsDown: tr('up to {share} of data may be down'),
   overloaded: tr('{scope} overloaded'),
@@ -27,6 +29,7 @@ const messages = {
   unwritable: tr('writes fail: a disk is full'),
   notNeeded: tr('not needed'),
   automatic: tr('automatic'),
+  likelyRepair: tr('probably automatic'),
   fills: tr('fills a disk'),
   together: tr('copies may share a machine'),
   tiflashUnknown: tr('unknown for TiFlash'),
@@ -54,6 +57,13 @@ export function serviceCell(
   const share = (value: number) => ({ share: printShare(value), names: under.join(', ') });
   if (status === 'warning') return marked(status, reason);
   if (status === 'unknown') {
+    const [likely] = failure.likely ?? [];
+    if (failure.likely !== undefined)
+      return marked(
+        status,
+        format(likely?.status === 'failed' ? messages.likelyDown : messages.likelyUp),
+        likely?.reason,
+      );
     const role = roles[what];
     if (role !== undefined) return marked(status, format(messages.dependsOn, { role }));
     return marked(status, range.high > 0 ? format(messages.perhapsDown, share(range.high)) : reason);
@@ -110,6 +120,8 @@ export function repairCell(failure: FailureResult, language: Language): Value {
   const recovery = recoveryOf(failure);
   const tiflash = healing.tiflash?.outcome;
   if (recovery === 'missing') return plain(blocked(healing.lacking === undefined ? 'waits' : 'no-room'));
+  if (recovery === 'unknown' && healing.outcome === 'full' && failure.likely?.length === 0)
+    return plain(format(messages.likelyRepair));
   if (recovery === 'together' || recovery === 'unknown') return plain(format(messages[recovery]));
   if (tiflash === 'blocked') return plain(blocked('waits', true));
   if (!heals) return plain(format(tiflash === 'unknown' ? messages.tiflashUnknown : messages.unknown));

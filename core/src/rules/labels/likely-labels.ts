@@ -2,11 +2,11 @@
 import { tr } from '../../base/messages/message';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import { subnetOf } from '../../input/cluster/subnets';
 import { addLabels } from '../label-edits';
 import { type Level, labelOf } from '../locations';
 import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
-import { subnetOf } from './subnet-zones';
 
 /** More choices than that are no help. */
 const choicesMost = 5;
@@ -33,10 +33,8 @@ export function likelyLabelFixes(
   const agreeing = others.filter((other) =>
     store.labels.every(({ key, value }) => isMachineLevel(key) || labelOf(other, key)?.value === value),
   );
-  const subnet = subnetOf(host);
-  const near = agreeing.filter(
-    (other) => subnet !== undefined && subnetOf(other.host?.value ?? '') === subnet,
-  );
+  const subnet = subnetOf(store);
+  const near = agreeing.filter((other) => subnet !== undefined && subnetOf(other) === subnet);
   const choices = new Map<string, Record<string, string>>();
   for (const other of near.length > 0 ? near : agreeing) {
     const labels = names.map(

@@ -6,6 +6,7 @@ import { openObjectives } from './judged';
 
 const messages = {
   places: tr('{why}.'),
+  bySubnet: tr('{why}. Confirm the zones by subnet under `hosts`.'),
   hardware: tr('{why}. Add it under `hardware`.'),
   workload: tr('{why}. Add it under `workload`.'),
 };
@@ -15,7 +16,10 @@ export const objectiveUnknown: Rule = {
   severity: 'information',
   title: tr('An objective of the plan cannot be checked'),
   check: function* (cluster, { plan }) {
-    for (const { status, objective, missing, at, message: why } of openObjectives(cluster, plan)) {
+    for (const { status, objective, missing, likelyHolds, at, message: why } of openObjectives(
+      cluster,
+      plan,
+    )) {
       // No entry in a file would settle a time.
       if (
         status !== 'unknown' ||
@@ -25,7 +29,7 @@ export const objectiveUnknown: Rule = {
         objective === 'rto'
       )
         continue;
-      yield { at, template: messages[missing], args: { why } };
+      yield { at, template: messages[likelyHolds === undefined ? missing : 'bySubnet'], args: { why } };
     }
   },
 };

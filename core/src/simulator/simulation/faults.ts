@@ -1,6 +1,6 @@
 /** The failures of a play: which last, and what they mean for each node. */
 
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { bucketDomain } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
 import { isBucket } from '../../model/results/bucket';

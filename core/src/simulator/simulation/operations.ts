@@ -1,7 +1,7 @@
 /** What an operator does: scale out and in, restart, evict leaders, change settings. */
 
 import { refusesRemoval } from '../../engines/placement/store/life-cycle';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
 import type { Done } from '../pd/patrol';
 import { changeData } from './data-operations';

@@ -7,7 +7,7 @@ import type { Region } from '../../engines/placement/model/region';
 import type { RemovalRefusal } from '../../engines/placement/store/life-cycle';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
-import type { FailedDomain } from '../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { serviceWithout } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
 import type { Service } from '../../model/results/service';

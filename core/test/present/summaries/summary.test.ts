@@ -64,7 +64,7 @@ describe('the summary of survive', () => {
       { isApart: true, isolation: 'zone' },
       [
         'one host | ✓ stays up | ✓ automatic | ',
-        'one zone | ? stays up if PD does | – waits for the zone | ',
+        'one zone | ? probably stays up | – waits for the zone | ',
         'two hosts | ✕ outage: PD loses its majority | ✕ impossible | 10.0.1.99 + 10.0.2.99',
         'two TiKV hosts | ✕ 25 % of data down | ✕ impossible | ',
       ],
@@ -107,7 +107,7 @@ describe('the summary of simulate', () => {
   const cases: readonly (readonly [Setup, fail: string, downtime: RegExp, lost: string, repair: RegExp])[] = [
     [{}, 'host=h11', /^\d+ s$/, 'none', /^done after/],
     [{ isolation: 'zone' }, 'zone=z3', /^\d+ s$/, 'none', /^waits for the zone$/],
-    [{ isApart: true }, 'zone=z3', /^unknown$/, 'none', /^done after/],
+    [{ isApart: true }, 'zone=z3', /^\d+ s$/, 'none', /^done after/],
     [{}, 'host=h11,host=h21', /^until you act$/, 'none', /^impossible$/],
     [
       { stores: 1, isApart: true },

@@ -8,6 +8,7 @@ import { html, type Markup } from '../markup';
 
 const messages = {
   assumed: tr('Assumed:'),
+  confirm: tr('Confirm the zones by subnet'),
   answer: tr('Add to the plan…'),
 };
 
@@ -23,9 +24,9 @@ export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefi
 
 function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
   const buttons = chips.flatMap(
-    ({ key, label, question }) =>
+    ({ key, label, question, isGuess }) =>
       actButton(
-        { kind: 'ask', keys: [key] },
+        isGuess ? { kind: 'zones' } : { kind: 'ask', keys: [key] },
         html`<span title="${question}">${label} <span aria-hidden="true">✎</span></span>`,
         view,
         'assumed',
@@ -40,8 +41,14 @@ function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
 /** The button of a next step that asks for `keys` of the plan. Undefined if no chip asks for any of them. */
 export function askStepButton(keys: readonly string[], view: View): Markup | undefined {
   const chips = Object.values<readonly Chip[]>({ ...view.chips }).flat();
-  const open = chips.filter(({ settles }) => settles.some((key) => keys.includes(key))).map(({ key }) => key);
+  const open = chips.filter(({ settles }) => settles.some((key) => keys.includes(key)));
+  if (open.some(({ isGuess }) => isGuess))
+    return actButton({ kind: 'zones' }, translate(messages.confirm, view.language), view);
   return open.length === 0
     ? undefined
-    : actButton({ kind: 'ask', keys: open }, translate(messages.answer, view.language), view);
+    : actButton(
+        { kind: 'ask', keys: open.map(({ key }) => key) },
+        translate(messages.answer, view.language),
+        view,
+      );
 }

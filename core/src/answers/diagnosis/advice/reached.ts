@@ -4,7 +4,7 @@ import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
 import type { NextStep } from '../../../model/results/next-step';

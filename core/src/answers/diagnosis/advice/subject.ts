@@ -1,7 +1,7 @@
 /** What commands need to know of a cluster: its names, and who of PD can be asked. */
 import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Trouble } from './trouble';
 
 export type Subject = Pick<

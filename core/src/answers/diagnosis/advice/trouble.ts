@@ -1,4 +1,4 @@
-import type { FailedDomain } from '../../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Access } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';
 import type { SiteRules } from './site-rules';

@@ -3,7 +3,8 @@
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { isMachineLevel } from '../../../input/cluster/level-names';
-import { type FailedDomain, fixedKinds } from '../../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { fixedKinds } from '../../../model/description/failures/failure-domain';
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';

@@ -8,6 +8,7 @@ import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-name
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
 import { bucketPath, hasBucket } from '../../results/bucket';
 import { domainOf, type Node } from '../nodes';
+import { bySubnet, type FailedDomain } from './failed-domain';
 import { levelKeys, nodesByDomain } from './levels';
 import { whereabouts } from './whereabouts';
 
@@ -15,15 +16,6 @@ import { whereabouts } from './whereabouts';
 export interface Layout {
   readonly nodes: readonly Node[];
   readonly levels: readonly string[];
-}
-
-/** What fails together. */
-export interface FailedDomain {
-  /** As the user wrote it, a path coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`, `pd=pd-1`; or `s3`. */
-  readonly path: string;
-  readonly nodes: readonly Node[];
-  /** Nodes that may stand here too, since nothing says where they stand. */
-  readonly perhaps: readonly Node[];
 }
 
 /** No TiFlash node reaches S3. Every node keeps running, and the contents of the bucket stay. */
@@ -105,7 +97,10 @@ function resolveOne(layout: Layout, path: string): Result<readonly FailedDomain[
   const perhaps = nodes.filter((node) => !inside.includes(node) && mayStandIn(node, steps));
   const isShort = steps.some(({ kind }, index) => kind !== written[index]?.kind);
   const fullPath = isShort ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
-  return { ok: true, result: [{ path: fullPath, nodes: inside, perhaps }] };
+  const domain = { path: fullPath, nodes: inside, perhaps };
+  const placeOf = (node: Node) =>
+    steps.every((step) => isIn(node, step)) ? 'inside' : mayStandIn(node, steps) && 'perhaps';
+  return { ok: true, result: [{ ...domain, ...bySubnet(domain, placeOf) }] };
 }
 
 /** Reads `host=ADDRESS` and `pod=NAME` as `machine=…`. A label of that name and value comes first. */

@@ -5,6 +5,7 @@ import { remembered, rememberedPair } from '../../../base/collections/remembered
 import { isMachineLevel, rankOf } from '../../../input/cluster/level-names';
 import { processDomain } from '../../../input/cluster/location';
 import { domainOf, type Node } from '../nodes';
+import { bySubnet, type FailedDomain } from './failed-domain';
 import type { Whereabouts } from './whereabouts';
 
 /** TiKV and TiFlash stores, PD members, TiDB servers and TiProxy, as indexes into the lists of `Whereabouts`. */
@@ -16,6 +17,8 @@ export interface FailureDomain extends Members {
   readonly path: string;
   /** Those that may stand here too, since nothing says where they stand. */
   readonly perhaps: Members;
+  /** The same domain if machines are in the zones of their subnets. Absent where none of `perhaps` has such a guess. */
+  readonly likely?: FailureDomain;
 }
 
 export interface FailureLevel {
@@ -146,8 +149,25 @@ function labelDomains(keys: readonly string[], where: Whereabouts): FailureDomai
     .filter(({ node, known }) => known.includes(undefined) && !(isHost && node.address !== undefined));
   return nodesByDomain(keys, all).map(({ path, values, nodes }) => {
     const perhaps = unlocated.filter(({ known }) => mayBe(known, values)).map(({ node }) => node);
-    return { path, ...membersAmong(where, nodes), perhaps: membersAmong(where, perhaps) };
+    const likely = bySubnet({ path, nodes, perhaps }, (node) => {
+      const known = valuesOf(node, keys);
+      return mayBe(known, values) && (known.includes(undefined) ? 'perhaps' : 'inside');
+    });
+    return toFailureDomain(where, { path, nodes, perhaps, ...likely });
   });
+}
+
+/** Returns the same domain with its nodes as indexes. */
+export function toFailureDomain(
+  where: Whereabouts,
+  { path, nodes, perhaps, likely }: FailedDomain,
+): FailureDomain {
+  return {
+    path,
+    ...membersAmong(where, nodes),
+    perhaps: membersAmong(where, perhaps),
+    ...(likely && { likely: toFailureDomain(where, likely) }),
+  };
 }
 
 type Values = readonly (string | undefined)[];

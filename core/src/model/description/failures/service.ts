@@ -1,7 +1,7 @@
 import { majority } from '../../../base/facts/majority';
 import type { Service } from '../../results/service';
 import type { Description } from '../describe';
-import type { FailedDomain } from './failure-domain';
+import type { FailedDomain } from './failed-domain';
 import type { Members } from './levels';
 import { membersAmong } from './levels';
 import type { Whereabouts } from './whereabouts';

@@ -5,12 +5,11 @@ import { message, tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { type FailureMode, usualSlowness } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
-import {
-  type FailedDomain,
-  type Layout,
-  resolveFailure,
-} from '../../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { asLikely } from '../../../model/description/failures/failed-domain';
+import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
+import { guessedMachines } from '../../../model/description/nodes';
 import { isBucket } from '../../../model/results/bucket';
 import { noPlannedWrites } from './data-change';
 import { type Failure, nodesIn, type Script, silences, usualGrowthMs } from './script';
@@ -82,7 +81,23 @@ export function failureScript(cluster: Description, asked: OneFailure): Result<S
 
 /** The failure of `subject` at time 0; or which name in it the cluster does not have. */
 export function failureStep(places: Layout, subject: string, how: FailureMode): Result<Failure> {
-  const found = resolveFailure(places, subject);
+  const known = stepBy((text) => resolveFailure(places, text), places, subject, how);
+  if (!known.ok || !known.result.domains.some(({ perhaps }) => guessedMachines(perhaps).length > 0))
+    return known;
+  const resolveLikely: Resolver = (text) => {
+    const found = resolveFailure(places, text);
+    return found.ok ? { ok: true, result: found.result.map(asLikely) } : found;
+  };
+  const guessed = stepBy(resolveLikely, places, subject, how);
+  if (!guessed.ok) return known;
+  const { domains, named, cut, isDeaf } = guessed.result;
+  return { ok: true, result: { ...known.result, likely: { domains, named, cut, isDeaf } } };
+}
+
+type Resolver = (text: string) => Result<readonly FailedDomain[]>;
+
+function stepBy(resolve: Resolver, places: Layout, subject: string, how: FailureMode): Result<Failure> {
+  const found = resolve(subject);
   if (!found.ok) return found;
   const step: Failure = {
     kind: 'fail',
@@ -105,9 +120,9 @@ export function failureStep(places: Layout, subject: string, how: FailureMode): 
     return { ok: false, problem: message(messages.noDisk, { subject }) };
   }
   if (how.kind !== 'partition') return { ok: true, result: step };
-  const from = resolveFailure(places, how.from ?? subject);
+  const from = resolve(how.from ?? subject);
   if (!from.ok) return from;
-  const to = how.to === undefined ? undefined : resolveFailure(places, how.to);
+  const to = how.to === undefined ? undefined : resolve(how.to);
   if (to?.ok === false) return to;
   if ([...from.result, ...(to?.result ?? [])].some(isBucket)) return wholeBucket;
   return partition(places, step, from.result, to?.result ?? [restOf(places, from.result)], how.oneWay);

@@ -2,7 +2,7 @@
 
 import type { Action, Expectation, FailureMode } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
-import type { FailedDomain } from '../../../model/description/failures/failure-domain';
+import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Node } from '../../../model/description/nodes';
 import type { Writing } from '../../writes/writes';
 
@@ -42,9 +42,11 @@ export interface Failure extends Timed {
   /** The nodes that `subject` names; a heal of one of them ends a partition. */
   readonly named: readonly Node[];
   /** A partition that leaves both sides connected to a third. */
-  readonly cut?: { readonly from: ReadonlySet<Node>; readonly to: ReadonlySet<Node> };
+  readonly cut?: { readonly from: ReadonlySet<Node>; readonly to: ReadonlySet<Node> } | undefined;
   /** Behind a one-way partition: the nodes still send, and hear nothing. */
-  readonly isDeaf?: boolean;
+  readonly isDeaf?: boolean | undefined;
+  /** What differs if machines are in the zones of their subnets. Absent where the failure involves no such guess. */
+  readonly likely?: Pick<Failure, 'domains' | 'named' | 'cut' | 'isDeaf'>;
 }
 
 export interface Heal extends Timed {

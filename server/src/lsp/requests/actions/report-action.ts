@@ -1,6 +1,7 @@
 import { render, tr, translate } from '#core/base';
 import { checkFixes, toFindingResult, withFindingsOf } from '#core/check';
 import { orderFix } from '#core/commands';
+import { confirmedZones } from '#core/generate';
 import { clusterId } from '#core/input';
 import type {
   AskAction,
@@ -36,6 +37,8 @@ export function reportAction(
       return fixAction(target, action);
     case 'order':
       return orderAction(target, action);
+    case 'zones':
+      return zonesAction(target);
     case 'ask':
       return askAction(target, action, answers);
     case 'what-if':
@@ -87,4 +90,22 @@ function orderAction(target: Target, { digest }: OrderAction): ReportActionAnswe
   if (order === undefined || editsDigest(order.fix) !== digest)
     return { message: translate(outdated, language) };
   return editAnswer(target, order.changes, cluster?.kubernetes === undefined ? { done: added } : {});
+}
+
+const confirmed = {
+  done: tr('The zones by subnet are in {files}. Correct any that is wrong.'),
+  open: tr('Open the Plan'),
+};
+
+/** The chip *zones by subnet*, for the machines that the current texts leave to the guess. */
+function zonesAction(target: Target): ReportActionAnswer {
+  const { cluster, reading, language } = target;
+  const { plans, files } = reading.analysis;
+  const changes =
+    cluster &&
+    confirmedZones(
+      { cluster, plan: plans.get(cluster) },
+      files.map(({ parsed }) => parsed),
+    );
+  return changes ? editAnswer(target, changes, confirmed) : { message: translate(outdated, language) };
 }
