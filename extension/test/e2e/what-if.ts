@@ -27,6 +27,8 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
       answered(/12 TiKV would last until.*The 9 in the files.*9 → 12/s),
     );
     await workbench.screenshot('what-if');
+    const frame = await (await data.elementHandle())?.ownerFrame();
+    assert.deepEqual(frame && (await audit(frame, everyRule)), []);
   });
 
   await tally.step(

@@ -79,7 +79,11 @@ describe('the capacity in the report', () => {
   });
 
   const bars = [
-    ['data: 1 TB', /^data \d+ GB, temporary files 130 GB, repair \d+ GB, free \d+ GB, reserve \d+ GB$/, false],
+    [
+      'data: 1 TB',
+      /^data \d+ GB, temporary files 130 GB, repair \d+ GB, free \d+ GB, reserve \d+ GB$/,
+      false,
+    ],
     ['data: 5 TB', /^data [\d.]+ TB, repair [\d.]+ [GT]B, reserve \d+ GB$/, true],
   ] as const;
   for (const [workload, words, isOutgrown] of bars)
@@ -113,7 +117,7 @@ describe('the capacity in the report', () => {
   it('draws no disk while the amount of data is unknown', () => {
     assert.doesNotMatch(
       textOf(reportPage(dataOf('qps: 1000'))).split('Calculation')[0] ?? '',
-      /Disk of .*TiKV/,
+      /Disk of .*TiKV|TiKV disk ·/,
     );
   });
 

@@ -7,6 +7,8 @@ import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 
 const messages = {
+  disk: tr('TiKV disk'),
+  memory: tr('TiKV memory'),
   work: trAs('part of memory', 'work'),
   other: trAs('part of a budget', 'other'),
   mayTake: tr('may take'),
@@ -48,7 +50,9 @@ export function budgetBar(budget: Budget, language: Language, scope?: string): M
     missing > 0 && format(messages.missing, { bytes: roughBytesOf(budget, missing) }),
   ].flatMap((text) => (text ? html` · ${prose(text)}` : []));
   const sign = status === 'ok' ? undefined : html`${statusSign(budgetMark(budget))} `;
-  return html`<div class="budget"><h4>${sign}${budgetTitle(budget, language)}<small>${about}</small></h4>${gauge(budget, language)}</div>`;
+  const isOwn = resource !== 's3' && budget.components.join() === 'tikv';
+  const title = isOwn ? format(messages[resource]) : budgetTitle(budget, language);
+  return html`<div class="budget"><h4>${sign}${title}<small>${about}</small></h4>${gauge(budget, language)}</div>`;
 }
 
 /** Returns the parts of a bar. They add up to the size, or to the need where that is larger. */
