@@ -22,7 +22,7 @@ const viewType = 'regionwise.form';
 const options = { enableScripts: true, localResourceRoots: [] };
 
 interface OpenForm {
-  /** The topology and the id of its cluster, as JSON. The page keeps it, and the unwritten inputs are stored under it. */
+  /** The topology and the id of its cluster, as JSON. The page keeps it for a reload. */
   readonly subject: string;
   readonly topology: Uri;
   readonly host: FormHost;
@@ -71,7 +71,8 @@ export class FormPanel implements WebviewPanelSerializer {
   private start(subject: string): OpenForm {
     const [uri = '', cluster]: string[] = JSON.parse(subject);
     const topology = Uri.parse(uri);
-    const key = `${viewType}:${subject}`;
+    // A lens names no cluster and a chip does, so the unwritten inputs are stored by topology.
+    const key = `${viewType}:${uri}`;
     const host: FormHost = new FormHost(
       {
         request: async (params) => {
