@@ -169,11 +169,11 @@ export function reasons(order: Order, today: string | undefined): Message[] {
 }
 
 /** `16 cores, 64 GiB and 2 TB`. */
-function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, data }: Families): Message {
+function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, disk }: Families): Message {
   const parts = [
     message(messages.cores, { cores: printNumber(cores) }),
     printBytes(memoryBytes, memory),
-    ...(diskBytes > 0 ? [printBytes(diskBytes, data)] : []),
+    ...(diskBytes > 0 ? [printBytes(diskBytes, disk)] : []),
   ];
   return listOf(parts);
 }

@@ -36,10 +36,11 @@ export function printFigure(value: number, unit: string, family: ByteFamily = 'd
   }
 }
 
-/** `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` where it is uncertain. */
+/** Prints `2.7 TB`, or `2.4 TB (2.1 TB–3.3 TB)` where it is uncertain. An uncertain rate keeps two digits. */
 export function printFigureInterval(interval: Interval, unit: string, family?: ByteFamily): string {
+  const isRough = unit.startsWith('/') && interval.low !== interval.high;
   const [low, mid, high] = [interval.low, interval.mid, interval.high].map((value) =>
-    printFigure(value, unit, family),
+    printFigure(isRough ? Number(value.toPrecision(2)) : value, unit, family),
   );
   return low === high ? `${mid}` : `${mid} (${low}–${high})`;
 }

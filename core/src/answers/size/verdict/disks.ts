@@ -2,7 +2,7 @@
 
 import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
-import { printBytes, roundedUp } from '../../../base/units/print';
+import { printBytes, roundedUp, roundFamily } from '../../../base/units/print';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
@@ -10,7 +10,6 @@ import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
-import { familiesOf } from '../../../model/sizing/families';
 
 const messages = {
   store: tr('Each store needs a disk of at least {size}'),
@@ -99,8 +98,7 @@ function tooSmall(cluster: Description, horizon: number, ordered: readonly Compo
   const failing = fullIn(0).find((one) => budgetMark(one) === 'failed');
   const { scope, totalBytes, leastBytes } =
     fullIn(horizon).find((one) => one.scope === failing?.scope) ?? first;
-  const { subject } = cluster.demand;
-  const family = familiesOf(subject.cluster, subject.plan).data;
+  const family = roundFamily(totalBytes ?? 0);
   const args = {
     scope,
     total: printBytes(totalBytes ?? 0, family),
