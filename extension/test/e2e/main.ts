@@ -13,6 +13,7 @@ import { firstMinute } from './first-minute';
 import { following } from './following';
 import { importClipboard } from './import';
 import { journey } from './journey';
+import { lenses } from './lenses';
 import { outcomes } from './outcomes';
 import { palette } from './palette';
 import { planning } from './plan';
@@ -31,6 +32,7 @@ const walks = {
   acts,
   scenarios,
   changes,
+  lenses,
   whatIf,
   closedFiles,
   design,

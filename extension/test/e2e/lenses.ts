@@ -1,0 +1,40 @@
+import { strict as assert } from 'node:assert';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** The lenses of a cluster that needs more stores within a year. */
+export async function lenses(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+
+  await tally.step('the worst news is on the first line, and in colour behind its section', async () => {
+    const sample = (name: string) => readFileSync(`samples/three-zones/${name}`, 'utf8');
+    const cache = 'server_configs:\n  tikv:\n    storage.block-cache.capacity: 28GB\n';
+    const plan = `${sample('topology.plan.yaml').replace('2.4 TB', '6 TB')}prices: { node: 1 USD/h }\n`;
+    const folder = join(editor.workspace, 'growing');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'shop.yaml'), sample('topology.yaml').replace('server_configs:\n', cache));
+    writeFileSync(join(folder, 'shop.plan.yaml'), plan);
+    await workbench.closeAll();
+    await workbench.openFile('growing/shop.yaml');
+    const rows = await workbench.lenses(/▲\sAdd\s\d+\sTiKV\sby.*Survives.*Simulate….*Report.*USD/);
+    assert.equal(rows.length, 3, 'the first line, TiDB and TiKV');
+    await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll('.view-line span')].some(
+        (span) => getComputedStyle(span, '::after').content.includes('no room to repair'),
+      ),
+    );
+    await workbench.screenshot('lenses');
+  });
+
+  await tally.step('a click on the price opens its bill', async () => {
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: 'USD' }),
+      workbench.webview().locator('details[id$="-bill"][open]'),
+    );
+    await workbench.screenshot('lenses-bill');
+  });
+}
