@@ -56,6 +56,11 @@ describe('the headline of size on disks', () => {
     ],
     [
       'data: 2 TB',
+      'hardware: { tikv: { disk: 1 TB }, tidb: { disk: 50 GiB } }',
+      'warning: The disk of 10.0.1.1:4000 is too small: 50 GiB, needs 121 GiB',
+    ],
+    [
+      'data: 2 TB',
       'hardware: { tikv: { disk: 1 TB }, tiflash: { disk: 200 GB } }',
       'failed: The disk of 10.0.7.3:9000 is too small: 200 GB, needs 300 GB',
       onS3,
