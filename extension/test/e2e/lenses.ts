@@ -23,8 +23,8 @@ export async function lenses(workbench: Workbench, editor: Editor, tally: Tally)
     assert.equal(rows.length, 3, 'the first line, TiDB and TiKV');
     await page.locator('.view-line', { hasText: /28GB.*·\s44\s%\sof\smemory/ }).waitFor();
     await page.waitForFunction(() =>
-      [...document.querySelectorAll('.view-line span')].some(
-        (span) => getComputedStyle(span, '::after').content.includes('no room to repair'),
+      [...document.querySelectorAll('.view-line span')].some((span) =>
+        getComputedStyle(span, '::after').content.includes('no room to repair'),
       ),
     );
     await workbench.screenshot('lenses');
