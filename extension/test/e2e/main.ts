@@ -58,6 +58,8 @@ async function main(): Promise<void> {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     const workbench = new Workbench(page, screenshots);
     const tally = new Tally('e2e', (step) => workbench.screenshot(`failed-${step.replaceAll(/\W+/g, '-')}`));
+    // The journey opens the editor itself.
+    if (chosen[0] !== journey) await workbench.load(editor.url);
     for (const walk of chosen) await walk(workbench, editor, tally);
     tally.close();
   } finally {
