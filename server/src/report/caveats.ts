@@ -1,10 +1,14 @@
 import type { Summary } from '#core/present';
+import type { Links } from './links';
 
-/** Moves the caveats from the notes into the fold of the assumptions. The chips keep in view what can turn the headline round. */
-export function withCaveatsFolded(summary: Summary): Summary {
+/**
+ * Moves the caveats from the notes into the fold of the assumptions, because the chips keep in view what can turn the headline
+ * round. A saved page has no chips, so it keeps them.
+ */
+export function withCaveatsFolded(summary: Summary, { hrefOf }: Links): Summary {
   const { notes, sections } = summary;
   const assumptions = sections.find(({ id }) => id === 'assumptions');
-  if (assumptions === undefined) return summary;
+  if (assumptions === undefined || hrefOf !== undefined) return summary;
   const items = [...notes.filter(({ isCaveat }) => isCaveat), ...(assumptions.items ?? [])];
   return {
     ...summary,

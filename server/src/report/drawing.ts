@@ -169,7 +169,9 @@ function rows(node: TopologyNode, namedUpTo: number, pen: Pen): Markup {
 
 /** A bar ties together the instances of one machine. */
 function machine(node: TopologyNode, pen: Pen): Markup {
-  const squares = storesFirst(node).map((one) => square(one, pen));
+  // The square of a lone instance also stands for its machine.
+  const around = node.instances.length === 1 ? node.domains : [];
+  const squares = storesFirst(node).map((one) => square(one, pen, around));
   return squares.length === 1
     ? html`${squares}`
     : html`<div class="machine">${name(node, 'bar', pen)}${squares}</div>`;
@@ -185,7 +187,7 @@ function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
   return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
 }
 
-function square(instance: TopologyInstance, pen: Pen): Markup {
+function square(instance: TopologyInstance, pen: Pen, around: readonly string[] = []): Markup {
   const { role, id, domains } = instance;
   const title = `${instanceName(instance)} ${id}`;
   const notes = pen.notesOf?.(instance) ?? [];
@@ -196,7 +198,7 @@ function square(instance: TopologyInstance, pen: Pen): Markup {
   const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}" title="${tooltip}" data-node="${pen.numbers.get(instance)}"${looks}`;
   return part(
     attributes,
-    pen.choices.of(tooltip, domains, [instance]),
+    pen.choices.of(tooltip, [...domains, ...around], [instance]),
     isStore(instance) ? '' : roleName(role),
   );
 }

@@ -26,7 +26,7 @@ export function failuresSection(
   const [first] = simulations;
   if (first === undefined) {
     if (summary === undefined) return headline(outcome);
-    const answer = summaryBlock(withCaveatsFolded(summary), failuresView(cluster, view), draw());
+    const answer = summaryBlock(withCaveatsFolded(summary, view), failuresView(cluster, view), draw());
     return html`<div class="survival"><div class="actions">${askButton('scenarios', language)}</div>${answer}</div>`;
   }
   const runs = simulations.map((run, at) =>

@@ -72,7 +72,7 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
       : html`<h3 class="unseen">${title}</h3>${downList(view.down, cluster, language)}`;
   return html`<div class="simulation" data-failure="${failure}" data-cluster="${cluster.id}">
 <div class="toolbar">${heading}${buttons}</div>
-${summaryBlock(withCaveatsFolded(summary), view, picture)}</div>`;
+${summaryBlock(withCaveatsFolded(summary, view), view, picture)}</div>`;
 }
 
 /** The month in which the headline of a growth asks for nodes. */

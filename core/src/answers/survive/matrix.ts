@@ -137,11 +137,11 @@ function outage({ service }: Judgement): number {
  * some milliseconds.
  */
 export function* judgingAlone(
-  { levels, where, equivalence }: SurvivalModel,
+  { cluster, levels, where, equivalence }: SurvivalModel,
   judge: Judge,
   count?: Count,
 ): Generator<void, Unrendered<LoneResult>[]> {
-  const domains = loneDomains(levels, where);
+  const domains = loneDomains(levels, where, cluster.nodes);
   const classes = new Classes(true);
   for (const domain of domains) {
     const footing = equivalence.footing(domain);

@@ -180,13 +180,17 @@ function mayBe(known: Values, domain: Values): boolean {
 const nobody: Members = nobodyYet();
 
 /** All that can fail alone: the domains of the levels, every machine by its address, and each server. */
-export function loneDomains(levels: readonly FailureLevel[], where: Whereabouts): FailureDomain[] {
+export function loneDomains(
+  levels: readonly FailureLevel[],
+  where: Whereabouts,
+  nodes: readonly Node[],
+): FailureDomain[] {
   const processes = kinds.flatMap((kind) =>
     where[kind].map(({ role, id, name }, index): FailureDomain => {
       return { ...nobody, path: processDomain(role, id, name), [kind]: [index], perhaps: nobody };
     }),
   );
-  const all = [...levels.flatMap(({ domains }) => domains), ...machineDomains(where), ...processes];
+  const all = [...levels.flatMap(({ domains }) => domains), ...machineDomains(where, nodes), ...processes];
   return [...new Map(all.map((domain) => [domain.path, domain])).values()];
 }
 
@@ -207,11 +211,12 @@ export function membersAmong(where: Whereabouts, nodes: readonly Node[]): Member
   return members;
 }
 
-function machineDomains(where: Whereabouts): FailureDomain[] {
-  const machines = groupBy(
-    kinds.flatMap((kind) => where[kind]),
-    ({ machine }) => machine,
-  );
+/** Returns the machines of `all`, by default of the roles that a verdict is about. */
+function machineDomains(
+  where: Whereabouts,
+  all: readonly Node[] = kinds.flatMap((kind) => where[kind]),
+): FailureDomain[] {
+  const machines = groupBy(all, ({ machine }) => machine);
   return [...machines.values()].map((nodes) => ({
     path: `machine=${nodes[0].machineName}`,
     ...membersAmong(where, nodes),
