@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
+import { formatIn, tr } from '#core/base/messages/message';
 import { documented } from '#core/rules/documented';
 import { pageOf } from '#server/rule-pages/page-of';
 import { entriesOf, faultsOf } from './faults';
@@ -81,9 +82,26 @@ describe('translations', () => {
     assert.deepEqual(odd, []);
   });
 
+  it('have one Chinese term for the repair of copies, and no space before a percent sign', () => {
+    const entries = entriesOf(readFileSync('core/locales/zh-cn.json', 'utf8'));
+    assert.deepEqual(
+      entries.filter(([, chinese]) => /副本修复|[\d}] %/.test(chinese ?? '')),
+      [],
+    );
+  });
+
+  it('call a zone 可用区 in Chinese, except as the key of a label', () => {
+    const format = formatIn('zh-cn');
+    assert.equal(format(tr('Survives any one {level}'), { level: 'zone' }), '可承受任一可用区故障');
+    assert.equal(format(tr('Survives any one {level}'), { level: 'shelf' }), '可承受任一 shelf 故障');
+    assert.equal(format(tr('Bring back {domains}.'), { domains: 'zone z3' }), '恢复可用区 z3。');
+    assert.equal(format(tr('Bring back {domains}.'), { domains: 'zone-a' }), '恢复 zone-a。');
+    assert.equal(format(tr('location-labels lists {level}'), { level: 'zone' }), 'location-labels 包含 zone');
+  });
+
   it('are Chinese, but for the names of the field', () => {
     const odd = entriesOf(readFileSync('core/locales/zh-cn.json', 'utf8')).filter(([, chinese]) => {
-      const rest = (chinese ?? '').replace(/\{\w+\}/g, '').replace(/[^\p{L}\d.-]+/gu, ' ');
+      const rest = (chinese ?? '').replace(/\{[\w:]+\}/g, '').replace(/[^\p{L}\d.-]+/gu, ' ');
       return !isHan.test(rest) && !names.test(rest.trim());
     });
     assert.deepEqual(odd, []);

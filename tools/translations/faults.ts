@@ -26,7 +26,7 @@ export function isWordless(key: string): boolean {
 const otherHoles = new Set(['{names} and {count} more [with the total]', '{name} {year}']);
 
 function holesOf(text: string): string {
-  return [...new Set(text.match(/\{\w+\}/g))].sort().join();
+  return [...new Set(text.replaceAll(':term}', '}').match(/\{\w+\}/g))].sort().join();
 }
 
 /** Returns a line for each translation that is missing, unused or ambiguous, or that has other holes than its English text. */

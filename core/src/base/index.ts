@@ -29,6 +29,7 @@ export {
   trAs,
   translate,
   verbatim,
+  withTerms,
 } from './messages/message';
 export { commaList, joinList, punctuation } from './messages/punctuation';
 export { rendered, type Unrendered } from './messages/rendered';

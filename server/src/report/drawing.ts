@@ -1,6 +1,6 @@
 /** The cluster as a card for each zone, a row for each rack and a square for each store. The browser lays it out. */
 
-import { formatIn, groupBy, punctuation, tr, trAs, translate } from '#core/base';
+import { formatIn, groupBy, punctuation, tr, trAs, translate, withTerms } from '#core/base';
 import { isMachineLevel } from '#core/input';
 import { bucketPath, type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
 import { Choices } from './choice';
@@ -182,7 +182,10 @@ function name(node: TopologyNode, kind: 'name' | 'bar', pen: Pen): Markup {
     node.kind === 'label' || node.kind === 'machine'
       ? node.name
       : translate(messages[node.kind === 'cluster' ? 'machines' : node.kind], pen.language);
-  const title = node.kind === 'label' ? partName(`${node.level}=${text}`, { withLevel: true }) : text;
+  const title =
+    node.kind === 'label'
+      ? withTerms(partName(`${node.level}=${text}`, { withLevel: true }), pen.language)
+      : text;
   const choice = pen.choices.of(title, node.domains, instancesIn(node));
   return part(html`class="${kind}" title="${title}"`, choice, kind === 'name' ? text : '');
 }

@@ -9,6 +9,7 @@ import {
   render,
   tr,
   translate,
+  withTerms,
 } from '#core/base';
 import { type ClusterReport, componentNames, hasKnownDisks, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
@@ -175,7 +176,7 @@ function downList(
   const numbers = partNumbers(instancesIn(topology));
   const chips = parts.map(({ path, name: domain, ids }) => {
     const nodes = ids.flatMap((id) => numbers.get(id) ?? []).join(' ');
-    return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${domain}</button>`;
+    return html` <button type="button" data-part-down="${path}" data-nodes="${nodes}" aria-label="${format(messages.back, { domain })}" disabled>${withTerms(domain, language)}</button>`;
   });
   const real =
     survive?.down &&

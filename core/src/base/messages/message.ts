@@ -18,6 +18,12 @@ export interface Template {
   readonly short?: Template;
 }
 
+/** A translation writes `{level:term}` where a level is a noun of its sentence, and `{level}` where it is a label's key. */
+const [holes, asTerm] = [/\{(\w+)(?::term)?\}/g, ':term}'];
+
+/** Chinese has spaces around a Latin word, and none around a translated one. */
+const spaceInChinese = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu;
+
 /** What becomes part of a template's own text. A template among them may have holes of its own. */
 type Parts = Readonly<Record<string, string | number | Template>>;
 
@@ -37,7 +43,7 @@ export function trAs(context: string, en: string, parts?: Parts): Template {
 /** Returns a template with some of its holes filled. The others stay for the arguments of a message. */
 export function withParts(template: Template, parts: Parts): Template {
   return composed((language) =>
-    translate(template, language).replace(/\{(\w+)\}/g, (hole, name: string) => {
+    translate(template, language).replace(holes, (hole, name: string) => {
       const part = parts[name] ?? hole;
       return typeof part === 'object' ? translate(part, language) : String(part);
     }),
@@ -87,12 +93,27 @@ export function message(template: Template, args: Arguments = {}): Message {
 export function render(wording: Wording, language: Language): string {
   if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
-  return translate(template, language).replace(/\{(\w+)\}/g, (hole, name: string) => {
+  const text = translate(template, language);
+  const whole = text.replace(holes, (hole, name: string) => {
     // The text of a list may have a user's name such as `{constructor}`.
     const value = Object.hasOwn(args, name) ? args[name] : undefined;
     if (value === undefined) return hole;
-    return typeof value === 'number' ? String(value) : render(value, language);
+    const filling = typeof value === 'number' ? String(value) : render(value, language);
+    return hole.endsWith(asTerm) ? withTerms(filling, language) : filling;
   });
+  return text.includes(asTerm) ? whole.replace(spaceInChinese, '') : whole;
+}
+
+const terms = new Map(
+  [trAs('term', 'zone'), trAs('term', 'rack'), trAs('term', 'host'), trAs('term', 'machine')].map((term) => [
+    term.en,
+    term,
+  ]),
+);
+
+/** Translates the usual levels in a text such as `zone z3`. A label's key, as in `zone=z3`, and a name such as `zone-a` stay. */
+export function withTerms(text: string, language: Language): string {
+  return text.replace(/[\w./=-]+/g, (word) => translate(terms.get(word), language) ?? word);
 }
 
 /** Fills a template in a language that is chosen already. */

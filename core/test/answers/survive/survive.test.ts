@@ -45,7 +45,7 @@ have a copy of the Region, so that the loss of one more machine takes two copies
 
   it('says the same in Chinese', () => {
     const { verdict } = toEnd(surviving(describedBy(labelled), { language: 'zh-cn' }));
-    assert.equal(verdict, '可承受任意 1 个 host 故障。');
+    assert.equal(verdict, '可承受任意 1 个主机故障。');
   });
 
   it('a room is lost with all of its racks, though PD was told of racks first', () => {

@@ -84,6 +84,6 @@ describe('the draft of a plan', () => {
   it('has its comments in the language of the reader', () => {
     const [draft] = drafts([{ path: 'topology.yaml', text: zones }], 'zh-cn');
     assert.match(draft?.text ?? '', /^# topology\.yaml 中集群的规划/);
-    assert.match(draft?.text ?? '', / {2}# survive: zone # 任意 1 个 zone 可以故障\n/);
+    assert.match(draft?.text ?? '', / {2}# survive: zone # 任意 1 个可用区可以故障\n/);
   });
 });
