@@ -197,8 +197,8 @@ export class Outcomes implements Disposable {
     const known = this.types.get(state);
     if (known !== undefined) return known;
     const made = window.createTextEditorDecorationType({
-      // Italics and a dashed line set a simulation apart from the notes on the real cluster.
-      ...lookBehindLine(colours[state], { fontStyle: 'italic', textDecoration: 'underline dashed' }),
+      // Italics set a simulation apart from the notes on the real cluster.
+      ...lookBehindLine(colours[state], { fontStyle: 'italic' }),
       isWholeLine: state === 'failed',
       ...(state === 'failed' ? { opacity: '0.65' } : {}),
     });

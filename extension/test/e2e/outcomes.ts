@@ -57,7 +57,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       await workbench.screenshot('outcomes-added');
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await workbench.pick('h1');
-      await workbench.lenses(/Simulated:\ssurvives/);
+      await workbench.lenses(/✓\sSimulated:\sz3\sdown/);
     },
   );
 
