@@ -60,7 +60,7 @@ describe('the outcome of a failure on the lines of a file', () => {
         '6 - host: 10.0.0.1 | failed | ✕ down · 2 of 3 PD left',
         '10 - host: 10.0.0.1 | failed | ✕ down · 1 of 2 TiDB left',
         '11 - host: 10.0.0.2 | grows | ↑ connections 50 % → 100 %',
-        '13 - host: 10.0.0.1 | failed | ✕ down',
+        '13 - host: 10.0.0.1 | failed | ✕ down · no metrics or alerts',
         '15 - host: 10.0.0.1 | failed | ✕ down',
         '18 - host: 10.0.0.2 | same | ↑ 1.3 times the leaders',
         '21 - host: 10.0.0.3 | same | ↑ 1.3 times the leaders',
