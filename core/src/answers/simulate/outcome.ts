@@ -11,7 +11,7 @@ import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
-import { stopsService } from '../../model/results/service';
+import { stoppedPart, stopsService } from '../../model/results/service';
 import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { roomAssumptions } from '../conditions/assumptions';
@@ -86,13 +86,7 @@ export function simulateOutcome(
   const after = afterPlay(ending, result);
   const losses = lossChecks(cluster, [
     { after, survives: good, breaks: (breach) => headlinesOf(breach, after, ending, result, good) },
-  ]).map(
-    // Of several outages, the one that lasted longest makes the headline.
-    (check) =>
-      check.trouble && check.what === result.outage?.what
-        ? { ...check, trouble: { ...check.trouble, weight: 1 } }
-        : check,
-  );
+  ]).map(leading(result.outage?.what));
   const writes = writesHeadline(ending, result);
   const missed = missedHeadline(ending, expect);
   const checks: Check[] = [
@@ -127,8 +121,17 @@ export function lossOutcome(
     (role) => perhapsFailed(domains, role).length > 0,
   );
   const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, roles);
-  const outcome = verdictOf(lossChecks(cluster, [{ after, survives, breaks }]), survives);
+  const outcome = verdictOf(
+    lossChecks(cluster, [{ after, survives, breaks }]).map(leading(stoppedPart(after.service))),
+    survives,
+  );
   return withOutageFirst({ outcome }, cluster).outcome;
+}
+
+/** Of several outages, lets that of this condition make the headline. */
+function leading(what: string | undefined): (check: Check) => Check {
+  return (check) =>
+    check.trouble && check.what === what ? { ...check, trouble: { ...check.trouble, weight: 1 } } : check;
 }
 
 /** Returns the condition `writes`. Refused writes make the headline, unless an outage is their cause. */

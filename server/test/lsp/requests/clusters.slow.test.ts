@@ -65,6 +65,18 @@ describe('regionwise/clusters', () => {
     assert.deepEqual([before.hasUnjudged, after.hasUnjudged], [true, false]);
   });
 
+  it('says on the row of a machine whether it can go down, beside what a simulation took down', async () => {
+    const rowWith = async (fail: string[]) =>
+      (await treeOf({ uri, simulated: [{ uri, down: [], fail }] }))?.children[1]?.children[0];
+    const [alone, beside] = [await rowWith([]), await rowWith(['zone=z1'])];
+    assert.match(alone?.verdict ?? '', /^Can I take this down now\? ✓ Yes\./);
+    assert.match(beside?.verdict ?? '', /^Can I take this down now\? ✕ No\./);
+    assert.deepEqual(
+      [alone, beside].map((row) => row?.detail.startsWith('do not take down')),
+      [false, true],
+    );
+  });
+
   it('gives a cluster the verdict of the simulation that is on show', async () => {
     client.openAt(uri, healthy);
     const { caption } = await client.request<SimulateAnswer>('regionwise/simulate', {

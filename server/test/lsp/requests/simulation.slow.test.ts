@@ -40,12 +40,12 @@ describe('language server: simulation', () => {
     client.edit(uri, 'server_configs:', '# a line more\nserver_configs:');
     const answer = await simulate(uri, 'zone=z3');
     const failed = answer?.lines.filter(({ state }) => state === 'failed').map(({ line }) => line);
-    assert.deepEqual(failed, [26, 29]);
+    assert.deepEqual(failed, [9, 26, 29]);
     client.edit(uri, 'server_configs:', '# and another\nserver_configs:');
     const later = await simulate(uri, 'zone=z3');
     assert.deepEqual(
       later?.lines.filter(({ state }) => state === 'failed').map(({ line }) => line),
-      [27, 30],
+      [10, 27, 30],
     );
   });
 
