@@ -21,7 +21,7 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
     );
     await row(/^shop\s*\w.* · v8\.5\.0/).waitFor();
     const machine = row(/^10\.8\.3\.1/);
-    await machine.getByText('do not take down').waitFor();
+    await row(/^10\.8\.2\.2\s*do not take down/).waitFor();
     await workbench.repeatUntil(
       async () => {
         await machine.hover();

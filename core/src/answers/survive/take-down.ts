@@ -30,7 +30,7 @@ export interface TakeDown {
 }
 
 const messages = {
-  question: tr('Can I take this down now? {mark} {answer}.'),
+  question: tr('Can I take this down now? {mark}{answer}.'),
   yes: tr('Yes'),
   no: tr('No. Without it, {why}'),
   unknown: tr('Cannot tell, because {why}'),
@@ -95,7 +95,9 @@ export function* judgingTakeDowns(
 
 /** Returns the question with its answer, and then the notes. */
 export function takeDownLines({ status, answer, notes }: TakeDown, language: Language): string[] {
-  return [formatIn(language)(messages.question, { mark: statusMarks[status], answer }), ...notes];
+  // A second question mark would read as a slip.
+  const mark = status === 'unknown' ? '' : `${statusMarks[status]} `;
+  return [formatIn(language)(messages.question, { mark, answer }), ...notes];
 }
 
 /** A machine is known by its address. The zones matter only beside a zone that is down, or beside another store. */
