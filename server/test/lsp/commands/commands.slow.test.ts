@@ -114,7 +114,7 @@ describe('language server: its commands', () => {
     await run('playScenario', topology);
     assert.match(
       told.join('\n'),
-      /^\? Cannot tell: the location of PD and TiDB is unknown · .* · Repair: .*\n.* · Operations: done after/,
+      /^\? Probably survives the loss of zone z2 · .* · Repair: .*\n.* · Operations: done after/,
     );
     assert.equal(shown.length, 2);
   });
@@ -153,7 +153,7 @@ describe('language server: its commands', () => {
     assert.deepEqual(progress, ['Simulating the failure of z3', 'end']);
     assert.match(
       told.join(),
-      /^\? .*, if enough PD and TiDB are elsewhere · Downtime: unknown · Data lost: none/,
+      /^\? Probably survives the loss of zone z3 · Downtime: \d+ s.* · Data lost: none/,
     );
     assert.equal(asked.length, 2);
     await run('simulateFailure', uri, 'zone=z1');

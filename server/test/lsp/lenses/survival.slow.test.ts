@@ -31,14 +31,14 @@ describe('language server: survival', () => {
     assert.equal(lens?.range.start.line, 0);
     assert.equal(lens?.command, undefined);
     const { command } = await resolve(lens);
-    assert.equal(command?.title, '? Zone loss: likely survives');
+    assert.equal(command?.title, '? Probably survives a zone');
     assert.equal(command?.command, 'regionwise.showReport');
     assert.deepEqual(command?.arguments, [uri, 'failures']);
     assert.match(
       await client.until(
         () => client.status.find((status) => status.uri === uri && status.sentence)?.sentence,
       ),
-      /^Survives the loss of a zone, if the 3 PD are in 3 zones/,
+      /^Probably survives the loss of any one zone/,
     );
   });
 
@@ -70,7 +70,7 @@ describe('language server: survival', () => {
     assert.match(page.html, /is a template/);
     client.edit(uri, '{{ host }}', '10.1.1.11');
     const [filled] = await lenses(uri);
-    assert.match((await resolve(filled)).command?.title ?? '', /^\? Zone loss/);
+    assert.match((await resolve(filled)).command?.title ?? '', /^\? Probably survives/);
   });
 
   it('says of a template that it is one in Chinese too', async () => {
@@ -88,7 +88,7 @@ describe('language server: survival', () => {
     const before = await resolve((await lenses(uri))[0]);
     client.edit(uri, '  - host: 10.1.3.1\n', '');
     const after = await resolve((await lenses(uri))[0]);
-    assert.match(before.command?.title ?? '', /^\? Zone loss/);
+    assert.match(before.command?.title ?? '', /^\? Probably survives/);
     assert.match(after.command?.title ?? '', /^✕/);
   });
 
@@ -112,9 +112,9 @@ describe('language server: survival', () => {
     assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);
     assert.match(
       text,
-      /server_configs.*\*\*\? Survives the loss of a zone, if the 3 PD are in 3 zones and TiDB is in 2 zones\*\*/,
+      /server_configs.*\*\*\? Probably survives the loss of any one zone\*\*/,
     );
-    assert.match(text, /\| one zone&emsp; \| \? stays up if PD does.*How it is calculated.*with chance 1\/2/);
+    assert.match(text, /\| one zone&emsp; \| \? probably stays up.*How it is calculated.*with chance 1\/2/);
   });
 
   it('lets other questions through while a large cluster of unequal zones is worked out', async () => {

@@ -60,17 +60,29 @@ describe('language server: the buttons of a report', () => {
     assert.match((await act(uri, action)).message ?? '', /have changed/);
   });
 
-  it('asks for a next step, and creates the plan', async () => {
+  it('confirms the zones by subnet without a question, and creates the plan', async () => {
     const uri = client.openAt('file:///ask/a.yaml', topologyText(3, 1).replace('10.0.1.1', '10.0.1.7'));
-    const action = await button(uri, 'Add to the plan…');
-    assert.match(JSON.stringify(await act(uri, action)), /In which zone are the machines/);
-    const [created, filled] = (await act(uri, action, { hosts: 'subnet' })).edit?.documentChanges ?? [];
+    const action = await button(uri, 'zones by subnet');
+    assert.deepEqual(await button(uri, 'Confirm the zones by subnet'), action);
+    const [created, filled] = (await act(uri, action)).edit?.documentChanges ?? [];
     assert.deepEqual(created, {
       kind: 'create',
       uri: 'file:///ask/a.plan.yaml',
       options: { overwrite: false, ignoreIfExists: false },
     });
     assert.match(JSON.stringify(filled), /10\.0\.1\.7:.*zone: z1/);
+    const asked = await act(uri, { kind: 'ask', keys: ['hosts'] }, { hosts: 'subnet' });
+    assert.match(JSON.stringify(asked.edit), /10\.0\.1\.7:.*zone: z1/);
+  });
+
+  it('confirms no zones in a plan that cannot be read, or beside a topology that is not saved', async () => {
+    const topology = topologyText(3, 1).replace('10.0.1.1', '10.0.1.7');
+    client.openAt('file:///torn/a.plan.yaml', 'workload: [');
+    for (const uri of ['file:///torn/a.yaml', 'untitled:Untitled-2']) {
+      const { edit, message } = await act(client.openAt(uri, topology), { kind: 'zones' });
+      assert.equal(edit, undefined);
+      assert.ok(message);
+    }
   });
 
   const refusals: [why: string, uri: string, plan: string | undefined, action: unknown, message: RegExp][] = [
