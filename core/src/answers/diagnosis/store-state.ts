@@ -1,4 +1,5 @@
 /** The state of a store as `pd-ctl store` prints it, and whether the rules let it lead. */
+
 import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
@@ -6,7 +7,7 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { downTimeMs, isDisconnected, isUp, legacyState } from '../../engines/placement/store/state';
-import type { StoreState } from '../../model/results/results';
+import type { StoreState } from '../../model/results/simulation/store-result';
 
 /** A store that is up by its record shows its heartbeats. */
 export function stateOf({ nowMs, config }: ClusterView, store: Store): StoreState {

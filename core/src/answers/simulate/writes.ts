@@ -6,7 +6,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
 import type { OutcomeStatus } from '../../model/results/outcome';
-import type { SimulatedStore } from '../../model/results/results';
+import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import type { WritesResult, WrittenResult } from '../../model/results/writes-result';
 import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';

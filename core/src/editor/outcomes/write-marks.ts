@@ -3,7 +3,8 @@
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/disk-fill';
-import type { SimulatedStore, SimulateResult } from '../../model/results/results';
+import type { SimulateResult } from '../../model/results/results';
+import type { SimulatedStore } from '../../model/results/simulation/store-result';
 
 const messages = {
   full: tr('full in {time}'),

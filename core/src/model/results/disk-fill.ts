@@ -1,4 +1,5 @@
-import type { SimulatedStore, SimulateResult } from './results';
+import type { SimulateResult } from './results';
+import type { SimulatedStore } from './simulation/store-result';
 
 /** How full the store's disk is, 0..1. Other files count, as they do for PD. */
 export function diskFill(store: SimulatedStore, when: 'before' | 'after'): number {

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { writeMark } from '#core/editor/outcomes/write-marks';
-import type { SimulatedStore, SimulateResult } from '#core/model/results/results';
+import type { SimulateResult } from '#core/model/results/results';
+import type { SimulatedStore } from '#core/model/results/simulation/store-result';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { dayMs, failedResult, hourMs, writtenResult } from './written';
 

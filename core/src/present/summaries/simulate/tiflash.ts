@@ -6,7 +6,8 @@ import { punctuation } from '../../../base/messages/punctuation';
 import { idsIn } from '../../../model/results/absences';
 import { bucketPath } from '../../../model/results/bucket';
 import { markOf } from '../../../model/results/outcome';
-import type { SimulatedStore, SimulateResult } from '../../../model/results/results';
+import type { SimulateResult } from '../../../model/results/results';
+import type { SimulatedStore } from '../../../model/results/simulation/store-result';
 import type { Value } from '../../summary';
 
 const messages = {
