@@ -81,7 +81,7 @@ describe('language server: the buttons of a report', () => {
     for (const uri of ['file:///torn/a.yaml', 'untitled:Untitled-2']) {
       const { edit, message } = await act(client.openAt(uri, topology), { kind: 'zones' });
       assert.equal(edit, undefined);
-      assert.ok(message);
+      assert.match(message ?? '', /cannot be read as a plan|save/i);
     }
   });
 

@@ -13,7 +13,7 @@ import type {
 import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
 import { languageOf, type Session } from '../../session';
 import { planFileOf } from '../new-plan';
-import { nextPlanStep } from '../plan-questions';
+import { nextPlanStep, writablePlan } from '../plan-questions';
 import { editAnswer, outdated, type Target } from './target';
 import { whatIfAction } from './what-if';
 
@@ -99,13 +99,12 @@ const confirmed = {
 
 /** The chip *zones by subnet*, for the machines that the current texts leave to the guess. */
 function zonesAction(target: Target): ReportActionAnswer {
-  const { cluster, reading, language } = target;
-  const { plans, files } = reading.analysis;
-  const changes =
-    cluster &&
-    confirmedZones(
-      { cluster, plan: plans.get(cluster) },
-      files.map(({ parsed }) => parsed),
-    );
+  const { session, document, reading, cluster, language } = target;
+  if (cluster === undefined) return { message: translate(outdated, language) };
+  const about = { ...reading, clusters: [cluster] };
+  const plan = writablePlan(planFileOf(session, document, about), about, language);
+  if ('message' in plan) return plan;
+  const files = reading.analysis.files.map(({ parsed }) => parsed);
+  const changes = confirmedZones(plan.file, files);
   return changes ? editAnswer(target, changes, confirmed) : { message: translate(outdated, language) };
 }
