@@ -18,7 +18,7 @@ export const messages = {
   calculated: tr('How it is calculated'),
   calculatedFor: tr('How it is calculated, for the loss of {failure}'),
   seeReport: tr('See the report'),
-  changeInAll: tr('Δ {change}; in all {tag}'),
+  changeInAll: tr('Δ {change}; overall: {tag}'),
   oneChange: tr('1 change'),
   changes: tr('{count} changes'),
   badName: tr('“{name}” cannot be a name here'),

@@ -123,7 +123,7 @@ prices: { node: 1 USD/h }`;
     open(sample('add-stores'), 'priced/topology.yaml');
     const [servers, stores = ''] = await nextLenses();
     assert.equal(servers, 'tidb_servers: Δ HEAD: adds 1 TiDB');
-    assert.match(stores, /^- Δ HEAD: \+3 TiKV; in all \+2,920 USD a month, lasts \d+ months longer$/);
+    assert.match(stores, /^- Δ HEAD: \+3 TiKV; overall: \+2,920 USD a month, lasts \d+ months longer$/);
   });
 
   it('has all manifests of its cluster', async () => {
