@@ -19,7 +19,6 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   const foot = (words: RegExp) => workbench.webview().locator('.foot', { hasText: words }).waitFor();
 
   await tally.step('a lens opens the form, and the lenses follow what is typed', async () => {
-    await workbench.load(editor.url);
     await workbench.closeAll();
     await workbench.openFile(topology);
     await workbench.clickUntil(lens, field('Data'));

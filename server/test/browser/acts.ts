@@ -27,7 +27,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
   });
   await tally.step('a chip confirms the zones by subnet in a new plan, which can be undone', async () => {
     const zones = async () => {
-      await button('zones by subnet').press('Enter');
+      await report().locator('.panel.open .assumed', { hasText: 'zones by subnet' }).press('Enter');
       await shown(/Survives the loss of any one zone/);
     };
     await zones();
