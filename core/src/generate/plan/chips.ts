@@ -6,7 +6,6 @@ import { type Language, type Message, message, render, tr, translate } from '../
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import type { ParsedFile } from '../../base/text/tree/node';
 import { printBytes, printNumber, printShare, printValue, roundFamily } from '../../base/units/print';
-import { usualLoad } from '../../model/capacity/serving-load';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { guessedMachines } from '../../model/description/nodes';
 import { usualReplicas } from '../../model/description/tiflash/spread';
@@ -34,8 +33,7 @@ const messages = {
   headroom: tr('headroom {share}'),
   cost: tr('simple queries'),
   autocommit: tr('no autocommit'),
-  cpu: tr('{name} CPU at {share}'),
-  anyCpu: tr('{name} CPU not measured'),
+  cpu: tr('{name} CPU not measured'),
   noWrites: tr('no writes'),
   cdc: tr('no load on TiCDC'),
   hot: tr('hot data not checked'),
@@ -116,10 +114,7 @@ function rowsOf(cluster: Description): Row[] {
     ['workload.autocommit', message(messages.autocommit), ['capacity']],
     ['workload.cdc', message(messages.cdc), ['capacity']],
     ...(['tidb', 'tikv', 'tiflash'] as const).map((role): Row => {
-      const name = roleName(role);
-      const uses = usualLoad(cluster).filter(({ scope, resource }) => scope === role && resource === 'cpu');
-      const use = Math.max(0, ...uses.map((one) => one.use));
-      const label = message(use > 0 ? messages.cpu : messages.anyCpu, { name, share: printShare(use) });
+      const label = message(messages.cpu, { name: roleName(role) });
       return [`observed.${role}Cpu`, label, both, ['observed']];
     }),
     ...Object.entries(usualRoundTripMs).map(
