@@ -26,7 +26,9 @@ export interface Likely {
 /** Returns the worst likely outcome of the undecided losses. Undefined if there are none, or if the subnets do not decide them. */
 export function likelyOf(cluster: Description, losses: readonly AfterLoss[]): Likely | undefined {
   if (!losses.some(({ likely }) => likely)) return undefined;
-  const open = losses.filter((after) => breachesOf(cluster, after).some(({ status }) => status === 'unknown'));
+  const open = losses.filter((after) =>
+    breachesOf(cluster, after).some(({ status }) => status === 'unknown'),
+  );
   if (!open.every(({ likely }) => likely)) return undefined;
   const states = open.flatMap(({ likely }) => likely?.() ?? []);
   const [worst] = states

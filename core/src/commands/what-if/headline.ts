@@ -72,7 +72,9 @@ export function triedHeadline(
     ...(isKnown && !isSaid ? [overall] : []),
   ];
   const isRecounted =
-    worst.headline === dated && was.nodes?.component === now.nodes?.component && was.nodes?.count !== now.nodes?.count;
+    worst.headline === dated &&
+    was.nodes?.component === now.nodes?.component &&
+    was.nodes?.count !== now.nodes?.count;
   const gainsSpare = before.noSpare !== undefined && noSpare === undefined && overall.status !== 'failed';
   const cost = addedCost(before, after, language);
   const about = [
@@ -107,7 +109,8 @@ function datedHeadline({ month, when, nodes }: Lasting, isTried: boolean, langua
     ? [messages.wouldLast, messages.nodesWouldLast, messages.wouldLastLong]
     : [messages.last, messages.nodesLast, messages.lastLong];
   const format = formatIn(language);
-  if (nodes === undefined || nodes.count === 1) return format(Number.isFinite(month) ? unnamed : long, { when });
+  if (nodes === undefined || nodes.count === 1)
+    return format(Number.isFinite(month) ? unnamed : long, { when });
   return format(named, { when, count: nodes.count, name: componentNames[nodes.component] });
 }
 
