@@ -35,33 +35,33 @@ import { trialOf } from './trial';
 
 export interface AnalysisOptions extends VersionOptions {
   readonly language: Language;
-  /** The last analysis: files whose text did not change are not parsed again. */
+  /** The previous analysis. Files whose text has not changed are not parsed again. */
   readonly previous?: Analysis;
-  /** `2027-06-30`: what settings silence until a day ends there. Without it, nothing ends. */
+  /** Today's date, such as `2027-06-30`. Without it, no `ignore` entry of the settings expires. */
   readonly today?: string;
-  /** No rules: only what a file says by itself. */
+  /** Skips the rules, so that only the findings of the parser and the readers are reported. */
   readonly withoutRules?: true;
-  /** To measure what each file costs. */
+  /** A clock in milliseconds, to measure the time spent on each file. */
   readonly nowMs?: Clock;
 }
 
-/** All that is known of a set of files: results as values, still in blocks and templates. */
+/** The workspace of a set of files with its findings. Places and messages are not yet converted for output. */
 export interface Analysis extends Workspace {
   readonly language: Language;
   readonly today: string | undefined;
-  /** By path, companions left out; in the order of their places, then of their codes. */
+  /** The reported findings by path, sorted by position and then by code. Companion files have no entry. */
   readonly byFile: ReadonlyMap<string, readonly Finding[]>;
-  /** All findings as they came: silenced ones, and those of companions, too. */
+  /** All findings in the order of discovery, including silenced ones and those of companion files. */
   readonly unsorted: readonly Finding[];
-  /** How many findings comments and settings silence. */
+  /** The number of findings that comments and settings silence. */
   readonly silenced: number;
-  /** Line starts by path, companions too. */
+  /** The line index of each file by path, including companion files. */
   readonly lines: ReadonlyMap<string, LineIndex>;
-  /** Milliseconds by path, spent on reading a file and on the rules over its clusters; 0 without a clock. */
+  /** The milliseconds spent on reading each file and checking its clusters, by path. Zero without a clock. */
   readonly ms: ReadonlyMap<string, number>;
 }
 
-/** Parses, reads, groups and checks a set of files. Never throws: what is wrong with them are findings. */
+/** Parses, reads, groups and checks a set of files. Never throws: faults in the files become findings. */
 export function analyse(files: readonly InputFile[], options: AnalysisOptions): Analysis {
   const watch = new Stopwatch(options.nowMs);
   const workspace = openWorkspace(files, options, options.previous, watch);
@@ -73,7 +73,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
     if (!options.withoutRules && !file.companion) all.push(...scenarioFindings(file, workspace));
     if (file.encoding !== undefined) all.push(encodingFinding(file.parsed, file.encoding));
   }
-  // A fix that held the last analysis would keep all earlier ones alive.
+  // Drop `previous`: a fix that referenced it would keep all earlier analyses in memory.
   const { previous: _, ...versions } = options;
   for (const cluster of options.withoutRules ? [] : workspace.clusters) {
     const tryEdits = trialOf(cluster, workspace, files, versions);
@@ -93,7 +93,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
   };
 }
 
-/** The analysis as if these companions had been asked about too: `byFile` has their findings. */
+/** Returns the analysis with the companion files at `paths` treated as requested, so `byFile` has their findings. */
 export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): Analysis {
   const { unsorted, lines, today } = analysis;
   const files = analysis.files.map((file) => (paths.has(file.path) ? { ...file, companion: false } : file));
@@ -101,7 +101,7 @@ export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): 
   return { ...asked, ...sortOut(asked, [...unsorted, ...unreadFindings(asked)], lines, today) };
 }
 
-/** A scale-out file answers for itself alone: what is wrong with its base is told at the base. */
+/** Runs the rules on a cluster. For a scale-out file, findings in its base are dropped: the base reports them. */
 function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace, tryEdits: Trial): Finding[] {
   const found = runRulesOn(cluster, { clusters, plan: plans.get(cluster), tryEdits });
   const findings =
@@ -111,8 +111,8 @@ function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace, tryEd
 }
 
 /**
- * Dumps are not edited, and where PD obeys other settings than the file's, a change of the file that was
- * worked out from them would be a wrong one.
+ * Returns the finding without the fixes that do not suit a cluster with dumps. Dumps are never edited. If a dump
+ * overrides the file's replication settings, fixes computed from them would be wrong, so only `state/` fixes stay.
  */
 function withFixesOf(finding: Finding, { path, replication, running }: Cluster): Finding {
   const isOverruled = Object.values(replication).some(
@@ -127,7 +127,7 @@ function withFixesOf(finding: Finding, { path, replication, running }: Cluster):
   return fixes.length === finding.fixes.length ? finding : { ...finding, fixes };
 }
 
-/** Whether a finding of a file misses what the whole manifest of the same cluster has. */
+/** Returns a test for findings that only report a missing field in a patch whose whole manifest is also given. */
 function leftToBase({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
   const parts = clusters.filter((cluster) => cluster.path === path && cluster.kind === 'tidbcluster');
   const isPatch =
@@ -144,7 +144,7 @@ function linesOf(file: AnalysedFile, previous: Analysis | undefined): LineIndex 
   return kept ?? new LineIndex(file.parsed.text, file.parsed.whole);
 }
 
-/** Findings by file, without those that a comment silences or that were told before. Each habit is one finding, and secrets are covered. */
+/** Groups the findings by file, drops duplicates and silenced ones, joins repeated ones and masks secrets. */
 function sortOut(
   workspace: Workspace,
   all: readonly Finding[],
@@ -187,26 +187,26 @@ function distinct(findings: readonly Finding[]): Finding[] {
   return kept.map(({ finding }) => finding);
 }
 
-/** By code units, the same on every machine; a locale's order is not. */
+/** Compares by UTF-16 code units, because a locale's order differs between machines. */
 function compareText(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }
 
-/** An outage is no error of the files. */
+/** Returns true for the rules that report errors in the files. A current outage is not such an error. */
 const isErrorRule = (rule: Rule) => rule.severity === 'error' && rule !== offlineNow;
 
-/** The findings of those rules, shared by `clusterErrors` and `clusterTroubles`. */
+/** Returns the findings of the error rules. The cache is shared by `clusterErrors` and `clusterTroubles`. */
 const ofErrorRules = rememberedPair((cluster: Cluster, workspace: Workspace) =>
   ofRules(cluster, workspace, catalogue.filter(isErrorRule)),
 );
 
-/** The errors that `check` reports in the files of one cluster and in its plan. */
+/** Returns the errors that `check` reports in the files of one cluster and in its plan. */
 export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Workspace): readonly Finding[] =>
   findingsIn(cluster, workspace, ofErrorRules(cluster, workspace), ['error'], undefined),
 );
 
-/** The errors and the warnings there. Their fixes have not been tried. */
+/** Returns the errors and warnings in the files of one cluster and in its plan. Their fixes are not tried. */
 export function clusterTroubles(
   cluster: Cluster,
   workspace: Workspace,

@@ -13,8 +13,8 @@ import { type Analysis, type AnalysisOptions, analyse } from './analyse';
 import { fixesOf, offeredEdits } from './offered-fixes';
 
 /**
- * `check` of the library: findings as plain data. `ms` is the caller's to fill in. The result goes into logs, so a fix whose new
- * text has a secret comes without its edits.
+ * Runs the library's `check` and returns the findings as plain data. The caller fills in `summary.ms`. The result may
+ * end up in logs, so a fix whose new text contains a secret is listed without its edits.
  */
 export function check(files: readonly InputFile[], options: AnalysisOptions): CheckResult {
   const analysis = analyse(files, options);
@@ -29,7 +29,7 @@ function offeredIn(analysis: Analysis) {
   return offeredEdits(fixesOf([...analysis.byFile.values()].flat()), analysis);
 }
 
-/** The findings of an analysis as plain data, in the order of its files. They list the fixes that are in `offered`. */
+/** Converts the findings of an analysis to plain data, in file order. Only the fixes in `offered` are listed. */
 export function toCheckResult(analysis: Analysis, offered = offeredIn(analysis)): CheckResult {
   const files: CheckedFile[] = analysis.files
     .filter((file) => !file.companion)
@@ -51,8 +51,8 @@ export function toCheckResult(analysis: Analysis, offered = offeredIn(analysis))
 }
 
 /**
- * Returns a finding in the reader's language, with ranges as the Language Server Protocol has them. It lists the fixes that
- * are in `offered`. `anchorAt` adds anchors.
+ * Returns a finding in the user's language, with ranges as in the Language Server Protocol. Only the fixes in
+ * `offered` are listed. `anchorAt` computes the anchor by which a baseline recognises a place.
  */
 export function toFindingResult(
   finding: Finding,
@@ -97,7 +97,7 @@ export function toFixResult({ title, safe, edits }: Fix, analysis: Analysis): Fi
   };
 }
 
-/** The range of a place in its file, as the file stands now. */
+/** Returns the line and column range of a place in the current text of its file. */
 export function rangeOf(place: Place, analysis: Analysis): Range {
   const { from, to } = absolute(place);
   const lines = analysis.lines.get(place.block.path);

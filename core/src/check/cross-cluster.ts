@@ -1,4 +1,4 @@
-/** Clusters given together that want the same ports or directories of a machine. */
+/** Finds clusters of one run that use the same ports or directories on a machine. */
 
 import { append } from '../base/collections/maps';
 import type { Finding } from '../base/findings/finding';
@@ -9,8 +9,8 @@ import { crossClusterDirs, crossClusterNesting, crossClusterPorts } from '../rul
 import { type Known, knownOf, neighbours } from '../workspace/coexisting';
 
 /**
- * One finding for a cluster that clashes with another one. TiUP refuses to deploy where it knows both: that is so
- * for a `meta.yaml`, and a guess for two topologies.
+ * Returns at most one finding for each cluster that clashes with an earlier one. TiUP refuses a deployment only if it
+ * manages the other cluster. A `meta.yaml` proves that and gives a warning; two topologies give an information.
  */
 export function crossClusterFindings(clusters: readonly Cluster[]): Finding[] {
   const whole = clusters.filter(
@@ -53,7 +53,7 @@ function isOwn({ at, args }: Violation, one: Known, other: Known): boolean {
   return at.block.path === one.cluster.path && !(ofMachine && isLone(one, other));
 }
 
-/** What a lone scale-out file inherits is not known: its directories are not, either. */
+/** Returns the checks for a pair. A scale-out file without a base has unknown directories, so only ports count. */
 function checksOf(one: Known, other: Known): readonly (typeof crossClusterPorts)[] {
   return isLone(one, other)
     ? [crossClusterPorts]

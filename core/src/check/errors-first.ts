@@ -1,4 +1,4 @@
-/** A cluster whose files have errors, or cannot be read, gets no tick. */
+/** Adds errors in a cluster's files, and unreadable files, to an answer, so that the answer has no tick. */
 
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -21,10 +21,10 @@ const messages = {
   several: { ...tr('{headline}; the files have {count} errors'), short: tr('{count} errors to fix first') },
 };
 
-/** What the deployer refuses itself. Other errors show only when the servers start, or later. */
+/** The families of errors that the deployer itself rejects. Other errors appear when the servers start, or later. */
 const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
-/** The outcome of an answer, given the errors that `check` finds in the cluster's files. */
+/** Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. */
 export function errorsFirst(
   outcome: AnswerOutcome,
   cluster: Cluster,
@@ -43,7 +43,7 @@ export function errorsFirst(
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
   const [unread] = unreadFiles(cluster, workspace);
   if (unread !== undefined && !isRefused) {
-    // It leads, because other unknowns may only follow from it.
+    // An unreadable file takes the headline unless data is offline, because it may cause the other unknowns.
     const check = { what: 'files', trouble: trouble('unknown', unreadHeadline(unread)) };
     return rendered(withCheck(outcome, check, !isOffline), language);
   }
@@ -55,7 +55,7 @@ export function errorsFirst(
   return rendered(withCheck(outcome, { what: 'files', trouble: found }, isRefused && !isOffline), language);
 }
 
-/** The same for a whole answer, which also gets the count of the errors. */
+/** Applies `errorsFirst` to the outcome of an answer, and adds the number of errors. */
 export function withErrors<Result extends Warned>(
   result: Result,
   cluster: Cluster,

@@ -7,22 +7,19 @@ import { rangeOf } from './check';
 import { checkFixes } from './offered-fixes';
 import { safeFixes } from './safe-fixes';
 
-/** What `check --fix` makes of a set of files. */
+/** The result of `check --fix` on a set of files. */
 export interface FixedFiles {
-  /** All files of the set in their order, the changed ones with their new text. */
+  /** All files in their original order, with the fixes applied. */
   readonly files: readonly InputFile[];
-  /** What was fixed, in the order in which it was, at its place just before. */
+  /** The applied fixes in order. Each range refers to the text before the round that applied the fix. */
   readonly fixed: readonly FixedResult[];
   readonly changes: readonly FileChange[];
 }
 
-/** A fix may bring what another one can then mend; two that undo each other must not go on for ever. */
+/** The limit on rounds. One fix may enable another, but two fixes that undo each other must not loop forever. */
 const roundsMax = 10;
 
-/**
- * Applies the safe fixes of all files, as "fix all" in the editor does, until none is left: what is fixed once is not
- * changed by a second time.
- */
+/** Applies the safe fixes of all files until none is left, as "fix all" does in the editor. A second run changes nothing. */
 export function fixAll(files: readonly InputFile[], options: AnalysisOptions): FixedFiles {
   const fixed: FixedResult[] = [];
   const changes: FileChange[] = [];
@@ -41,10 +38,10 @@ function fixOnce(files: readonly InputFile[], options: AnalysisOptions): FixedFi
   const analysis = analyse(files, options);
   const safe = safeFixes([...analysis.byFile.values()].flat(), analysis);
   const mending = safe.filter(({ fix }) => fix.edits.every(({ at }) => at.from < at.to));
-  // What stands there is mended before anything is added: a misspelt key may be the one that is missing.
+  // Apply replacements before insertions, because a misspelt key may be the key that is reported missing.
   let chosen = mending.length > 0 ? mending : safe;
   let checked = checkFixes(chosen, analysis);
-  // Each fix is sound alone, but two may add the same key. The next round has those that are left out here.
+  // Each fix is valid alone, but two may add the same key. Fixes that are dropped here return in the next round.
   while (!checked.ok) {
     chosen = chosen.slice(0, chosen.length >> 1);
     checked = checkFixes(chosen, analysis);

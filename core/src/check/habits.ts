@@ -1,4 +1,7 @@
-/** Joins the findings that one habit causes at many places, such as `~/` in every directory, into one finding. */
+/**
+ * Joins the findings that one habit causes, such as `~/` in every directory, into one finding. A habit is a mistake
+ * that is repeated at many places of a file.
+ */
 
 import { groupBy } from '../base/collections/maps';
 import { remembered } from '../base/collections/remembered';
@@ -6,7 +9,7 @@ import type { Finding, Fix } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
 import { haveOverlap, identityOf, type Splice, splicesOf } from '../base/text/edit/splice';
 
-/** Two findings are still easy to read, and each keeps its own underline. */
+/** The fewest equal findings that are joined. Two are still easy to read, and each keeps its own underline. */
 const placesLeast = 3;
 
 const everywhere = tr('{fix}, and likewise in {count} more places');
@@ -25,8 +28,8 @@ export function withHabitsJoined(findings: readonly Finding[]): Finding[] {
 }
 
 /**
- * Returns a key that is equal for findings that say the same. A finding with related places is about a pair of places, such as
- * two equal names, and one fix does not suit all pairs. It has a key only if its rule says so with `perPlace`.
+ * Returns a key that is equal for findings with the same message. Returns undefined for a finding with related
+ * places, such as two equal names, because one fix does not suit all pairs. A rule opts in by setting `perPlace`.
  */
 const habitOf = remembered(({ code, severity, message, related, upstreamPath, perPlace }: Finding) => {
   if (related.length > 0 && perPlace === undefined) return undefined;
@@ -58,7 +61,7 @@ function joined(first: Finding, others: readonly Finding[]): Finding {
   };
 }
 
-/** Returns one fix that makes the edits of all. If their edits overlap, it makes those of the first alone. */
+/** Returns one fix with the edits of all the fixes. Returns `first` alone if edits clash or a fix is deferred. */
 function fixForAll(first: Fix, others: readonly Fix[], alsoAt: NonNullable<Fix['alsoAt']>): Fix {
   const all = [first, ...others];
   if (others.length === 0 || all.some(({ isDeferred }) => isDeferred)) return first;

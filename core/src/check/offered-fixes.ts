@@ -14,7 +14,7 @@ export interface ChosenFix {
   readonly fix: Fix;
 }
 
-/** Returns what the fixes together make of the files, or why they cannot be made. */
+/** Returns the file changes that the fixes make together, or the reason why they cannot be applied. */
 export function checkFixes(chosen: readonly ChosenFix[], analysis: Analysis): Result<FileChange[]> {
   return checkEdits(
     chosen.flatMap((one) => editsFor(one, analysis)),
@@ -25,8 +25,8 @@ export function checkFixes(chosen: readonly ChosenFix[], analysis: Analysis): Re
 /** Returns the checked edits of each fix that can be made by itself. A fix that is refused has no entry. */
 export function offeredEdits(chosen: readonly ChosenFix[], analysis: Analysis): Map<Fix, readonly Edit[]> {
   const offered = new Map<Fix, readonly Edit[]>();
-  // A trial parses the whole file, and a file can have a thousand fixes. So they are tried together, and a group that
-  // is refused is halved.
+  // A trial parses the whole file, and a file can have a thousand fixes. So fixes are tried in groups, and a refused
+  // group is split in half.
   const tryTogether = (group: readonly ChosenFix[]): void => {
     const checked = checkFixes(group, analysis);
     const [only] = group;
@@ -44,7 +44,7 @@ export function offeredEdits(chosen: readonly ChosenFix[], analysis: Analysis): 
     }
   };
   const withEdits = chosen.filter(({ fix }) => fix.edits.length > 0);
-  // The fixes of one finding are alternatives, which overlap.
+  // The fixes of one finding are overlapping alternatives, so each goes into a different group.
   const groups = groupBy(withEdits, ({ finding, fix }) => `${finding.code} ${finding.fixes.indexOf(fix)}`);
   for (const group of groups.values()) tryTogether(group);
   return offered;
@@ -55,7 +55,7 @@ export function fixesOf(findings: readonly Finding[]): ChosenFix[] {
   return findings.flatMap((finding) => finding.fixes.map((fix) => ({ finding, fix })));
 }
 
-/** Returns whether the check left the edits as they were. */
+/** Returns true if the checked changes contain every edit of the group unchanged. */
 function isUnaltered(changes: readonly FileChange[], group: readonly ChosenFix[]): boolean {
   const made = new Set(changes.flatMap(({ edits }) => edits.map(identityOf)));
   return group.every(({ fix }) => fix.edits.every((edit) => made.has(identityOf(edit))));
@@ -66,8 +66,8 @@ function distinct(edits: readonly Edit[]): Edit[] {
 }
 
 /**
- * Returns the edits of a fix, with the equal edits of the rule's other findings. Instances that share a value through an
- * anchor each have a finding on it. The value may change only if all of them ask for that.
+ * Returns the edits of a fix, plus the equal edits of the rule's other findings. Instances that share a value through
+ * a YAML anchor each have a finding on that value, and it may change only if all of them request the edit.
  */
 function editsFor({ finding, fix }: ChosenFix, analysis: Analysis): readonly Edit[] {
   const asked = editsByRule(analysis);

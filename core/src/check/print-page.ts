@@ -1,4 +1,4 @@
-/** Prints the page of a code for `explain` and the editor. It adds what `check` says of the example, and how to silence it. */
+/** Prints the page of a rule for `explain` and the editor, with the example's findings and how to silence them. */
 import { type Language, message, render, type Template, tr, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import { LineIndex } from '../base/text/tree/lines';
@@ -66,7 +66,7 @@ export function printPage(rule: RulePage, language: Language): string {
   return `${parts.join('\n\n')}\n`;
 }
 
-/** By a comment where the file can bear one; JSON cannot. */
+/** Returns the paragraphs on silencing the rule: with a comment, or in the settings file for JSON. */
 function silencing({ code, example }: RulePage, language: Language): string[] {
   const { path } = example;
   if (path.endsWith('.json'))
@@ -75,7 +75,7 @@ function silencing({ code, example }: RulePage, language: Language): string[] {
   return [translate(silenced, language), fenced(kind, `${sign} regionwise-disable-next-line ${code}`)];
 }
 
-/** A file alone, or by its name each of several. */
+/** Returns the example's files as code blocks. If there are several, each is preceded by its name. */
 function filesOf({ example }: RulePage, text: string): string[] {
   const beside = Object.entries(example.beside);
   const main = fenced(kindOf(example.path), text);
@@ -87,7 +87,7 @@ function filesOf({ example }: RulePage, text: string): string[] {
   ];
 }
 
-/** What stands beside it is what stood beside the bad one. */
+/** Returns the corrected file as a code block. The other files are unchanged, so they are only named. */
 function goodFileOf({ example }: RulePage, language: Language): string[] {
   const { path } = example;
   const main = fenced(kindOf(path), example.good);
@@ -101,13 +101,13 @@ function kindOf(path: string): string {
   return /\.(json|sql)$/.exec(path)?.[1] ?? 'yaml';
 }
 
-/** What the bad example is told, by this rule or reader alone. */
+/** Returns the findings with the page's code in the wrong version of the example. */
 function findingsOf({ code, example }: RulePage): readonly Finding[] {
   const { byFile } = analyse(exampleFiles(example, example.bad), { language: 'en' });
   return (byFile.get(example.path) ?? []).filter((found) => found.code === code);
 }
 
-/** `12:9 error …`, lines and columns from 1. */
+/** Formats a finding as `12:9 error …`. Lines and columns start at 1. */
 function line({ example }: RulePage, found: Finding, language: Language): string {
   const { line: row, character } = new LineIndex(example.bad).position(absolute(found.at).from);
   const severity = severityName(found.severity, language);

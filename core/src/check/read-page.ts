@@ -2,12 +2,12 @@
 import type { Described } from '../base/findings/described';
 
 export interface Example {
-  /** The name of the file that is wrong or right. */
+  /** The name of the main file, which has a wrong and a right version. */
   readonly path: string;
-  /** The whole file with the fault, and without it. */
+  /** The whole text of the main file with the fault. `good` is the text without the fault. */
   readonly bad: string;
   readonly good: string;
-  /** Other files by their names, such as a plan. They are the same for both. */
+  /** The texts of the other files, such as a plan, by name. Both versions of the main file share them. */
   readonly beside: Readonly<Record<string, string>>;
 }
 
@@ -15,20 +15,20 @@ export interface RulePage extends Described {
   /** What happens if the fault stays, as Markdown. The first paragraph can stand alone. */
   readonly why: string;
   readonly example: Example;
-  /** A command or a statement that shows the fault on a running cluster. */
+  /** A command or a SQL statement that shows the fault on a running cluster. */
   readonly liveCheck: CodeBlock | undefined;
-  /** Where the fact is written: a document, a source file or a thread. */
+  /** The documents, source files or threads that the rule is based on. */
   readonly sources: readonly string[];
 }
 
 interface CodeBlock {
-  /** The file that the line before the block names. */
+  /** The file name on the line before the block, if there is one. */
   readonly path: string | undefined;
   readonly language: string;
   readonly text: string;
 }
 
-/** Returns what the page of a code says. A translated page gives only the reason; the rest comes from the English one. */
+/** Parses the page of a rule. Only `why` is read from the translated page; the rest comes from the English page. */
 export function readPage(
   { code, severity, title }: Described,
   english: string,

@@ -30,7 +30,7 @@ interface Stretch {
   readonly to: number;
 }
 
-/** Whether it matters which one is made first. A stretch up to another one does not meet it; what is added at its end does. */
+/** Returns true if the order of two edits matters: the ranges overlap, or an insertion touches the other range. */
 function meet(one: Stretch, other: Stretch): boolean {
   const adds = one.from === one.to || other.from === other.to;
   return adds ? one.from <= other.to && other.from <= one.to : one.from < other.to && other.from < one.to;

@@ -1,4 +1,4 @@
-/** Scenarios, and the topologies that they name. */
+/** Resolves scenarios against the topologies that they name, and reports what cannot be simulated. */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -35,25 +35,28 @@ const messages = {
   atLine: tr('{path}, line {line}: {problem}'),
 };
 
-/** A scenario that can be played, and the cluster that it is about. */
+/** A scenario that is ready to simulate, with its cluster. */
 export interface RunnableScenario {
   readonly script: Script;
   readonly cluster: Cluster;
 }
 
-/** The scenario that a file holds. Other files are not parsed for it. */
+/** Returns the scenario in a file, or undefined. A quick text test avoids parsing other kinds of files. */
 export function scenarioIn({ path, text, state }: InputFile): Scenario | undefined {
   const mayBe =
     state !== true && /\btopology["']?\s*[:：]/.test(text) && /\b(?:events|expect|until|writes)\b/.test(text);
   return mayBe ? analyseFile(path, text).read.scenario : undefined;
 }
 
-/** What cannot be played in a file, as far as its topology shows it; nothing for other files than scenarios. */
+/** Returns the findings of a scenario file that depend on its topology. Other files have none. */
 export function scenarioFindings(file: AnalysedFile, workspace: Workspace): readonly Finding[] {
   return opened(file, workspace, undefined).findings;
 }
 
-/** The scenario at `path`, played on `cluster` or else on the one that it names; or its first error with the line. `writes`: as if it had `writes: plan`. */
+/**
+ * Returns the scenario at `path`, resolved against `cluster` or else the cluster that it names. On failure, returns
+ * the first error with its line. `writes` has the effect of `writes: plan` in the scenario.
+ */
 export function runnableScenario(
   workspace: Workspace,
   path: string,
@@ -127,7 +130,7 @@ function clusterIn({ clusters }: Workspace, path: string): Cluster | undefined {
   );
 }
 
-/** A file without a plan of its own gets its hardware from the plan of the cluster that it changes. */
+/** Returns the cluster that an event's topology file describes. Without a plan of its own, it uses that of `base`. */
 function targetOf(workspace: Workspace, base: Cluster, path: string): Target | undefined {
   const file = workspace.files.find((each) => each.path === path);
   const [own] = file?.read.clusters ?? [];

@@ -1,4 +1,4 @@
-/** Findings on a `.regionwise.yaml` that need the date or the list of rules. */
+/** Checks the parts of a `.regionwise.yaml` that depend on the date or on the list of rules. */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -14,7 +14,7 @@ const expired = tr(
   'This entry ended on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
 );
 
-/** Entries that have ended, and codes that no finding has. */
+/** Returns findings for `ignore` entries that have expired or that name an unknown code. */
 export function settingsFindings(settings: SettingsByPath, today: string | undefined): Finding[] {
   return [...settings.values()].flatMap(({ ignore }) =>
     ignore.flatMap((entry) => [...endedFinding(entry, today), ...codeFinding(entry)]),

@@ -6,7 +6,7 @@ import { isGenerated, isTemplate } from '../base/text/yaml/templates';
 import { templateIn } from '../workspace/unfilled';
 import type { AnalysedFile } from '../workspace/workspace';
 
-/** What lines that come and go leave open: whether a key is there twice, or at all. */
+/** The codes about duplicate or missing keys, which cannot be judged if a template adds or removes lines. */
 const ofPresence = new Set([
   'yaml/duplicate-key',
   'operator/required',
@@ -16,9 +16,8 @@ const ofPresence = new Set([
 ]);
 
 /**
- * Whether a finding of a file that is told to be a template rests on what the template engine fills in. That is
- * not known before the engine has run, so nothing is said about it: neither that `{{ user }}` is no name, nor
- * that two `{{ host }}` are one machine.
+ * Returns a test for findings that depend on values that a template engine fills in. These values are unknown, so
+ * such findings are dropped: `{{ user }}` is not an invalid name, and two `{{ host }}` need not be one machine.
  */
 export function restsOnTemplate(file: AnalysedFile): (finding: Finding) => boolean {
   if (templateIn(file) === undefined) return file.read.kind.startsWith('tiup') ? restsOnBlank : () => false;
@@ -32,7 +31,7 @@ export function restsOnTemplate(file: AnalysedFile): (finding: Finding) => boole
   };
 }
 
-/** Two `<ip>` are not one machine, and what is said of it would be about none. */
+/** Returns true if a finding is about a placeholder such as `<ip>`. Two equal placeholders are not one machine. */
 function restsOnBlank({ code, at, message: { args } }: Finding): boolean {
   if (code === 'tiup/blank-address') return false;
   if (isBlank(at.block.text.slice(at.from, at.to))) return true;

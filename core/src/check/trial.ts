@@ -10,7 +10,10 @@ import { changedFiles, type InputFile } from '../workspace/files';
 import { filesAbout } from '../workspace/files-about';
 import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
 
-/** `workspace` was opened from `files` with `versions`. Each trial reads the files of the cluster anew. */
+/**
+ * Returns a function that applies edits to copies of the files and describes the resulting cluster. That function
+ * returns undefined if the edits fail or add an error. `workspace` must come from `files` and `versions`.
+ */
 export function trialOf(
   cluster: Cluster,
   workspace: Workspace,
@@ -36,13 +39,13 @@ export function trialOf(
   };
 }
 
-/** Those of the files that a trial must read anew. A plan that is still empty is among them. */
+/** Returns the files that a trial must read again. They include the cluster's plan, even if it is still empty. */
 export function trialFiles(
   cluster: Cluster,
   workspace: Workspace,
   files: readonly InputFile[],
 ): readonly InputFile[] {
-  // What other clusters take of the machines, and the base of a scale-out file, are in further files.
+  // Other clusters on the same machines, and the base of a scale-out file, are described in other files.
   if (cluster.tenants !== undefined || cluster.kind === 'tiup-scale-out') return files;
   const own = ownPaths(cluster, workspace);
   return files.filter(({ path }) => own.has(path));
@@ -52,7 +55,7 @@ function ownPaths(cluster: Cluster, workspace: Workspace): ReadonlySet<string> {
   return new Set([...filesAbout(cluster, workspace), planPath(cluster.path), ...workspace.settings.keys()]);
 }
 
-/** The codes of the errors in a cluster and in its files. */
+/** Returns the codes of the errors in a cluster and in the files at `paths`. */
 function errorsOf(
   cluster: Cluster,
   { files, clusters, plans }: Workspace,
