@@ -1,4 +1,4 @@
-/** The way from files to what a command says of one cluster. */
+/** Opens the files, chooses one cluster and runs a command on it. The commands share these steps. */
 
 import { syntaxRefusal } from '../base/findings/broken-text';
 import { type Language, render } from '../base/messages/message';
@@ -16,9 +16,9 @@ import { openWorkspace, type VersionOptions, type Workspace } from '../workspace
 
 export interface AnswerOptions<Early = never> extends VersionOptions {
   readonly language: Language;
-  /** Which cluster, by name or path, where the files hold several. */
+  /** The name or path of the cluster to use, if the files hold several. */
   readonly cluster?: string | undefined;
-  /** Called every few milliseconds of long work. */
+  /** A callback that runs every few milliseconds during long work. */
   readonly onStep?: OnStep<Early>;
 }
 
@@ -41,8 +41,8 @@ export function openCluster(files: readonly InputFile[], options: AnswerOptions)
 }
 
 /**
- * Asks about the one cluster of the files. What the answer had to leave out of them stands in its `warnings`; a
- * dump that cannot be read refuses it, since the rest may tell the opposite.
+ * Runs `ask` on the chosen cluster of the files. Parts of the files that were ignored are listed in `warnings`. An
+ * unreadable dump makes the call fail, because the remaining files could give the opposite answer.
  */
 export function answerFrom<T extends Warned>(
   files: readonly InputFile[],
@@ -53,7 +53,7 @@ export function answerFrom<T extends Warned>(
   return opened.ok ? answerOn(opened.result.workspace, opened.result.cluster, options.language, ask) : opened;
 }
 
-/** Does the same for a cluster that is chosen already, and that `unanswerable` has accepted. */
+/** Runs `ask` on a cluster that has passed `unanswerable`, and adds the errors and warnings of its files. */
 export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** The readers and the rules for the states on the way of a change. */
+/** Gives the change planner a way to read and check the intermediate states of a change. */
 
 import type { Checker } from '../answers/change/judge/files';
 import type { Side, Sides } from '../answers/change/sides';
@@ -9,17 +9,17 @@ import { plannedBy } from '../workspace/plans';
 import { openWorkspace } from '../workspace/workspace';
 
 /**
- * The rules whose errors depend on the deployer's files alone. Most on labels, replicas and placement depend on what PD
- * and TiDB hold at that moment, which the actions and `survive` judge.
+ * The codes whose errors depend only on the deployer's files. Most rules on labels, replicas and placement depend on
+ * the current state of PD and TiDB, so the actions and `survive` judge those instead.
  */
 const ofFiles =
   /^(?:tiup|k8s|config|tikv|resources)\/|^tiflash\/(?!replicas-exceed-nodes)|^pd\/\w+-majority|^labels\/machine-split/;
 
-/** Their warnings count too: a machine runs out of memory, or a setting is ignored. */
+/** The codes whose warnings count as well, because a machine runs out of memory or a setting is ignored. */
 const withWarnings =
   /^(?:resources\/(?:block-caches|cache-beyond-limit|memory-on-machine|usage-limit)|k8s\/block-cache|config\/(?:removed|not-yet))$/;
 
-/** Reads and checks a state with the hardware that the plans of both sides give. */
+/** Returns a checker that reads and checks a state, with the hardware from the plans of both sides. */
 export function checkerOf({ today, wanted }: Sides): Checker {
   const rules = catalogue.filter(
     ({ code, severity }) => withWarnings.test(code) || (severity === 'error' && ofFiles.test(code)),
@@ -45,7 +45,7 @@ export function checkerOf({ today, wanted }: Sides): Checker {
   };
 }
 
-/** A machine that the change gives up has the hardware of today's plan, and all others that of the wanted one. */
+/** Adds hardware to the cluster: from today's plan for machines that leave, and from the wanted plan otherwise. */
 function onMachines(cluster: Cluster, today: Side, wanted: Side): Cluster {
   const planned = ({ plan }: Side) => (plan === undefined ? cluster : plannedBy(cluster, plan));
   const [old, now] = [planned(today), planned(wanted)];

@@ -1,4 +1,4 @@
-/** `change` of the command line and of the editor: two sets of files to a plan. */
+/** Implements `change`: compares today's files with the wanted files, and plans the steps between them. */
 
 import { type ChangeRequest, planning } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
@@ -55,17 +55,17 @@ const invalid: RefusalKind = {
   instead: tr('Correct the new file first. `regionwise check` shows the place.'),
 };
 
-/** Errors of these families are about what the cluster survives or holds, which the plan judges by itself. */
+/** The families whose new errors are only risks, because the planner judges survival and capacity itself. */
 const judgedByPlan = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
 
-/** Warnings of these families say that a step may not do what is meant. */
+/** The families whose new warnings are risks, because a step may not have the intended effect. */
 const aboutSettings = /^(?:config|tikv|policies|placement-rules)\//;
 
 export interface ChangeFiles {
-  /** Each with what belongs to it, as for any other command. Dumps describe today, on whichever side they are. */
+  /** The files of each side, with their plans and dumps. Dumps describe today's cluster, whichever side has them. */
   readonly today: readonly InputFile[];
   readonly wanted: readonly InputFile[];
-  /** `today` is the wanted files with dumps, so the change is to make the cluster like the files. */
+  /** True if `today` is the wanted files plus dumps. The change then makes the running cluster match the files. */
   readonly isFromDumps?: boolean;
 }
 
@@ -75,12 +75,15 @@ interface Both {
   readonly sides: Sides;
 }
 
-/** A refused change is a result; input that cannot be used is a problem. `clusterVersion` is today's. */
+/**
+ * Plans a change. A refused change is still a result; only unusable input is a problem. `options.clusterVersion` is
+ * the version that runs today.
+ */
 export function change(files: ChangeFiles, options: AnswerOptions): Result<ChangeResult> {
   return toEnd(changing(files, options), options.onStep);
 }
 
-/** The same in steps of some milliseconds. */
+/** Runs `change` as a generator that yields every few milliseconds. */
 export function* changing(
   files: ChangeFiles,
   options: AnswerOptions,
@@ -113,7 +116,7 @@ export function* changing(
   };
 }
 
-/** What `writingRunbook` needs of the readers and the rules. */
+/** Returns the request for `writingRunbook`, with the checks that need the readers and the rules. */
 export function runbookRequest(
   { today, wanted, sides }: Both,
   language: Language,
@@ -121,7 +124,7 @@ export function runbookRequest(
   return { language, check: newErrors(today, wanted, sides), checker: checkerOf(sides) };
 }
 
-/** The two states of one cluster, or why the files are not that. Nothing is played. */
+/** Opens both sides without planning. Fails if they are not two comparable states of one cluster. */
 export function openBoth(files: ChangeFiles, options: AnswerOptions): Result<Both> {
   const isDump = ({ state }: InputFile) => state === true;
   const { clusterVersion: _, ...ofWanted } = options;
@@ -164,7 +167,10 @@ function linesOf({ files }: Workspace) {
   };
 }
 
-/** A side without a plan borrows the other's. The newer plan gives the objectives and the amount of data; today's tables stay today's. */
+/**
+ * Describes both sides. A side without a plan uses the other's. The wanted plan gives both sides their objectives and
+ * workload, but today's side keeps its own tables.
+ */
 function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
   const side = (own: Opened, cluster: Cluster, plan: Plan | undefined, running = cluster): Side => ({
     ...{ cluster: withMonitors(cluster, filesBeside(own)), plan, hasOwnPlan: own.plan !== undefined },
@@ -196,7 +202,7 @@ function sidesOf(today: Opened, wanted: Opened, isFromDumps: boolean): Sides {
   };
 }
 
-/** Not those of another cluster, or of another state of this one. */
+/** Returns the cluster's own files and the files that describe no cluster, such as manifests of monitors. */
 function filesBeside({ workspace, cluster }: Opened): ParsedFile[] {
   return workspace.files
     .filter(({ path, read }) => read.clusters.length === 0 || filesOf(cluster).includes(path))
@@ -234,16 +240,19 @@ function mismatch(before: Cluster, after: Cluster): Message | undefined {
   return version === undefined ? undefined : message(messages.unknownVersion, { version, newest: newestLts });
 }
 
-/** A Pod's id gains its namespace when another namespace has a Pod of its name. A plan would take it for a new Pod. */
+/**
+ * Returns the id of a Pod that has a namespace suffix only in `other`. An id gains the suffix if another namespace
+ * has a Pod of the same name, and the planner would mistake the Pod for a new one.
+ */
 function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string | undefined {
   if (kubernetes === undefined) return undefined;
   const ids = new Set(other.instances.map(({ id }) => id));
   return instances.find(({ id, namespace = kubernetes.namespace }) => ids.has(`${id}.${namespace}`))?.id;
 }
 
-/** An error that only the wanted files have refuses the change, or is a risk of it. */
+/** Returns a phase that turns each new error in the wanted files into a refusal or a risk. Drift becomes a risk. */
 function newErrors(today: Opened, wanted: Opened, sides: Sides): Phase {
-  // Without the plan: what it observed is of today's nodes.
+  // The rules run without the plan, because its observations are about today's nodes.
   const errorsOf = ({ workspace }: Opened, { cluster }: Side) =>
     [
       ...workspace.files

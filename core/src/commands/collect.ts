@@ -9,14 +9,14 @@ import type { AnswerOptions } from './answer';
 import { openCluster } from './answer';
 
 export interface CollectOptions extends AnswerOptions {
-  /** The folder that the dumps are to be in. */
+  /** The folder to which the commands write the dumps. */
   readonly folder: string;
 }
 
-/** Nothing is known: every name is left to be filled in. */
+/** The subject if no files are given. Its names are empty, for the user to fill in. */
 const anyCluster: Subject = { platform: 'tiup', cluster: '', version: '', pdFailed: [] };
 
-/** `collect` of the command line: how to fill a folder for `--state`; without files, for any cluster of TiUP. */
+/** Returns the commands that fill a folder for `--state`. Without files, they suit any TiUP cluster. */
 export function collect(files: readonly InputFile[], options: CollectOptions): Result<CollectResult> {
   if (files.length === 0) return { ok: true, result: resultFor(anyCluster, options) };
   const opened = openCluster(files, options);

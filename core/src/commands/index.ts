@@ -1,4 +1,4 @@
-/** One file for each command: files in, a result out. `library` checks the arguments of the public functions. */
+/** Exports the commands. Each takes files and returns a result. `library` checks the public functions' arguments. */
 
 export { type ChangeFiles, changing, openBoth } from './change';
 export { collect } from './collect';

@@ -8,15 +8,15 @@ import type { FixResult } from '../model/results/results';
 import type { Need } from '../model/results/size-result';
 import { moreNodesFix } from '../rules/plan/more-nodes';
 
-/** The checked changes of *Add to topology*, and the same as a fix in the reader's language. */
+/** The checked edits of *Add to topology*, both as file changes and as a fix in the user's language. */
 export interface OrderFix {
   readonly fix: FixResult;
   readonly changes: readonly FileChange[];
 }
 
 /**
- * Returns the edits that add the nodes which `size` orders. Passing `needs` spares counting them again. Returns undefined
- * if there is nothing to add, or if the files cannot take the nodes.
+ * Returns the edits that add the nodes that `size` asks for. Pass `needs` to avoid computing them again. Returns
+ * undefined if there is nothing to add, or if the edits cannot be applied to the files.
  */
 export function orderFix(
   cluster: Cluster,

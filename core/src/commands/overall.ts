@@ -1,4 +1,4 @@
-/** The one verdict on a cluster. The first lens, the side bar and the report's overview show it. */
+/** Computes the overall verdict on a cluster, which the first lens, the side bar and the report's overview show. */
 
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type ObjectiveJudgement } from '../answers/objectives/objectives';
@@ -28,15 +28,15 @@ const messages = {
   },
 };
 
-/** The verdicts that the overall one is made of. None of them considers the errors in the files. */
+/** The verdicts that make up the overall verdict. None of them considers errors in the files. */
 export interface VerdictParts {
   readonly survival: AnswerOutcome;
-  /** Undefined where there is nothing to say of it. */
+  /** The verdict on capacity. Undefined if the plan has no workload and `size` has no warning. */
   readonly capacity: Headline | undefined;
   readonly objectives: readonly ObjectiveVerdict[];
 }
 
-/** Returns the worst of survival, capacity, the objectives and the errors of `check`. Of equally bad ones, the first counts. */
+/** Returns the worst of survival, capacity, the objectives and the errors of `check`. A tie goes to the first. */
 export function overallVerdict(
   parts: VerdictParts,
   cluster: Cluster,
@@ -50,7 +50,7 @@ export function overallVerdict(
     headlineOf('failed', message(count === 1 ? messages.error : messages.errors, { count })),
     language,
   );
-  // An objective that is judged on faulty files says nothing.
+  // Objectives are ignored if the files have errors, because their verdicts would be unreliable.
   const others: OverallVerdict[] = [
     ...(parts.capacity ? [{ ...parts.capacity, topic: 'capacity' as const }] : []),
     ...(files === undefined ? parts.objectives : []),
@@ -63,7 +63,7 @@ export function overallVerdict(
   return { status, headline, ...(short !== undefined && { short }), topic };
 }
 
-/** Returns the parts without the details of `survive` and `size`. With `sample`, no failure is simulated for `objectives.rto`. */
+/** Computes the parts of the verdict without full reports. At depth `sample`, `objectives.rto` is not simulated. */
 export function* judgingParts(
   cluster: Description,
   depth: 'sample' | 'simulation',
@@ -80,14 +80,14 @@ export function* judgingParts(
   };
 }
 
-/** Returns the verdict of `size`, which fails where no count of nodes is enough. */
+/** Returns the verdict of `size`. If `size` found no sufficient number of nodes, the verdict is a failure. */
 export function sizeVerdict(size: Result<{ outcome: AnswerOutcome }>, language: Language): AnswerOutcome {
   if (size.ok) return size.result.outcome;
   const outcome = verdictOf([{ what: 'nodes', trouble: trouble('failed', size.problem) }], []);
   return rendered<AnswerOutcome>(outcome, language);
 }
 
-/** Returns what `size` adds to the overall verdict. Without a workload nobody has asked whether the nodes are enough. */
+/** Returns the part of `size` in the overall verdict. Without a workload, an unknown capacity is not reported. */
 export function capacityVerdict(
   { demand }: Description,
   size: Result<{ outcome: AnswerOutcome }>,
@@ -100,7 +100,10 @@ export function capacityVerdict(
   return headline === undefined ? undefined : { status: 'warning', headline };
 }
 
-/** Returns the verdict on one objective. It has no tick where its line has a finding, or where `survive` has none. */
+/**
+ * Returns the verdict on one objective. A met objective has no tick if `check` has a finding on its line. A met
+ * `objectives.survive` takes the verdict of `survive`.
+ */
 export function objectiveVerdict(
   cluster: Description,
   judgement: ObjectiveJudgement,

@@ -27,16 +27,16 @@ import { sizeDescribed } from './size';
 export interface ReportOptions {
   readonly title: string;
   readonly madeBy: MadeBy;
-  /** The path of a cluster to show even if it is only a part of a scenario. */
+  /** The path of a cluster to show even if it is only a later state in a scenario. */
   readonly about?: string;
 }
 
-/** All that a report says of the files of an analysis: their findings, their clusters and what those survive. */
+/** Returns the data of a report: the findings of the files, and the answers for each of their clusters. */
 export function report(analysis: Analysis, options: ReportOptions): ReportData {
   return toEnd(reporting(analysis, options));
 }
 
-/** The same in steps of some milliseconds. */
+/** Runs `report` as a generator that yields every few milliseconds. */
 export function* reporting(
   analysis: Analysis,
   { about, ...options }: ReportOptions,
@@ -49,7 +49,7 @@ export function* reporting(
     if (asked.includes(cluster) && !kept.has(cluster) && cluster.path !== about) return [];
     const own = filesOf(cluster).find((path) => given.some((file) => file.path === path));
     const path = own ?? given.find((file) => runsOn(cluster, file.path, analysis))?.path;
-    // Without one it was read only as the base of another file.
+    // A cluster without a requested file was read only as the base of another file.
     return path === undefined ? [] : [{ cluster, path, paths: filesAbout(cluster, analysis) }];
   });
   const { files } = toCheckResult(withFindingsOf(new Set(subjects.flatMap(({ paths }) => paths)), analysis));
@@ -106,7 +106,7 @@ function* clusterReport(
       capacity: capacityVerdict(described, size, language),
       objectives: judged.map((one) => objectiveVerdict(described, one, survival.outcome, language)),
     };
-  // Errors that stop a deployment take the order out of the headline.
+  // Offer the new nodes only if the headline still asks for them. Errors that stop a deployment replace it.
   const isOrdered = size?.ok && checked(size.result).outcome.headline.includes(size.result.outcome.headline);
   const order = isOrdered ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
   const noSpare = described && noSpareStore(described);

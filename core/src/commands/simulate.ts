@@ -11,7 +11,7 @@ import type { InputFile } from '../workspace/files';
 import { openWorkspace, type Workspace } from '../workspace/workspace';
 import { type AnswerOptions, answerOn, openCluster } from './answer';
 
-/** `simulate` of the library: one failure of one cluster, played to its end. */
+/** Runs the library's `simulate` for one failure of one cluster. */
 export function simulate(
   files: readonly InputFile[],
   options: FailureRequest & AnswerOptions<SimulateResult>,
@@ -26,14 +26,14 @@ export function simulate(
 export interface ScenarioRequest extends AnswerOptions<SimulateResult> {
   /** The path of the scenario among the files. */
   readonly scenario: string;
-  /** Both outrank the scenario's own. */
+  /** The seed. Like `untilMs`, it overrides the scenario's value. */
   readonly seed?: number;
   readonly untilMs?: number;
-  /** As `writes: plan` in the scenario. */
+  /** True to act as if the scenario had `writes: plan`. */
   readonly writes?: boolean;
 }
 
-/** Plays a scenario on the topology that it names, or on the only other one that was asked about. */
+/** Simulates a scenario on the cluster that the caller chose or passed, or else on the one that it names. */
 export function simulateScenario(
   files: readonly InputFile[],
   request: ScenarioRequest,
@@ -58,7 +58,7 @@ export function simulateScenario(
   return toEnd(simulatingOn(workspace, cluster, request.language, steps), request.onStep);
 }
 
-/** Runs a simulation of a cluster. Its result and its preview both get the errors and warnings of the files. */
+/** Runs a simulation, and adds the errors and warnings of the files to both its preview and its result. */
 export function* simulatingOn(
   workspace: Workspace,
   cluster: Cluster,

@@ -15,8 +15,8 @@ type Outlook = Pick<SizeOptions, 'horizon' | 'today'>;
 export interface SizeAsked extends AnswerOptions, Outlook {}
 
 /**
- * `size` of the library: what one cluster holds and needs, with the plan beside its topology
- * (`topology.plan.yaml` for `topology.yaml`) where the files hold one.
+ * Runs the library's `size`: what one cluster holds and needs. It uses the plan next to the topology
+ * (`topology.plan.yaml` for `topology.yaml`) if that plan is among the files.
  */
 export function size(files: readonly InputFile[], options: SizeAsked): Result<SizeResult> {
   return answerFrom(files, options, (cluster, plan) =>
@@ -24,7 +24,7 @@ export function size(files: readonly InputFile[], options: SizeAsked): Result<Si
   );
 }
 
-/** Returns the same with the assumptions that the plan could settle. */
+/** Returns the result of `size` with its chips, the assumptions that the plan could settle. */
 export function sizeWithChips(
   files: readonly InputFile[],
   options: SizeAsked,

@@ -7,7 +7,7 @@ import type { SurviveResult } from '../model/results/results';
 import type { InputFile } from '../workspace/files';
 import { type AnswerOptions, answerFrom } from './answer';
 
-/** `survive` of the library: what one cluster survives, or why nobody can say. */
+/** Runs the library's `survive`: which failures one cluster survives. Returns a problem for unusable input. */
 export function survive(
   files: readonly InputFile[],
   options: SurviveOptions & SafetyRequest & AnswerOptions,

@@ -1,4 +1,4 @@
-/** Pasted output beside a topology: the file says what the cluster is, and the output how it runs. */
+/** Combines pasted output with a topology. The topology defines the cluster, and the output adds its running state. */
 
 import type { Result } from '../../base/result';
 import { dumpPath } from '../../generate/import/from-dumps';
@@ -9,15 +9,15 @@ import type { InputFile } from '../../workspace/files';
 import { resolvePath } from '../../workspace/paths';
 import { type Origin, withOrigins } from './origins';
 
-/** A file of pasted output, with what it says. */
+/** A file of pasted output, with its parsed content. */
 interface Output {
   readonly file: InputFile;
   readonly parts: readonly Inventory[];
 }
 
 /**
- * Runs `ask` with the states of the nodes that the outputs list, and with their dumps as if these were in the folder `state`.
- * `check` takes no dumps: hooks pass it every file of a repository, and JSON with a key of PD's settings may be anything.
+ * Runs `ask` with the node states that the outputs list, and with their dumps as if they were in the folder `state`.
+ * `check` gets no dumps: hooks pass it every file of a repository, and any JSON could resemble PD's settings.
  */
 export function askBesideTopology<T>(
   files: readonly InputFile[],
@@ -42,7 +42,7 @@ export function askBesideTopology<T>(
   return withOrigins(answer, made);
 }
 
-/** A Pod keeps the namespace of its list. */
+/** Returns the nodes of an inventory. Pods are tagged with the inventory's name and namespace. */
 function nodesIn({ nodes = [], name = '', namespace }: Inventory): readonly ImportedNode[] {
   return namespace === undefined ? nodes : nodes.map((node) => ({ ...node, owner: { name, namespace } }));
 }
@@ -60,8 +60,8 @@ function dumpsIn(outputs: readonly Output[], own: readonly InputFile[]): Origin[
 }
 
 /**
- * Where a pasted dump goes: into the folder of the run's `own` dumps, else into `state` beside a file. Undefined if that folder
- * has one of the kind, and the two do not merge.
+ * Returns the path for a pasted dump: in the folder of the `own` dumps, or else in `state` next to `beside`. Returns
+ * undefined if that folder already has a dump of this kind and the two cannot be merged.
  */
 export function pastedDumpPath(
   kind: DumpKind,

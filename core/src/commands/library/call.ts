@@ -4,12 +4,12 @@ import type { Result } from '../../base/result';
 import type { CommonOptions, Outcome } from './types';
 import { type CallName, validate } from './validate';
 
-/** Options as the analysis takes them: with a language, and with no value that is `undefined`. */
+/** The options as the commands take them: `language` is set, and no value is undefined. */
 type Given<Options> = { [Name in keyof Options]: Exclude<Options[Name], undefined> } & {
   readonly language: Language;
 };
 
-/** Runs one call of the library: checks its arguments, fills in defaults and puts a problem into words. */
+/** Runs one call of the library: validates the arguments, fills in defaults and renders any problem as text. */
 export function call<Options extends CommonOptions, T>(
   name: CallName,
   fileLists: readonly unknown[],

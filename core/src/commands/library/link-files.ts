@@ -4,8 +4,8 @@ import { isDumpName } from '../../workspace/neighbours';
 import { resolvePath } from '../../workspace/paths';
 
 /**
- * Works out from the paths what the command line learns from the disk: which settings apply to a file, and which files
- * are the dumps beside a topology. A caller that sets `governed` has done that already.
+ * Returns the files with the links that the command line finds on disk, derived here from their paths: the settings
+ * that apply to each file, and which files are dumps. Changes nothing if the caller has already set `governed`.
  */
 export function linkFiles(files: readonly InputFile[]): readonly InputFile[] {
   if (files.some(({ governed }) => governed !== undefined)) return files;

@@ -1,22 +1,22 @@
-/** Makes a result on imported files speak of the files that they were made from. */
+/** Rewrites a result so that it refers to the user's pasted files, not to the files imported from them in memory. */
 
 import { LineIndex, type Position, type Range } from '../../base/text/tree/lines';
 import type { CheckedFile, CheckResult } from '../../model/results/results';
 import type { InputFile } from '../../workspace/files';
 
-/** A file that is only in memory. */
+/** A file that exists only in memory, with the user's file that it was made from. */
 export interface Origin {
   readonly file: InputFile;
   readonly source: InputFile;
-  /** Sentences go on naming it, since they say what to write into such a file. */
+  /** True if messages keep the file's own name, because they tell the user what to write into such a file. */
   readonly keepsName?: true;
 }
 
 const start: Position = { line: 0, character: 0 };
 
 /**
- * A copy of plain data with the paths of the sources, in keys and in sentences. A place is that of the same address in the
- * source, else its start. Fixes are dropped: there is no file to edit.
+ * Returns a copy of plain data with each in-memory path replaced by its source's, in fields and in messages. A range
+ * moves to the same host address in the source, or else to its start. Fixes are dropped: there is no file to edit.
  */
 export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data {
   const byPath = new Map(origins.map((origin) => [origin.file.path, origin]));
@@ -29,7 +29,7 @@ export function withOrigins<Data>(data: Data, origins: readonly Origin[]): Data 
         ),
       ),
   );
-  // After `>` a path is where a command writes.
+  // A path after `>` is the output file of a printed command, and stays.
   const mentions = new RegExp(
     `(?<![\\w./-]|> )(?:${[...names.keys()].map(escaped).join('|')})(?![\\w-])`,
     'g',
@@ -75,7 +75,7 @@ function locator({ file, source }: Origin): (range: Range) => Range {
     const at = range.start.line;
     const address = /\b(?:host|address)"?: *"?([\w.:-]+)/.exec(lines[at] ?? '')?.[1];
     if (address === undefined) return { start, end: start };
-    // A machine may have several servers: the port and the role tell them apart.
+    // A machine may run several servers, so the port and the role are used to find the right one.
     const port = /^ +(?:client_|tcp_)?port: (\d+)/.exec(lines[at + 1] ?? '')?.[1];
     const role = /^(\w+)_servers:/.exec(
       lines
@@ -96,7 +96,7 @@ function locator({ file, source }: Origin): (range: Range) => Range {
   };
 }
 
-/** One entry for each file: several imported files come from one source, and a source may have given none of its own. */
+/** Returns the result with exactly one entry for each file. A source may have produced several files, or none. */
 export function bySource(result: CheckResult, sources: readonly InputFile[]): CheckResult {
   const kind = result.files[0]?.kind ?? 'tiup';
   const files = new Map<string, CheckedFile>(

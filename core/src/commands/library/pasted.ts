@@ -1,4 +1,4 @@
-/** Pasted output in place of a topology: it is imported in memory, and the answer names the files that were given. */
+/** Lets pasted output replace a topology. The output is imported in memory, and the answer names the pasted files. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Language, message, render, tr } from '../../base/messages/message';
@@ -38,35 +38,35 @@ const messages = {
 interface Options {
   readonly language: Language;
   readonly today?: string;
-  /** The answer needs no nodes, and names the files that are not understood itself. */
+  /** True for `check`, which needs no nodes and reports unrecognised files itself. */
   readonly isCheck?: true;
 }
 
 interface Pasted {
   readonly file: InputFile;
-  /** Empty where the text breaks off. */
+  /** The parsed content. Empty if the text is truncated. */
   readonly parts: readonly Inventory[];
 }
 
 const kindOf = remembered(({ path, text }: InputFile) => analyseFile(path, text).read.kind);
 
-/** A file with what it says, if it is pasted output or a schema, whole or broken. */
+/** Parses a file that holds pasted output or a schema, even a truncated one. Returns undefined for other files. */
 export function pastedIn(file: InputFile): Pasted | undefined {
   if (!looksPasted(file.text)) return undefined;
   const kind = kindOf(file);
-  // A schema may have placement policies too.
+  // A file that was read as placement policies may also be a schema.
   const read = kind === 'none' || kind === 'sql' ? readPasted(file.text) : undefined;
   if (read === undefined || (kind === 'sql' && !read.ok)) return undefined;
   return { file, parts: read.ok ? read.result : [] };
 }
 
-/** A SQL file that belongs to a schema although it defines no table, such as one of policies. */
+/** Parses a SQL file that is part of a schema but defines no table, such as a file of policies. */
 function otherSqlIn(file: InputFile): Pasted | undefined {
   const read = /\.sql$/i.test(file.path) ? readOtherSql(file.path, file.text) : undefined;
   return read?.ok ? { file, parts: read.result } : undefined;
 }
 
-/** The files of an import, each as one text. */
+/** Returns the files of an import, with the chunks of each joined into one string. */
 export function wholeFiles({ files }: Imported): InputFile[] {
   return files.map(({ path, text }) => ({
     path,
@@ -74,7 +74,7 @@ export function wholeFiles({ files }: Imported): InputFile[] {
   }));
 }
 
-/** What an import warns of, and what it misses with the way to get it. */
+/** Returns the warnings of an import, and for each missing fact a line on how to get it. */
 export function importWarnings({ warnings, missing }: ImportResult, language: Language): string[] {
   return [
     ...warnings,
@@ -83,9 +83,9 @@ export function importWarnings({ warnings, missing }: ImportResult, language: La
 }
 
 /**
- * Runs `ask` on the files. If none has a cluster and some are pasted output, it runs on what `import` would write for them,
- * and what the import misses is among the result's `warnings`. Output that breaks off is a problem. `finish` sees only results on
- * imported files.
+ * Runs `ask` on the files. If no file has a cluster and some are pasted output, `ask` runs on the files that `import`
+ * would write, and missing facts are added to `warnings`. Truncated output is a problem. `finish` is applied only to
+ * results on imported files.
  */
 export function withPasted<T extends object>(
   given: readonly InputFile[],
@@ -121,13 +121,13 @@ export function withPasted<T extends object>(
     return { ok: false, problem: message(messages.severalPlans, { paths: pathsOf(plans) }) };
   const plan = hasTopology ? plans[0] : undefined;
   const foreign = isCheck ? [] : named.filter((file) => !sources.includes(file) && kindOf(file) === 'none');
-  // SQL files are read as they are, with their lines, unless statements of the schema bear on their policies.
+  // Use the original SQL files to keep their line numbers, unless schema statements may affect their policies.
   const keepsSql =
     isCheck ||
     pasted.every(({ file, parts }) =>
       kindOf(file) === 'sql' ? !looksPasted(file.text) : !parts.some(hasSchema),
     );
-  // A folder `state` that merely lies beside the output may be of another cluster.
+  // Skip a `state` folder that was only found next to the output, because it may belong to another cluster.
   const others = files.filter(
     (file) =>
       file !== plan &&
@@ -150,14 +150,14 @@ export function withPasted<T extends object>(
   return { ok: true, result: finish?.(whole, sources) ?? whole };
 }
 
-/** Most runs have one, and are decided without a look for pasted output. */
+/** Returns true for an obvious topology. Most runs have one, and then need no import. */
 function isPlainTopology({ path, text }: InputFile): boolean {
   return /\.ya?ml$/i.test(path) && /^(?:(?:pd|tikv)_servers:|kind: TidbCluster$)/m.test(text);
 }
 
 /**
- * Hooks pass `check` every file of a repository. YAML with SQL in it is no schema, and JSON with a key of PD's settings is
- * no cluster: neither may change the exit code.
+ * Returns the pasted files that `check` should import. Hooks pass `check` every file of a repository. YAML that
+ * contains SQL, or JSON that has a key of PD's settings, must not change the exit code.
  */
 function worthChecking(found: readonly Pasted[]): readonly Pasted[] {
   const hasNodes = ({ nodes = [], dumps = [] }: Inventory) =>
@@ -195,11 +195,11 @@ interface Run {
   readonly others: readonly InputFile[];
 }
 
-/** Gives the imported files paths beside the output, under which the analysis joins them. */
+/** Assigns the imported files paths next to the pasted output, so that the analysis joins them into one cluster. */
 function place(written: readonly InputFile[], { first, pasted, plan, others }: Run) {
   const sourceOf = (has: (part: Inventory) => unknown) => pasted.find(({ parts }) => parts.some(has))?.file;
   const main = sourceOf(({ nodes }) => nodes?.length) ?? sourceOf(({ dumps }) => dumps?.length) ?? first.file;
-  // A cluster of TiUP is called after its file.
+  // A TiUP cluster takes its name from its file, so the file is named after the cluster.
   const name =
     pasted.flatMap(({ parts }) => parts.flatMap((part) => part.name ?? []))[0] ??
     main.path.replace(/^.*\/|\.[^./]*$/g, '');
@@ -234,7 +234,7 @@ function place(written: readonly InputFile[], { first, pasted, plan, others }: R
   return { made, notes };
 }
 
-/** The user's plan, and after it the sections of the imported one that it lacks: its own lines keep their numbers. */
+/** Appends the imported sections that the user's plan lacks, so that the user's lines keep their numbers. */
 function joinPlans(own: string, imported: string): { text: string; leftOut: readonly string[] } {
   const parse = (text: string) => parseFile('topology.plan.yaml', text);
   const sectionsOf = (text: string) => asMap(parse(text).documents[0]?.root)?.pairs ?? [];
@@ -244,13 +244,13 @@ function joinPlans(own: string, imported: string): { text: string; leftOut: read
   const text = [own, ...added.map((pair) => imported.slice(absolute(pair).from, absolute(pair).to)), ''].join(
     '\n',
   );
-  // Nothing can be added after a plan in braces.
+  // Appending fails if the user's plan is a flow map in braces.
   const fits = sectionsOf(text).length === taken.size + added.length && parse(text).problems.length === 0;
   const leftOut = sections.filter((pair) => !fits || !added.includes(pair)).map(({ key }) => key.text);
   return { text: fits ? text : own, leftOut };
 }
 
-/** `withPasted` for work with a preview, which gets the same paths and warnings as the result. */
+/** Runs `withPasted` for work with a preview, so that the preview has the same paths and warnings as the result. */
 export function withPastedSteps<T extends object>(
   given: readonly InputFile[],
   options: Options & { readonly onStep?: OnStep<T> },

@@ -1,4 +1,4 @@
-/** The public options of the library. They are written out here, so that the engines' own options can change freely. */
+/** Declares the public options of the library, separately from the engines' options so that those can change. */
 
 import type { Language } from '../../base/messages/message';
 import type { DesignResult } from '../../model/results/design-result';
@@ -20,29 +20,29 @@ export interface CommonOptions {
 export interface ClusterOptions extends CommonOptions {
   /** The name or path of a cluster, if the files hold several. */
   readonly cluster?: string | undefined;
-  /** What TiUP calls the cluster, for the printed commands. It overrides the name in the files. */
+  /** The name of the cluster in TiUP, for the printed commands. It overrides the name in the files. */
   readonly clusterName?: string | undefined;
 }
 
 export interface ProgressOptions<Result = never> {
   /**
-   * Called every few milliseconds with the share that is done, from 0 to 1, if that is known. Once the main result is final
-   * and only optional parts remain, one call passes it as `preview`.
+   * A callback that runs every few milliseconds with the fraction done, from 0 to 1, if that is known. Once the main
+   * result is final and only optional parts remain, one call passes that result as `preview`.
    */
   readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
 }
 
 export interface CheckOptions extends CommonOptions {
-  /** Such as `2027-06-30`. Without it, no `ignore` entry of the settings expires. */
+  /** Today's date, such as `2027-06-30`. Without it, no `ignore` entry of the settings expires. */
   readonly today?: string | undefined;
   /** A clock in milliseconds. Without it, the `ms` of each file is 0. */
   readonly nowMs?: (() => number) | undefined;
 }
 
 export interface SurviveOptions extends ClusterOptions, ProgressOptions {
-  /** List every failure, instead of one for each group of equivalent failures. */
+  /** True to list every failure, instead of one for each group of equivalent failures. */
   readonly all?: boolean | undefined;
-  /** List only this many failures of each level, the worst first. */
+  /** The most failures to list for each level, the worst first. */
   readonly top?: number | undefined;
   /** Domains that have failed already, such as `zone=z2`. */
   readonly down?: readonly string[] | undefined;
@@ -51,18 +51,18 @@ export interface SurviveOptions extends ClusterOptions, ProgressOptions {
 }
 
 export interface PlayOptions extends ClusterOptions, ProgressOptions<SimulateResult> {
-  /** A whole number from 1. Default: the scenario's seed, or 1. */
+  /** The random seed, a whole number from 1. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
   /** The virtual time at which the simulation ends. Default: 10 minutes after the last event. */
   readonly untilMs?: number | undefined;
-  /** The plan's writes and growth continue during the simulation. */
+  /** True to continue the plan's writes and growth during the simulation. */
   readonly writes?: boolean | undefined;
 }
 
 export interface FailureOptions extends PlayOptions {
   /** What fails, such as `zone=z1` or `machine=10.0.0.1`. A comma joins several. */
   readonly fail: string;
-  /** Default: `crash`. */
+  /** The kind of failure. Default: `crash`. */
   readonly how?: 'crash' | 'power' | 'hang' | 'pause' | 'partition' | 'slow-disk' | 'full-disk' | undefined;
   /** How long the failure lasts. Default: forever. */
   readonly healsMs?: number | undefined;
@@ -87,31 +87,31 @@ export type SimulateOptions = FailureOptions | ScenarioOptions | GrowthOptions;
 export interface SizeOptions extends ClusterOptions {
   /** Whole months to look ahead, at most 240. Default: 12. */
   readonly horizon?: number | undefined;
-  /** Such as `2027-06-30`. Without it, the result has no dates. */
+  /** Today's date, such as `2027-06-30`. Without it, the result has no dates. */
   readonly today?: string | undefined;
 }
 
 export interface WhyOptions extends ClusterOptions {
-  /** `ADDR:PORT`, or the store's id in PD. */
+  /** The store to explain: `ADDR:PORT`, or its id in PD. */
   readonly store?: string | undefined;
-  /** A Region's id in the dump, or its stores, such as `1*,2,3+down`. */
+  /** The Region to explain: its id in the dump, or its stores, such as `1*,2,3+down`. */
   readonly region?: string | undefined;
   /** Domains that have been down for longer than `max-store-down-time`. */
   readonly fail?: string | undefined;
 }
 
 export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions<DesignResult> {
-  /** Such as `8 TB`. It overrides `workload.data`. */
+  /** The amount of data, such as `8 TB`. It overrides `workload.data`. */
   readonly data?: string | undefined;
-  /** Such as `40k`. It overrides `workload.qps`. */
+  /** The queries per second, such as `40k`. It overrides `workload.qps`. */
   readonly qps?: string | undefined;
-  /** `host`, `zone` or `region`. It overrides `objectives.survive`. */
+  /** The failure to survive: `host`, `zone` or `region`. It overrides `objectives.survive`. */
   readonly survive?: string | undefined;
   /** The name of a built-in catalogue. It overrides that of the plan. */
   readonly catalogue?: string | undefined;
   /** `production` or `test`. It overrides that of the plan. */
   readonly environment?: string | undefined;
-  /** Default: `tiup`. Not with `from`. */
+  /** The deployment platform. Default: `tiup`. It cannot be combined with `from`. */
   readonly platform?: 'tiup' | 'kubernetes' | undefined;
   /** Whole months to look ahead, at most 240. Default: 12. */
   readonly horizon?: number | undefined;

@@ -1,4 +1,4 @@
-/** Checks the arguments of the library. JavaScript callers have no types, and a misspelled option would answer another question. */
+/** Validates the library's arguments. JavaScript has no type checks, and an ignored typo would change the answer. */
 
 import { parseVersion } from '../../base/facts/versions';
 import { languages } from '../../base/messages/catalogues';
@@ -18,7 +18,7 @@ const messages = {
   platform: tr('"from" keeps the platform of its topology. Leave out "platform".'),
 };
 
-/** How far `size` can look ahead. */
+/** The most months that `size` can look ahead. */
 export const maxHorizonMonths = 240;
 
 interface Kind {
@@ -84,7 +84,7 @@ const calls = {
 
 export type CallName = keyof typeof calls;
 
-/** The first mistake in the arguments of a call, if there is one. */
+/** Returns the first mistake in the arguments of a call, or undefined if there is none. */
 export function validate(
   call: CallName,
   fileLists: readonly unknown[],

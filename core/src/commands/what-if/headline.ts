@@ -1,4 +1,4 @@
-/** The headline of the tab *Capacity*, for the files and for tried values. */
+/** Builds the headline of the *Capacity* tab, for the files as they are and for values tried in *What if*. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -31,7 +31,7 @@ export interface CapacityHeadline extends Headline {
   readonly about: string;
 }
 
-/** Returns the verdict of `size`. A tick names the month of the first limit, where there is one. */
+/** Returns the verdict of `size` on the files. With a tick, the headline names the month of the first limit, if known. */
 export function filesHeadline(
   files: Pick<Prospects, 'size' | 'sizeProblem' | 'noSpare'>,
   language: Language,
@@ -42,8 +42,8 @@ export function filesHeadline(
 }
 
 /**
- * Returns the headline of a tried cluster, which has its worst mark. Trouble comes before the date. Only a warning or a
- * doubt that the files have as well moves to the second line, so that the first one still follows the sliders.
+ * Returns the headline for the tried values, with the worst mark. A problem takes precedence over the date. But a
+ * warning or an unknown that the files also have moves to the second line, so that the headline follows the sliders.
  */
 export function triedHeadline(
   before: Prospects,
@@ -94,7 +94,7 @@ function sizeHeadline({ size, sizeProblem = '' }: Pick<Prospects, 'size' | 'size
   return size?.outcome ?? { status: 'failed', headline: sizeProblem };
 }
 
-/** Returns whether `size` fails, orders nodes, or has a trouble that it does not have with the files. */
+/** Returns true if `size` fails, asks for more nodes, or has a problem that the unchanged files do not have. */
 function hasNews(before: Prospects, { size }: Prospects): boolean {
   const old = before.size?.outcome.conditions ?? [];
   const isNews = ({ what, status }: Condition) =>
@@ -102,7 +102,7 @@ function hasNews(before: Prospects, { size }: Prospects): boolean {
   return size === null || size.outcome.conditions.some((one) => one.status !== 'ok' && isNews(one));
 }
 
-/** Returns until when the nodes last. It names the role that runs short first. Undefined where no month is known. */
+/** Returns a headline on how long the nodes last, naming the role that runs short first. Undefined without a month. */
 function datedHeadline({ month, when, nodes }: Lasting, isTried: boolean, language: Language) {
   if (!month) return undefined;
   const [named, unnamed, long] = isTried
@@ -114,7 +114,7 @@ function datedHeadline({ month, when, nodes }: Lasting, isTried: boolean, langua
   return format(named, { when, count: nodes.count, name: componentNames[nodes.component] });
 }
 
-/** With `isRecounted`, the headline has named the same role with another count. */
+/** Returns how long the unchanged cluster lasts. `isRecounted` means that the headline has another count of the role. */
 function filesLasting({ month, when, nodes }: Lasting, isRecounted: boolean, language: Language) {
   if (month === undefined) return undefined;
   const count = nodes?.count ?? 0;

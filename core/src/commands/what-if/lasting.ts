@@ -1,4 +1,4 @@
-/** How long the nodes of a cluster are enough. */
+/** Computes how long the nodes of a cluster are enough. */
 
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
@@ -8,23 +8,23 @@ import type { Capacity } from './prospects';
 
 const far = tr('over {years} years');
 
-/** The conditions of `size` that are about the nodes being enough. */
+/** The conditions of `size` that concern capacity. */
 const ofCapacity = ['nodes', 'machines', 'memory', 'disks', 'repair'];
 
 export interface Lasting {
-  /** The first month beyond a limit: 0 today, and Infinity if none is found. Undefined where it is unknown. */
+  /** The first month beyond a limit: 0 is today, and Infinity means that no limit was found. Undefined if unknown. */
   readonly month: number | undefined;
-  /** `March 2029`, or `over 8 years`. Empty where `month` is 0 or unknown. */
+  /** The month as text, such as `March 2029` or `over 8 years`. Empty if `month` is 0 or unknown. */
   readonly when: string;
-  /** The nodes that are too few from that month on. Absent where more of them would not help. */
+  /** The role that runs short in that month, with its present count. Absent if more nodes would not help. */
   readonly nodes?: { readonly component: Component; readonly count: number };
-  /** More nodes are needed today. */
+  /** True if more nodes are needed today. */
   readonly lacksNodes?: boolean;
-  /** The nodes are enough today, and the plan gives no growth. */
+  /** True if the nodes are enough today and the plan states no growth. */
   readonly isEnoughToday?: boolean;
 }
 
-/** Returns the month of the first order of `size`. A condition of the verdict that is worse than the curve outranks it. */
+/** Returns when `size` first reaches a limit. A failed or unknown capacity condition overrides the growth curve. */
 export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language): Lasting {
   const short = { month: 0, when: '' };
   if (size === null) return short;
@@ -35,7 +35,7 @@ export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language):
   if (failed !== undefined) return { ...short, lacksNodes: failed.what === 'nodes' };
   const unknown = { month: undefined, when: '' };
   if (curve === null || conditions.some(({ status }) => status === 'unknown')) return unknown;
-  // The curve has only what more nodes would mend, so a hot Region or the PD leader may be at its limit earlier.
+  // The curve covers only limits that more nodes would lift. A hot Region or the PD leader may hit one earlier.
   const month = Math.min(
     curve.orderMonth ?? Number.POSITIVE_INFINITY,
     ...uses.flatMap((use) => (use.resource === 'memory' ? [] : (use.month ?? []))),

@@ -1,4 +1,4 @@
-/** What a change costs and what it buys, in a few words for its lens. */
+/** Summarises the cost and the benefit of a change in a few words, for its lens. */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
@@ -21,13 +21,13 @@ const messages = {
   month: tr('lasts 1 month'),
 };
 
-/** `+1,900 USD a month` and `lasts 9 months longer`. What stays the same, or is unknown, is left out. */
+/** Returns phrases such as `+1,900 USD a month` and `lasts 9 months longer`. Omits unchanged or unknown figures. */
 export function* priceTag(before: Description, after: Description, language: Language): Steps<string[]> {
   if (after.demand.subject.plan === undefined) return [];
   const was = yield* capacityOf(before, { language });
   const now = yield* capacityOf(after, { language });
   const cost = addedCost(was, now, language);
-  // Dumps measure what a plan estimates, so the two dates would differ without any change.
+  // Dumps measure what a plan only estimates, so dates are comparable only if both sides have the same dumps.
   const isComparable = before.dumps.join() === after.dumps.join();
   return [
     ...(cost === undefined ? [] : [cost]),
@@ -35,7 +35,7 @@ export function* priceTag(before: Description, after: Description, language: Lan
   ];
 }
 
-/** Returns `+2,400 USD a month` or `−300 USD a month`. Undefined where the cost stays the same, or is unknown. */
+/** Returns `+2,400 USD a month` or `−300 USD a month`. Returns undefined if the cost is unchanged or unknown. */
 export function addedCost(was: Capacity, { cost: now, currency }: Capacity, language: Language) {
   if (was.cost === null || now === null || was.currency !== currency) return undefined;
   const more = Math.round(now) - Math.round(was.cost);
@@ -47,7 +47,7 @@ function lastingWords(was: Lasting, now: Lasting, language: Language): string[] 
   const format = formatIn(language);
   const { month, when: text } = now;
   if (month === was.month) return [];
-  // Without growth nothing has a date, but nodes can still become enough, or too few.
+  // Without growth there are no dates, but a change can still make the nodes enough, or too few.
   if (month === 0) return [format(now.lacksNodes ? messages.few : messages.tight)];
   if (was.month === 0 && now.isEnoughToday) return [format(messages.enough)];
   if (month === undefined || was.month === undefined) return [];

@@ -1,4 +1,4 @@
-/** What a cluster survives, how long it is enough and what it costs, as `survive`, `size` and the lens say it. */
+/** Computes the prospects of a cluster for *What if*: what it survives, how long it lasts and what it costs. */
 
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { monthlyPrice } from '../../answers/size/bill';
@@ -20,31 +20,31 @@ import { capacityVerdict, objectiveVerdict, overallVerdict } from '../overall';
 export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
   readonly survival: AnswerOutcome;
-  /** The verdict of the first lens. No failure is simulated for it, so it leaves out `objectives.rto`. */
+  /** The overall verdict, as on the first lens. It leaves out `objectives.rto`, which would need a simulation. */
   readonly overall: OverallVerdict;
-  /** Says that no store is spare for a repair. */
+  /** The warning that no store is spare for a repair, if that is so. */
   readonly noSpare?: string | undefined;
 }
 
 export interface Capacity {
-  /** Null where `size` refuses, because no count of nodes is enough. */
+  /** The short result of `size`. Null if no number of nodes is enough. */
   readonly size: SizeGlance | null;
-  /** Why `size` refuses. */
+  /** The reason why `size` is null. */
   readonly sizeProblem?: string;
-  /** The total of the bill, as `size` has it. Null where a machine has no price. */
+  /** The monthly cost, as in the bill of `size`. Null if a machine has no price. */
   readonly cost: number | null;
   readonly currency: string;
 }
 
 export interface ProspectOptions {
   readonly language: Language;
-  /** `2027-06-30`. Without it, months are counted from now. */
+  /** Today's date, such as `2027-06-30`. Without it, months are counted from now instead of named. */
   readonly today?: string | undefined;
-  /** Asks for the `sequel` of the curve. */
+  /** True to compute the `sequel` of the growth curve as well. */
   readonly withSequel?: boolean;
 }
 
-/** Asks `survive` and `size` about one cluster of a workspace. */
+/** Returns the answers of `survive` and `size`, and the overall verdict, for one cluster of a workspace. */
 export function* prospectsOf(
   cluster: Cluster,
   workspace: Workspace,
@@ -72,7 +72,7 @@ export function* prospectsOf(
   };
 }
 
-/** The same without survival, and whatever errors the files have. */
+/** Returns the capacity and the cost of a cluster, regardless of errors in its files. */
 export function* capacityOf(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
   const size = glanceAtSize(described, options);

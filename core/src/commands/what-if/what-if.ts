@@ -1,4 +1,4 @@
-/** *What if*: other values for a cluster, tried on copies of its files. */
+/** Implements *What if*, which tries other values on a draft: an edited copy of a cluster's files. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { safeCountsOf } from '../../answers/size/lasting';
@@ -29,32 +29,32 @@ import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 const partial = tr('This file describes only a part of a cluster. Try other values in its whole topology.');
 
 export interface WhatIfResult {
-  /** False where every wanted value is the present one. `after` is then `before`. */
+  /** False if every wanted value equals the present one. `after` is then equal to `before`. */
   readonly isChanged: boolean;
   readonly before: Prospects;
   readonly after: Prospects;
   readonly verdict: CapacityHeadline;
-  /** Those of `budgeting`. They are there also where `size` refuses. */
+  /** The budgets that `budgeting` returns. They are present even if `size` has no result. */
   readonly budgets: readonly Budget[];
-  /** The errors and warnings that the files get by the change, errors first. */
+  /** The errors and warnings that the change adds to the files, errors first. */
   readonly findings: readonly WhatIfFinding[];
-  /** Says that both sides leave out the dumps of the stores. */
+  /** A note that both sides ignore the dumps of the stores, if they do. */
   readonly caveat: string | undefined;
-  /** What else the edits change, and what is left to do by hand. */
+  /** Notes on what else the edits change, and on what is left to do by hand. */
   readonly notes: readonly string[];
 }
 
-/** One cluster as its files are now. Keep it while their texts stay the same: it works out "before" only once. */
+/** The *What if* state of one cluster. Reuse it while the files are unchanged, because it caches the "before" side. */
 export class WhatIf {
   private readonly given: Draft;
   private readonly problem: Message | undefined;
-  /** Read anew, because the next keystroke moves the blocks of the given workspace. */
+  /** Returns the unedited draft. It is parsed again, because the next keystroke shifts the given workspace's blocks. */
   private readonly start = once(() => reopened(this.given, this.given.files, []) ?? this.given);
-  /** `start` without the dumps of its stores, for the values that those decide. It is `start` itself where that is not possible. */
+  /** Returns `start` without the store dumps, which would override some values. Falls back to `start` itself. */
   private readonly undumped = once(() => withoutDumps(this.start()) ?? this.start());
-  /** The stages of an answer ask about the same draft. */
+  /** The prospects of each draft, cached because successive requests often use the same draft. */
   private readonly known = new WeakMap<Draft, Prospects>();
-  /** The drafts of the last question, one for each value. The next question mostly differs in one value. */
+  /** The drafts of the last request, one for each value. The next request usually differs in only one value. */
   private trail: readonly { readonly from: Draft; readonly setting: Setting; readonly draft: Draft }[] = [];
 
   constructor(
@@ -67,24 +67,27 @@ export class WhatIf {
     this.problem = isPart ? message(partial) : unanswerable(cluster, workspace);
   }
 
-  /** The values that can be changed. None where the cluster has no answers, such as a fragment. */
+  /** Returns the controls for the values that can be changed. A cluster without answers, such as a fragment, has none. */
   readonly controls = once((): readonly WhatIfControl[] =>
     this.problem === undefined ? controlsOf(this.undumped(), this.options.language) : [],
   );
 
-  /** Returns the changes of *Apply*, one for each file. The present values give none. */
+  /** Returns the changes that *Apply* makes, one for each file. The list is empty if no value differs. */
   changes(wanted: Wanted): Result<readonly FileChange[]> {
     const made = toEnd(this.drafting(wanted));
     return made.ok ? { ok: true, result: composeChanges(made.result.draft.changes) } : made;
   }
 
-  /** Returns the first stage of `comparing`: today's budgets of memory and disks after those edits. */
+  /** Returns today's memory and disk budgets with the wanted values. This is a quick first part of `comparing`. */
   *budgeting(wanted: Wanted): Steps<Result<readonly Budget[]>> {
     const made = yield* this.drafting(wanted);
     return made.ok ? { ok: true, result: budgetsIn(made.result.draft) } : made;
   }
 
-  /** Before and after those edits. Refuses a value that cannot be written. The safe counts take half as long again as the rest. */
+  /**
+   * Compares the cluster before and after the wanted values. Fails if a value cannot be written to the files.
+   * `withSafeCounts` adds the safe node counts, which takes about 50 % longer.
+   */
   *comparing(wanted: Wanted, withSafeCounts = false): Steps<Result<WhatIfResult>> {
     const { options } = this;
     const { language } = options;
@@ -112,7 +115,7 @@ export class WhatIf {
     return prospects;
   }
 
-  /** `draft` is `start` with the wanted values. Both have the dumps or neither has, so that only the values differ. */
+  /** Returns `start`, and `draft` with the wanted values. Both use the dumps or neither does, so only the values differ. */
   private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
     const settings = settingsOf(this.undumped(), wanted);
@@ -160,7 +163,7 @@ const troublesOf = remembered(({ cluster, workspace }: Draft, today: string) =>
   clusterTroubles(cluster, workspace, today || undefined),
 );
 
-/** One for each rule that finds something only afterwards, or something worse. The figures in a message may differ. */
+/** Returns one finding for each rule that is new or more severe in `after`. Changed figures alone do not count. */
 function newFindings(before: Draft, after: Draft, { language, today }: ProspectOptions): WhatIfFinding[] {
   const kindOf = ({ code, severity }: Finding) => `${severity} ${code}`;
   const known = new Set(
