@@ -1,4 +1,4 @@
-/** What may stand in a comment that speaks to Regionwise. */
+/** Completes the comments that hold directives for Regionwise. */
 
 import { ltsReleases } from '../../base/facts/versions';
 import { type Language, tr, translate } from '../../base/messages/message';
@@ -8,9 +8,9 @@ import type { Analysis } from '../../check/analyse';
 import { documented } from '../../rules/documented';
 import { type Completion, completionOf, type Offer, valueOffer } from './offer';
 
-/** What a comment line says up to the cursor. */
+/** Matches a comment line up to the cursor, if it may be the start of a directive. */
 const comment = /^[ \t]*#[ \t]*(regionwise.*|r[a-z]*)$/;
-/** The codes that are there already, and the one that is being typed. */
+/** Matches a directive that silences findings. The second group is the code that is being typed. */
 const silence = /^regionwise-disable-(next-line|file)[ \t]+(?:[\w/-]+[ \t,]+)*([\w/-]*)$/;
 const setting = /^regionwise:[ \t]*(?:\S+[ \t]+)*([\w-]*)$/;
 const version = /^regionwise:.*\bversion=([\w.]*)$/;
@@ -23,7 +23,7 @@ const about = {
   'regionwise-disable-file': tr('Silences findings of the whole file'),
 } as const;
 
-/** Nothing where the cursor is in no comment of ours. Codes that the line below has come first. */
+/** Returns the completions in a directive comment, or none elsewhere. Codes found on the next line come first. */
 export function commentCompletions(
   analysis: Analysis,
   path: string,
@@ -64,7 +64,7 @@ function codes(texts: readonly string[], language: Language): Offer[] {
   return [...new Set([...texts, ...known.keys()])].map((label) => valueOffer(label, known.get(label)));
 }
 
-/** The codes of what is told of the next line that says something, then of all lines further below. */
+/** Returns the codes of the findings on the next line with content, followed by all codes in the file. */
 function codesBelow({ byFile }: Analysis, path: string, text: string, offset: number): string[] {
   const comments = /^(?:[ \t]*(?:#.*)?\r?\n)*/.exec(text.slice(lineEnd(text, offset) + 1))?.[0].length ?? 0;
   const from = lineEnd(text, offset) + 1 + comments;

@@ -1,4 +1,4 @@
-/** What may stand at a place of a topology that is being typed. */
+/** Computes the completions at a cursor in a TiUP topology or a TiDB Operator manifest. */
 
 import { stringText } from '../../base/text/edit/render';
 import { lineStart } from '../../base/text/yaml/lexical';
@@ -17,7 +17,7 @@ import { type Completion, completionOf, distinct, type Offer } from './offer';
 import { schemaKeyOffers, schemaValueOffers, topValueOffers } from './operator-offers';
 import { sectionSnippets, specialInstances } from './section-snippets';
 
-/** The likeliest first. Offsets are of the whole text. */
+/** Returns the completions, the likeliest first. Their offsets count from the start of the file. */
 export function topologyCompletions(context: CursorContext): Completion[] {
   const isTiUP = context.cluster?.kind.startsWith('tiup') === true;
   const head = isTiUP ? undefined : objectAt(context.text, context.cursor.from);
@@ -90,14 +90,14 @@ function configOffers(
   root: number,
 ): Offer[] {
   const { cursor } = context;
-  // Behind a dash stands an item, which is a value here even before it looks like one.
+  // A list item in a configuration is always a value, even if the cursor scan takes it for a key.
   const isItem = cursor.path.at(-1) === '[]';
   if (cursor.side === 'value' || isItem) return configValueOffers(context, component, key, root);
   const isLeaf = key !== '' && key !== labelMap(component) && configHelp(component, key, '') !== undefined;
   return isLeaf ? [] : configKeyOffers(context, component, key, root);
 }
 
-/** What every text at the cursor needs before it, and before each further line of it. */
+/** The whitespace to add before an inserted text (`gap`) and before each of its further lines (`indent`). */
 interface Insertion {
   readonly gap: string;
   readonly indent: string;
@@ -105,12 +105,12 @@ interface Insertion {
 
 function insertionAt({ cursor, text }: CursorContext): Insertion {
   const gap = /[:-]/.test(text.charAt(cursor.from - 1)) && cursor.quote === '' ? ' ' : '';
-  // Editors indent the lines of an insertion like the line that it begins in.
+  // Editors already indent inserted lines like the line of the cursor, so add only the difference.
   const deeper = ' '.repeat(Math.max(0, cursor.from - lineStart(text, cursor.from) - cursor.column));
   return { gap, indent: deeper + gap };
 }
 
-/** An offer at the word of the cursor, as the language around it wants it written. */
+/** Returns the completion that replaces the word at the cursor with an offer, written as YAML or TOML. */
 function placed(offer: Offer, context: CursorContext, { gap, indent }: Insertion): Completion {
   const { cursor } = context;
   const text = gap + written(offer, context).replaceAll('\n', `\n${indent}`);
@@ -129,6 +129,6 @@ function written({ kind, text, isString }: Offer, { cursor }: CursorContext): st
   }
   if (cursor.quote !== '' || isString !== true) return text;
   if (cursor.toml) return JSON.stringify(text);
-  // A number with its unit means itself everywhere.
+  // A number with a unit, such as `4GiB`, needs no quotes in any YAML dialect.
   return /^\d+(?:\.\d+)?(?!e\d)[A-Za-z]+$/i.test(text) ? text : stringText(text);
 }

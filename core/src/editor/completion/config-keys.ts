@@ -1,4 +1,4 @@
-/** Keys of a component's configuration, for its version, and not those that are set already. */
+/** Offers the configuration keys that a component's version has and that are not set yet. */
 
 import { cached } from '../../base/collections/maps';
 import { newestLts } from '../../base/facts/versions';
@@ -14,17 +14,17 @@ import { formatMessage } from '../context/messages';
 import { labelKeyOffers, labelKeys, labelValueOffers } from './labels';
 import { choice, type Offer } from './offer';
 
-/** The version that the component's keys are counted by; TiProxy's own is mostly not said. */
+/** Returns the version that decides which keys a component has. TiProxy has its own, which files rarely state. */
 export function versionFor(cluster: Cluster | undefined, component: ConfigComponent): string {
   return cluster === undefined ? newestLts : judgedBy(cluster, component).version;
 }
 
-/** A key whose map takes any keys, and what it is made of. */
+/** Returns the configuration key that holds the labels of a component. */
 export function labelMap(component: ConfigComponent): string {
   return component === 'tikv' || component === 'tiflash-learner' ? 'server.labels' : 'labels';
 }
 
-/** `key` is what the cursor stands below, `root` the step of the path where the configuration begins. */
+/** Returns the keys below the dotted `key`. `root` is the index in the cursor's path at which the configuration begins. */
 export function configKeyOffers(
   context: CursorContext,
   component: ConfigComponent,
@@ -44,7 +44,7 @@ export function configKeyOffers(
   const keys = candidates(component, version).filter(
     (help) => help.key.startsWith(prefix) && !set.has(help.key),
   );
-  // The name of a table of TOML, between its brackets.
+  // True if the cursor is between the brackets of a TOML table header.
   const isHead = cursor.toml && cursor.isFlow && cursor.side === 'key';
   const leaves = isHead ? [] : keys.map((help) => keyOffer(help, prefix, context, version));
   return [...leaves, ...sections(keys, prefix, context)];
@@ -56,7 +56,7 @@ function isFreeMap(component: ConfigComponent, key: string): boolean {
 
 const known = new Map<string, readonly ConfigHelp[]>();
 
-/** All of a component, likeliest first. Made once for a version. */
+/** Returns all keys of a component, the likeliest first. The list is cached for each version. */
 function candidates(component: ConfigComponent, version: string): readonly ConfigHelp[] {
   return cached(known, `${component} ${version}`, () => {
     const usual = new Map(usualKeys[component].map((key, index) => [key, index]));
@@ -80,7 +80,7 @@ function keyOffer(help: ConfigHelp, prefix: string, context: CursorContext, vers
   return help.type === 'object' && key === labelMap(component) ? withLabels(offer, context) : offer;
 }
 
-/** The labels that the stores around carry, to be filled in. */
+/** Turns the offer of the labels key into a snippet with the labels that the other stores have. */
 function withLabels(offer: Offer, context: CursorContext): Offer {
   const keys = labelKeys(context).filter(({ stores }) => stores > 0 || peers(context).length > 0);
   if (keys.length === 0 || context.cursor.toml || context.cursor.isFlow) return offer;
@@ -99,7 +99,7 @@ function detailOf(help: ConfigHelp, { language }: Pick<CursorContext, 'language'
   return [help.type, value, translate(help.unit, language)].filter((part) => part !== undefined).join(' · ');
 }
 
-/** Tables that hold several keys: for those who nest them. */
+/** Returns offers for the tables that contain the keys, for users who write nested keys instead of dotted ones. */
 function sections(keys: readonly ConfigHelp[], prefix: string, context: CursorContext): Offer[] {
   const { cursor, language } = context;
   const counts = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** Values of configuration keys: what the program takes, what the cluster uses elsewhere, the default. */
+/** Offers values for a configuration key: allowed values, values used elsewhere in the cluster, and the default. */
 
 import { holdsSecret } from '../../base/secrets/in-tree';
 import { flowText } from '../../base/text/edit/render';
@@ -13,7 +13,7 @@ import { booleanOffers, defaultOffer } from './field-values';
 import { commonKeys, isolationOffers, labelValueOffers, levelOffers } from './labels';
 import { distinct, type Offer, stringOffer, valueOffer } from './offer';
 
-/** `root` is the step of the path where the configuration begins. */
+/** Returns the values for `key`. `root` is the index in the cursor's path at which the configuration begins. */
 export function configValueOffers(
   context: CursorContext,
   component: ConfigComponent,
@@ -40,7 +40,7 @@ export function configValueOffers(
   ]);
 }
 
-/** The labels that stand beside the one at the cursor, in whatever spelling. */
+/** Returns the other labels of the instance at the cursor, whether their keys are dotted or nested. */
 function otherLabels({ cursor }: CursorContext, prefix: string, root: number): ReadonlyMap<string, string> {
   const others = new Map<string, string>();
   for (const [key, text] of cursor.around[root]?.values ?? [])
@@ -49,7 +49,7 @@ function otherLabels({ cursor }: CursorContext, prefix: string, root: number): R
   return others;
 }
 
-/** One more level for a list, else the whole list. */
+/** Offers one more label inside the `location-labels` list, or the whole list if it has not been started. */
 function locationOffers(context: CursorContext): Offer[] {
   const { cursor, language } = context;
   if (cursor.path.at(-1) === '[]') return levelOffers(context);
@@ -71,7 +71,7 @@ function isText(type: ConfigType): boolean {
 
 function fallbackOffer({ component, type, fallback }: ConfigHelp, context: CursorContext): Offer[] {
   if (typeof fallback === 'object') return [];
-  // PD does not read an integer where it wants a float.
+  // PD rejects an integer for a float setting.
   const needsPoint = component === 'pd' && type === 'float' && Number.isInteger(fallback);
   return needsPoint
     ? [valueOffer(`${fallback}.0`, formatMessage('defaultValue', context.language))]
@@ -83,14 +83,14 @@ const units: Readonly<Partial<Record<ConfigType, readonly string[]>>> = {
   duration: ['s', 'ms', 'm', 'h'],
 };
 
-/** Behind a number its units. */
+/** Offers the typed number with each unit that suits the key. */
 function inUnits(help: ConfigHelp, typed: string): Offer[] {
   const number = /^\d+(?:\.\d+)?/.exec(typed)?.[0];
   if (number === undefined) return [];
   return (units[help.type] ?? []).map((unit) => value(`${number}${unit}`, help));
 }
 
-/** What the key is set to at other places of the cluster. No secret is offered. */
+/** Offers up to five values that the key has elsewhere in the cluster. Secrets are never offered. */
 function elsewhere(
   context: CursorContext,
   component: ConfigComponent,

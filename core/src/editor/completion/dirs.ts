@@ -1,4 +1,4 @@
-/** Directories as the neighbours have them, and that nobody uses on the machine. */
+/** Offers directories that follow the pattern of the other instances and are free on the machine. */
 
 import { withPort } from '../../input/formats/tiup/dirs';
 import { textOf } from '../../input/formats/tiup/effective';
@@ -15,7 +15,7 @@ export function isDirField(name: string): boolean {
   return dirFields.includes(name);
 }
 
-/** The directories that instances on a machine have in force, comma lists apart. */
+/** Returns the effective directories of the other instances on a machine. Comma-separated lists are split. */
 function takenDirs(context: CursorContext, host: string): ReadonlySet<string> {
   const dirs = peersOn(context, host).flatMap(({ values }) =>
     dirFields.flatMap((name) => textOf(values, name).split(',')),
@@ -23,7 +23,7 @@ function takenDirs(context: CursorContext, host: string): ReadonlySet<string> {
   return new Set(dirs.map((dir) => dir.trim()));
 }
 
-/** A field of each neighbour, as it would read for an instance with this port, the commonest first. */
+/** Returns the free directories that result from putting `port` into the other instances' values, commonest first. */
 export function dirsAt(
   context: CursorContext,
   server: ServerSection,
@@ -35,7 +35,7 @@ export function dirsAt(
   const counts = countsBy(valuesOf(context, server, field), (value) =>
     withPort(value.text, value.port, port),
   );
-  // A relative directory lies in the instance's own.
+  // A relative directory is inside the instance's own directory, so it cannot clash.
   const isFree = (dir: string) =>
     !dir.startsWith('/') || dir.split(',').every((one) => !taken.has(one.trim()));
   return [...counts]
@@ -44,7 +44,7 @@ export function dirsAt(
     .map(([dir]) => dir);
 }
 
-/** The main port of the instance at the cursor. */
+/** Returns the main port of the instance at the cursor. */
 function ownPort(context: CursorContext, server: ServerSection): number {
   const written = Number(ownValues(context).get(server.mainPort));
   return written > 0 ? written : defaultMainPort(server);

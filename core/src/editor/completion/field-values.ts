@@ -1,4 +1,4 @@
-/** Values for the fields that TiUP types. */
+/** Offers values for the fields of TiUP's own schema. */
 
 import { compareNatural, following } from '../../base/collections/natural';
 import { ltsReleases, newestLts } from '../../base/facts/versions';
@@ -11,7 +11,7 @@ import { hostOffers } from './hosts';
 import { distinct, type Offer, stringOffer, valueOffer } from './offer';
 import { portOffers } from './ports';
 
-/** What TiUP or the component knows for a field; the default first. */
+/** The known or typical values of each field. The default, if there is one, comes first. */
 const words: Readonly<Record<string, readonly string[]>> = {
   arch: ['amd64', 'arm64'],
   os: ['linux', 'darwin'],
@@ -55,7 +55,7 @@ export function fieldValueOffers(
   ]);
 }
 
-/** Offers a default value. An empty one is no offer. */
+/** Offers the default value, unless it is empty. */
 export function defaultOffer(
   fallback: string | number | boolean | undefined,
   { language }: CursorContext,
@@ -65,7 +65,7 @@ export function defaultOffer(
   return [offer(String(fallback), formatMessage('defaultValue', language))];
 }
 
-/** The one that changes something first. */
+/** Offers both booleans, with the one that differs from the default first. */
 export function booleanOffers(byDefault: boolean, { language }: Pick<CursorContext, 'language'>): Offer[] {
   return [
     valueOffer(String(!byDefault)),
@@ -73,7 +73,7 @@ export function booleanOffers(byDefault: boolean, { language }: Pick<CursorConte
   ];
 }
 
-/** What the other instances of the section say in a field, the commonest first. */
+/** Offers the values that the section's other instances have in a field, the commonest first. */
 function peerValues(context: CursorContext, server: ServerSection, name: string): Offer[] {
   const counts = countsBy(valuesOf(context, server, name), ({ text }) => text);
   const sorted = [...counts].sort((one, other) => other[1] - one[1] || compareNatural(one[0], other[0]));
@@ -82,14 +82,14 @@ function peerValues(context: CursorContext, server: ServerSection, name: string)
     .map(([text, count]) => stringOffer(text, formatMessage('inUse', context.language, { count })));
 }
 
-/** `pd-4` behind `pd-1` to `pd-3`. */
+/** Offers the next name of a series, such as `pd-4` after `pd-1` to `pd-3`. */
 function nextNames(context: CursorContext, server: ServerSection, field: string): Offer[] {
   const text = following(valuesOf(context, server, field).map((value) => value.text));
   if (text === undefined) return [];
   return [stringOffer(text, formatMessage('next', context.language))];
 }
 
-/** That of the cluster, then the newest of each long-term line. */
+/** Offers the cluster's version, and then the newest release of each long-term support line. */
 export function versionOffers({ cluster, language }: CursorContext): Offer[] {
   const stated = cluster?.version.origin === 'default' ? undefined : cluster?.version.value;
   const own = stated ? [stringOffer(stated, formatMessage('clusterVersion', language))] : [];

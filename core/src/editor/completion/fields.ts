@@ -1,4 +1,4 @@
-/** Keys that TiUP types and that are not there yet. */
+/** Offers the keys of TiUP's own schema that are not yet present at the cursor. */
 import { translate } from '../../base/messages/message';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
 import { meaningOf } from '../../input/schemas/tiup/meanings';
@@ -9,13 +9,13 @@ import { formatMessage } from '../context/messages';
 import { usage } from './habits';
 import type { Offer } from './offer';
 
-/** What instances mostly set. */
+/** The fields that instances commonly set. */
 const usual = new Set([
   ...['port', 'client_port', 'peer_port', 'tcp_port', 'status_port', 'web_port', 'name'],
   ...['deploy_dir', 'data_dir', 'log_dir', 'config', 'learner_config', 'numa_node', 'resource_control'],
 ]);
 
-/** Below a section: what must be there first, then what the neighbours set, then what is usual. */
+/** Returns the missing fields: required ones first, then those that other instances set, then the usual ones. */
 export function fieldOffers(
   context: CursorContext,
   section: string,
@@ -77,14 +77,14 @@ function isMapField({ type }: Field): boolean {
   return ['map', 'string-map', 'resource-control', 'remote-config'].includes(type);
 }
 
-/** Likeliest first: where a new topology begins. */
+/** The sections in the order in which a new topology usually lists them. */
 const order = [
   ...['global', 'server_configs', 'pd_servers', 'tidb_servers', 'tikv_servers', 'tiflash_servers'],
   ...['tiproxy_servers', 'cdc_servers', 'monitoring_servers', 'grafana_servers', 'alertmanager_servers'],
   ...['monitored', 'component_versions'],
 ];
 
-/** The sections that a topology has not yet; a file that adds servers has no others. */
+/** Offers the sections that the topology lacks. A scale-out file is offered only server sections. */
 export function sectionOffers(context: CursorContext): Offer[] {
   const isScaleOut = context.cluster?.kind === 'tiup-scale-out';
   const names = [

@@ -1,4 +1,4 @@
-/** What the instances of a section write in their fields: counted once, for all that depends on it. */
+/** Counts and caches the field values of the other instances in a section. These counts are the section's habits. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { rememberedOver } from '../../base/collections/remembered';
@@ -9,19 +9,19 @@ import { type EffectiveInstance, numberOf } from '../../input/formats/tiup/effec
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, sectionPeers } from '../context/context';
 
-/** A scalar that instances set a field to. */
+/** A scalar value of a field, with the number of instances that have it. */
 export interface HabitValue {
   readonly text: string;
-  /** As it stands in the file, with its quotes. */
+  /** The value as written in the file, including quotes. */
   readonly source: string;
-  /** The main port of the instances that say so. */
+  /** The main port of the instances that have this value. */
   readonly port: number;
   readonly count: number;
 }
 
 interface Habits {
   readonly all: readonly EffectiveInstance[];
-  /** How many instances set each field. */
+  /** The number of instances that set each field. */
   readonly counts: ReadonlyMap<string, number>;
   readonly values: Map<string, readonly HabitValue[]>;
 }
@@ -38,19 +38,19 @@ const habitsOfAll = rememberedOver((all: readonly EffectiveInstance[]): Habits =
   return { all, counts, values: new Map() };
 });
 
-/** How many instances of the section set each field. */
+/** Returns the number of other instances in the section that set each field. */
 export function usage(context: CursorContext, server: ServerSection): ReadonlyMap<string, number> {
   return habitsOf(context, server).counts;
 }
 
-/** Half of the neighbours set the field, and one at least. */
+/** Returns true if at least half of the section's other instances, and at least one, set the field. */
 export function isUsual(context: CursorContext, server: ServerSection, field: string): boolean {
   const { all, counts } = habitsOf(context, server);
   const count = counts.get(field) ?? 0;
   return count > 0 && count * 2 >= all.length;
 }
 
-/** What they set it to, by text and main port. */
+/** Returns the values of a field in the section's other instances, grouped by text and main port. */
 export function valuesOf(
   context: CursorContext,
   server: ServerSection,
@@ -60,7 +60,7 @@ export function valuesOf(
   return cached(values, field, () => countValues(all, server.mainPort, field));
 }
 
-/** Counts the instances that have each of the keys that `keyOf` gives their values. */
+/** Groups the values by `keyOf`, and returns the number of instances in each group. */
 export function countsBy<Key>(
   values: readonly HabitValue[],
   keyOf: (value: HabitValue) => Key,

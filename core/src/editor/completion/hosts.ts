@@ -1,4 +1,4 @@
-/** Machines for a new instance. */
+/** Offers machines for a new instance. */
 
 import { sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
@@ -10,13 +10,13 @@ import { type Offer, stringOffer } from './offer';
 
 export interface KnownHost {
   readonly host: string;
-  /** Components on it, each once. */
+  /** The distinct roles that run on the machine. */
   readonly roles: readonly string[];
-  /** Instances of the section in question. */
+  /** The number of instances on the machine that belong to the section being edited. */
   readonly same: number;
 }
 
-/** Those of the plan that stand empty, then those in use: with the fewest of the same component first. */
+/** Returns the plan's unused machines, and then the used ones, with the fewest instances of this section first. */
 export function knownHosts(context: CursorContext, server: ServerSection | undefined): readonly KnownHost[] {
   const used = usedHosts(peers(context), server?.name);
   const planned = [...(context.plan?.hosts.keys() ?? [])];
@@ -43,7 +43,7 @@ const hostNames = rememberedOver(
     new Set(all.flatMap(({ host }) => (host === undefined ? [] : [host.value]))),
 );
 
-/** Behind the last address of the section, where that is one that can be counted on. */
+/** Returns the next unused address after the section's last host. Returns undefined unless that host ends in a number. */
 export function nextHost(context: CursorContext, server: ServerSection): string | undefined {
   const last = peers(context).findLast(({ section }) => section === server.name)?.host?.value;
   const [, lead, digits = ''] = /^(.*?)(\d+)$/.exec(last ?? '') ?? [];

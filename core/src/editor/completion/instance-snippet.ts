@@ -1,4 +1,4 @@
-/** A whole instance as the neighbours have theirs: labels, and ports and directories that are free. */
+/** Offers a snippet for a whole instance, modelled on the others, with labels and with free ports and directories. */
 
 import { following } from '../../base/collections/natural';
 import { stringText } from '../../base/text/edit/render';
@@ -15,10 +15,10 @@ import { labelKeys, levelsOf } from './labels';
 import { choice, literal, type Offer, snippetOffer } from './offer';
 import { defaultMainPort, portFields, takenPorts } from './ports';
 
-/** Machines that get a snippet of their own; more are a list of hosts. */
+/** The most existing machines that are each offered a snippet. The completion of `host` lists the rest. */
 const hostsMost = 4;
 
-/** On a new machine, then on those that are there. `dash` begins the item. */
+/** Offers an instance on a new machine, and then on existing ones. With `dash`, each snippet starts with `- `. */
 export function instanceOffers(context: CursorContext, server: ServerSection, dash: boolean): Offer[] {
   const { language } = context;
   const known = knownHosts(context, server).slice(0, hostsMost);
@@ -41,7 +41,7 @@ export function instanceOffers(context: CursorContext, server: ServerSection, da
   ];
 }
 
-/** Counts the places to fill in. */
+/** Numbers the tab stops of a snippet. */
 class TabStops {
   private last = 0;
 
@@ -67,7 +67,7 @@ function snippet(
   return `${dash ? '- ' : ''}${lines.join(`\n${indent}`)}`;
 }
 
-/** The ports to write: what neighbours write themselves, and all where the usual ones are taken. */
+/** Returns the ports to write: those that other instances usually write, or all ports if the usual ones are taken. */
 function freePorts(context: CursorContext, server: ServerSection, host: string): ReadonlyMap<string, number> {
   const taken = takenPorts(context, host);
   const fields = portFields(server).map(({ name, fallback }) => ({
@@ -90,7 +90,7 @@ function usualPort(context: CursorContext, server: ServerSection, name: string, 
   return { port: isWritten ? port : fallback, isWritten };
 }
 
-/** Directories, names and other fields that half of the neighbours write, in TiUP's order. */
+/** Returns lines for the ports and for the fields that at least half of the other instances set, in TiUP's order. */
 function fieldLines(
   context: CursorContext,
   server: ServerSection,
@@ -118,12 +118,12 @@ function fieldLines(
   });
 }
 
-/** What is each instance's own. */
+/** The fields that are specific to one instance and are never copied. */
 const notCopied = new Set(['host', 'manage_host', 'patched', 'offline']);
 
 type Style = 'flow' | 'block' | 'dotted';
 
-/** What the stores of a section carry, and how they spell it. */
+/** The label keys of a section's stores, the field that holds them (`home`), and their YAML style. */
 interface Labels {
   readonly home: string;
   readonly keys: readonly string[];
@@ -143,7 +143,7 @@ function labelsOf(context: CursorContext, server: ServerSection): Labels | undef
   return keys.length === 0 ? undefined : { home, keys, style: styleOf(context, server, home), valuesFor };
 }
 
-/** Labels as stores of the section carry them, in the same spelling; the machine's own where it has some. */
+/** Returns the snippet's label lines in the section's style. A machine that already has labels keeps its values. */
 function labelLines(
   { home, keys, style, valuesFor }: Labels,
   host: string | undefined,

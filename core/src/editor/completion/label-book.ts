@@ -1,4 +1,4 @@
-/** Values for the labels of a new instance, read from its neighbours once for several machines. */
+/** Chooses label values for a new instance from the other instances. One cached result serves all machines. */
 
 import { following, sortedNaturally } from '../../base/collections/natural';
 import { rememberedOver } from '../../base/collections/remembered';
@@ -6,19 +6,19 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, peers } from '../context/context';
 
-/** Values that are offered to choose from. */
+/** The most values that are offered as choices. */
 const valuesMost = 9;
 
 interface Page {
-  /** What the stores of a machine say; the first of each. */
+  /** The label's value on each machine, taken from the first instance there that has one. */
   readonly byHost: ReadonlyMap<string, string>;
-  /** For a machine that has none yet. */
+  /** The values to offer for a machine that does not have the label yet. */
   readonly elsewhere: readonly string[];
 }
 
 /**
- * Returns the value that the other stores of `host` give a label, or else the likeliest values first.
- * `isFinest`: every machine may have a value of its own.
+ * Returns the label's value on the other stores of `host`, or else a list of values with the likeliest first.
+ * `isFinest` marks the last label key, for which every machine may have its own value.
  */
 export function labelValuesFor(
   context: CursorContext,
@@ -32,7 +32,7 @@ export function labelValuesFor(
   return own === undefined ? page.elsewhere : [own];
 }
 
-/** `given`: the key, the section, and whether it is the finest key. */
+/** Returns the values of one label. `given` is the JSON of the label key, the section name and `isFinest`. */
 const pageOf = rememberedOver((all: readonly Instance[], given: string): Page => {
   const [key, home, isFinest] = JSON.parse(given) as [string, string, boolean];
   const byHost = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** Labels as the stores around have them. */
+/** Offers label keys and values, based on the labels of the other stores. */
 
 import { append } from '../../base/collections/maps';
 import { compareNatural } from '../../base/collections/natural';
@@ -8,7 +8,7 @@ import { type CursorContext, ownValues, peers } from '../context/context';
 import { formatMessage } from '../context/messages';
 import { type Offer, stringOffer } from './offer';
 
-/** Keys that stores carry, those of `location-labels` first and in its order, then by how many carry them. */
+/** Returns the label keys with their store counts: those of `location-labels` in order, then the rest by count. */
 export function labelKeys(
   context: CursorContext,
 ): readonly { readonly key: string; readonly stores: number }[] {
@@ -30,12 +30,12 @@ const storesByKey = rememberedOver((all: readonly Instance[]): ReadonlyMap<strin
   return counts;
 });
 
-/** The keys of `location-labels`; what is being written there, and is empty yet, is none. */
+/** Returns the keys of `location-labels`, without the empty item that is still being typed. */
 export function levelsOf({ cluster }: CursorContext): readonly string[] {
   return (cluster?.replication.locationLabels.value ?? []).filter((key) => key !== '');
 }
 
-/** Those that every TiKV store carries, those with few values first: a zone holds several hosts. */
+/** Returns the keys that every TiKV store has. Keys with fewer values come first, because they are coarser. */
 export function commonKeys(context: CursorContext): readonly string[] {
   const stores = peers(context).filter(isTiKV);
   const values = new Map<string, string[]>();
@@ -47,7 +47,7 @@ export function commonKeys(context: CursorContext): readonly string[] {
     .map(([key]) => key);
 }
 
-/** Keys for `server.labels` and its like. */
+/** Offers keys for a map of labels, such as `server.labels`. */
 export function labelKeyOffers(context: CursorContext): Offer[] {
   const levels = levelsOf(context);
   return labelKeys(context).map(({ key, stores }) => {
@@ -60,7 +60,7 @@ export function labelKeyOffers(context: CursorContext): Offer[] {
   });
 }
 
-/** Keys for `location-labels` that do not stand there yet. */
+/** Offers the keys that `location-labels` does not list yet. */
 export function levelOffers(context: CursorContext): Offer[] {
   const { cursor, text } = context;
   const here = text.slice(cursor.from, cursor.to);
@@ -72,7 +72,7 @@ export function levelOffers(context: CursorContext): Offer[] {
     );
 }
 
-/** Levels for `isolation-level`: those of `location-labels`, coarse to fine. */
+/** Offers the keys of `location-labels` as values of `isolation-level`, from coarse to fine. */
 export function isolationOffers(context: CursorContext): Offer[] {
   return levelsOf(context).map((key, index) =>
     stringOffer(key, formatMessage('levelOf', context.language, { level: index + 1 })),
@@ -83,15 +83,15 @@ interface Candidate {
   readonly value: string;
   readonly count: number;
   readonly sameHost: boolean;
-  /** Address parts that the nearest machine with it has in common. */
+  /** The most leading address parts that an instance with this value shares with the edited instance. */
   readonly near: number;
-  /** Of the labels that are there already, how many go with it at one peer at least. */
+  /** The most labels in which an instance with this value agrees with the edited instance. */
   readonly fits: number;
 }
 
 /**
- * Values that peers give a label: what the same machine says, then what goes with the labels that stand there
- * already, then what machines of near addresses have.
+ * Offers the values that other instances have for a label. Values from the same machine come first, then values that
+ * occur together with the labels in `others`, then values from machines with similar addresses.
  */
 export function labelValueOffers(
   context: CursorContext,
@@ -127,7 +127,7 @@ export function labelValueOffers(
   );
 }
 
-/** The instances that carry a label, by its value. */
+/** Returns the instances that have a label, grouped by its value. */
 const carriers = rememberedOver((all: readonly Instance[], key: string) => {
   const byValue = new Map<string, Instance[]>();
   for (const instance of all) {

@@ -1,31 +1,31 @@
 import { groupBy } from '../../base/collections/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 
-/** Something to be written at a cursor; where it goes and how it is quoted is not its business yet. */
+/** A candidate for completion, before its range and its quoting are decided. */
 export interface Offer {
   readonly label: string;
   readonly kind: 'key' | 'value' | 'snippet';
-  /** What is written; lines after the first are indented from the column of the first. */
+  /** The text to insert. The indentation of later lines is relative to the column of the first. */
   readonly text: string;
-  /** The text has places to fill in, `${1:name}`. */
+  /** True if the text has tab stops, such as `${1:name}`. */
   readonly isSnippet?: true;
-  /** The text is a string, to be quoted where the place needs that; else it is written as it is. */
+  /** True if the text is a string that is quoted when necessary. Other text is inserted unchanged. */
   readonly isString?: boolean;
   readonly detail?: string | undefined;
   readonly documentation?: string | undefined;
   readonly deprecated?: true;
-  /** The documentation is that of a configuration key, made when it is asked for. */
+  /** The configuration key whose documentation is rendered on demand. */
   readonly config?: { readonly component: ConfigComponent; readonly key: string; readonly version: string };
 }
 
 /** An offer with its place in the file. */
 export interface Completion extends Omit<Offer, 'text' | 'isString'> {
-  /** What to put in place of the range `from`..`to` of the file. */
+  /** The text that replaces the range from `from` to `to`. */
   readonly newText: string;
   readonly from: number;
-  /** Where the cursor is. */
+  /** The offset of the cursor. */
   readonly to: number;
-  /** Where the word ends of which a part stands behind the cursor, for editors that replace it. */
+  /** The end of the word at the cursor, for editors that replace the whole word. */
   readonly end?: number;
   readonly detail: string;
   readonly documentation: string;
@@ -44,34 +44,34 @@ export function valueOffer(text: string, detail?: string): Offer {
   return { label: text, kind: 'value', text, detail };
 }
 
-/** Offers a string, which is quoted where its place needs that. */
+/** Offers a string, which is quoted if necessary. */
 export function stringOffer(text: string, detail?: string): Offer {
   return { label: text, kind: 'value', text, isString: true, detail };
 }
 
-/** Offers text with places to fill in. */
+/** Offers text with tab stops. */
 export function snippetOffer(label: string, text: string, detail?: string): Offer {
   return { label, kind: 'snippet', isSnippet: true, text, detail };
 }
 
-/** Each text once, the first of each. */
+/** Returns the first offer for each label. */
 export function distinct(offers: readonly Offer[]): Offer[] {
   return [...groupBy(offers, ({ label }) => label).values()].map(([first]) => first);
 }
 
-/** A text as it must stand in a snippet to mean itself. */
+/** Escapes a text so that a snippet inserts it literally. */
 export function literal(text: string): string {
   return text.replace(/[\\$}]/g, '\\$&');
 }
 
-/** A place to fill in: one of several, the first by default. */
+/** Returns a tab stop that offers a choice of values, with the first as the default. */
 export function choice(index: number, values: readonly string[]): string {
   const [first = ''] = values;
   if (values.length < 2) return `\${${index}:${literal(first)}}`;
   return `\${${index}|${values.map((value) => value.replace(/[\\$},|]/g, '\\$&')).join(',')}|}`;
 }
 
-/** A snippet with its first choices made, for editors without snippets. */
+/** Replaces each tab stop with its first choice, for editors that do not support snippets. */
 export function withoutTabStops(text: string): string {
   return text
     .replace(/\$\{\d+\|((?:\\.|[^,|\\])*)(?:,(?:\\.|[^|\\])*)?\|\}/g, '$1')

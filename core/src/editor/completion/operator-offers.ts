@@ -1,4 +1,4 @@
-/** Keys and values of objects of TiDB Operator, by the API server's schema. */
+/** Offers keys and values for TiDB Operator objects, based on the schemas of their CRDs. */
 
 import { translate } from '../../base/messages/message';
 import { kinds } from '../../input/schemas/operator/generated/schemas';
@@ -10,7 +10,7 @@ import type { ObjectHead } from '../context/operator-spot';
 import { booleanOffers, versionOffers } from './field-values';
 import { type Offer, stringOffer, valueOffer } from './offer';
 
-/** Likeliest first; the rest by name. */
+/** The usual keys, the likeliest first. Other keys follow in alphabetical order. */
 const usual = [
   ...[
     'apiVersion',
@@ -30,14 +30,14 @@ const usual = [
   ...['topologySpreadConstraints', 'affinity', 'tolerations', 'maxFailoverCount', 'timezone', 'tlsCluster'],
 ];
 
-/** Where Pods can be spread: the labels that cloud providers and Kubernetes set on nodes. */
+/** The standard labels of Kubernetes nodes over which Pods can be spread. */
 const topologyKeys = [
   'topology.kubernetes.io/zone',
   'topology.kubernetes.io/region',
   'kubernetes.io/hostname',
 ];
 
-/** Maps that the schema leaves open, and what usually stands in them. */
+/** The usual keys of maps for which the schema lists no fields. */
 const openMaps: Readonly<Record<string, readonly string[]>> = {
   metadata: ['name', 'namespace', 'labels', 'annotations'],
   requests: ['cpu', 'memory', 'storage'],
@@ -83,7 +83,7 @@ function opening(name: string, field: Schema | undefined): string {
   return field?.type === 'array' ? `${name}:\n  - ` : name;
 }
 
-/** What Kubernetes and TiDB Operator know where the schema only says that it is a text. */
+/** The known values of fields that the schema declares only as strings. */
 const words: Readonly<Record<string, readonly string[]>> = {
   topologyKey: topologyKeys,
   pvReclaimPolicy: ['Retain', 'Delete', 'Recycle'],
@@ -111,7 +111,7 @@ export function schemaValueOffers(context: CursorContext, schema: Schema): Offer
   );
 }
 
-/** Values at the top of an object. */
+/** Offers values for the top-level keys `apiVersion` and `kind`. */
 export function topValueOffers(name: string, head: ObjectHead): Offer[] {
   const { apiVersion } = head;
   const known = Object.keys(kinds).map((key) => key.split(' '));

@@ -1,4 +1,4 @@
-/** Completion in our own files, from the rows. */
+/** Completes keys and values in Regionwise's own file formats, based on their schemas. */
 
 import { type Language, translate } from '../../base/messages/message';
 import { dimensions } from '../../base/units/dimension';
@@ -6,7 +6,7 @@ import { childOf, type KeyNode, type ValueType } from '../../input/formats/schem
 import { cursorAt } from '../cursor/find';
 import { type Completion, completionOf, valueOffer } from './offer';
 
-/** What may stand at an offset of a plan or scenario that is being typed. Offsets are of the whole text. */
+/** Returns the completions at an offset of a plan or a scenario. Offsets count from the start of the file. */
 export function completionsAt(text: string, offset: number, tree: KeyNode, language: Language): Completion[] {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined) return [];
@@ -34,7 +34,7 @@ export function completionsAt(text: string, offset: number, tree: KeyNode, langu
   );
 }
 
-/** Words to choose from; behind a number, its units; else the example. */
+/** Returns the values for a type: its allowed words, the units after a typed number, or else the example. */
 function valuesOf(type: ValueType, typed: string, example: string | undefined): readonly string[] {
   const given = example === undefined ? [] : [example];
   switch (type.kind) {

@@ -1,4 +1,4 @@
-/** Ports that nobody has on a machine, neither as written nor by default. */
+/** Offers ports that no instance on the machine uses, explicitly or by default. */
 
 import { idOf, numberOf } from '../../input/formats/tiup/effective';
 import type { Field, ServerSection } from '../../input/schemas/tiup/field';
@@ -9,10 +9,10 @@ import { formatMessage } from '../context/messages';
 import { type Offer, valueOffer } from './offer';
 
 const portMost = 65_535;
-/** Instances of one component on one machine; more are nowhere. */
+/** The largest offset from a default port that is tried. No machine has that many instances of a component. */
 const shiftMost = 1000;
 
-/** What is taken on a machine, by whom. */
+/** Returns the ports in use on a machine, each with the name of its user. */
 export function takenPorts(context: CursorContext, host: string): ReadonlyMap<number, string> {
   const taken = new Map<number, string>();
   for (const instance of peersOn(context, host)) {
@@ -29,7 +29,7 @@ export function takenPorts(context: CursorContext, host: string): ReadonlyMap<nu
   return taken;
 }
 
-/** How far all ports of a new instance are moved from their defaults, so that none of them is taken. */
+/** Returns the smallest offset from the default ports at which all ports of a new instance are free. */
 function portShift(context: CursorContext, server: ServerSection, host: string): number {
   const taken = takenPorts(context, host);
   for (let shift = 0; shift < shiftMost; shift++) {
@@ -43,7 +43,7 @@ export interface PortField extends Field {
   readonly fallback: number;
 }
 
-/** The ports of a section that have a default. */
+/** Returns the port fields of a section that have a default and are not deprecated. */
 export function portFields(server: ServerSection): PortField[] {
   return server.fields.flatMap((field) => {
     const { fallback, deprecated } = field;
@@ -52,17 +52,17 @@ export function portFields(server: ServerSection): PortField[] {
   });
 }
 
-/** Returns the port by which an instance of the section is known, unless it names another. */
+/** Returns the default of the port that identifies an instance of the section. */
 export function defaultMainPort(server: ServerSection): number {
   return portFields(server).find(({ name }) => name === server.mainPort)?.fallback ?? 0;
 }
 
-/** A port that is neither taken nor another component's by default. */
+/** Returns true if a port is free. A port other than `fallback` must not be any component's default either. */
 function isOpen(port: number, fallback: number, taken: ReadonlyMap<number, string>): boolean {
   return port <= portMost && !taken.has(port) && (port === fallback || !defaultPorts.has(port));
 }
 
-/** For a port of the instance at the cursor: that which goes with its other ports first, then the next free ones. */
+/** Offers up to three free ports. The port with the same offset as the instance's other ports comes first. */
 export function portOffers(context: CursorContext, server: ServerSection, field: Field): Offer[] {
   const { fallback } = field;
   if (typeof fallback !== 'number') return [];

@@ -1,4 +1,4 @@
-/** Whole sections and special instances to begin with. Written by us after TiDB's deployment guides. */
+/** Offers snippets for whole sections and special instances. They were written to follow TiDB's deployment guides. */
 import type { Language } from '../../base/messages/catalogues';
 import { type Template, tr, translate } from '../../base/messages/message';
 import type { CursorContext } from '../context/context';
@@ -7,9 +7,9 @@ import { choice, type Offer, snippetOffer } from './offer';
 interface Snippet {
   readonly label: Template;
   readonly detail: Template;
-  /** The section that it writes, or adds an instance to. */
+  /** The section that the snippet writes, or adds an instance to. */
   readonly section: string;
-  /** Lines with places to fill in. */
+  /** The snippet's lines, with tab stops. */
   readonly text: string;
 }
 
@@ -120,7 +120,7 @@ const instances: readonly Snippet[] = [
   },
 ];
 
-/** Sections that are not there yet, whole. */
+/** Offers snippets for the sections that the file lacks. */
 export function sectionSnippets({ cursor, cluster, language }: CursorContext): Offer[] {
   const isScaleOut = cluster?.kind === 'tiup-scale-out';
   return sections
@@ -130,7 +130,7 @@ export function sectionSnippets({ cursor, cluster, language }: CursorContext): O
     .map((snippet) => offer(snippet, snippet.text, language));
 }
 
-/** Instances of a special kind for a section. `dash` begins the item. */
+/** Offers a section's special instances, such as a TiFlash Write Node. With `dash`, each snippet starts with `- `. */
 export function specialInstances({ language }: CursorContext, section: string, dash: boolean): Offer[] {
   return instances
     .filter((snippet) => snippet.section === section)

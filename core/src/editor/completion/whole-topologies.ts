@@ -1,4 +1,4 @@
-/** Whole topologies for a file in which nothing stands yet. */
+/** Offers whole topologies in a file that is still empty. */
 
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import { starterTopology } from '../../generate/new/files';
@@ -39,10 +39,10 @@ const rows: readonly Row[] = [
   },
 ];
 
-/** The word under which they are found; who types another one means something else. */
+/** The trigger word. The topologies are offered only while the typed text is a prefix of it. */
 const word = 'topology';
 
-/** Offers them where the file holds nothing but comments and, perhaps, the first letters of the word. */
+/** Offers the topologies if the file holds only comments and, optionally, the first letters of "topology". */
 export function wholeTopologies(
   path: string,
   text: string,
@@ -62,7 +62,7 @@ export function wholeTopologies(
   });
 }
 
-/** Whether a file is to be a topology, by its name, and holds nothing but comments yet. */
+/** Returns true if a file is named like a topology and holds only comments. */
 export function invitesTopology(path: string, text: string): boolean {
   return isTopologyToBe(path, text) && holdsNothing(text);
 }
@@ -71,14 +71,14 @@ export function holdsNothing(text: string): boolean {
   return firstWord(text) === '';
 }
 
-/** All that stands in the text beside comments and `---`, if that is one word at most. */
+/** Returns the only word outside comments and `---`, in lower case. Empty if there is none, undefined if there is more. */
 function firstWord(text: string): string | undefined {
   const lines = text.split(/\r?\n/).filter((line) => !/^\s*(?:#.*|---\s*)?$/.test(line));
   const [line = ''] = lines;
   return lines.length > 1 || !/^[A-Za-z]*$/.test(line) ? undefined : line.toLowerCase();
 }
 
-/** Each address and each name of a zone becomes a place to fill in, which changes wherever it stands. */
+/** Turns each example address and zone name into a tab stop. Equal texts share a tab stop. */
 function withTabStops(text: string): string {
   const places: string[] = [];
   return literal(text).replace(/\b10\.0\.\d+\.\d+\b|\bzone-[a-i]\b/g, (example) => {
