@@ -1,4 +1,4 @@
-/** A configuration key in words, for completion and hover. */
+/** Describes a configuration key in Markdown, for completion and hover. */
 
 import { roleName } from '../../base/facts/roles';
 import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
@@ -37,7 +37,7 @@ function nameOf(component: ConfigComponent): string {
   return roleName(component === 'tiflash-learner' ? 'tiflash' : component);
 }
 
-/** Paragraphs of Markdown: meaning, facts, what a change takes, source. */
+/** Returns paragraphs on a key's meaning, its type and default, how it can be changed, and the source. */
 export function configParagraphs(help: ConfigHelp, version: string, language: Language): string[] {
   const format = formatIn(language);
   const component = nameOf(help.component);
@@ -88,7 +88,7 @@ function factsOf(help: ConfigHelp, language: Language): string[] {
   ];
 }
 
-/** A default as it would be written; nothing where none is known. */
+/** Returns a default as it is written in a file, or undefined if it is unknown or a map. */
 function literalOf(fallback: ConfigDefault): string | undefined {
   if (fallback === null) return undefined;
   if (typeof fallback === 'object') return Array.isArray(fallback) ? JSON.stringify(fallback) : undefined;

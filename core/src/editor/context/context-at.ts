@@ -7,7 +7,7 @@ import type { CursorContext } from './context';
 import { isOperators, objectAt } from './operator-spot';
 import { holds } from './path-at';
 
-/** Returns what is known at an offset of a file, or undefined inside a comment. */
+/** Returns the completion context at an offset of a file, or undefined inside a comment. */
 export function contextAt(
   analysis: Analysis,
   path: string,
@@ -27,14 +27,14 @@ export function clusterAt(
   offset: number,
 ): Pick<CursorContext, 'cluster' | 'plan'> {
   const own = clusters.filter((cluster) => isDescribedIn(cluster, path));
-  // A file of TiDB Operator 2 has no cluster of its own.
+  // A TiDB Operator 2 cluster spans several objects, so this file may have no cluster of its own.
   const cluster = own.find(({ place }) => isIn(place, path) && holds(place, offset)) ?? own[0] ?? clusters[0];
   return { cluster, plan: cluster && plans.get(cluster) };
 }
 
 /**
- * Whether a file in which nothing of a cluster stands yet is going to be one: an object of TiDB Operator, or a file of
- * such a name with no other keys than ours at its left edge.
+ * Returns true if a file without a cluster looks like the start of one: it is a TiDB Operator object, or it is named
+ * like a topology and has only TiUP's sections as top-level keys.
  */
 export function isTopologyToBe(path: string, text: string): boolean {
   if (isOperators(objectAt(text, 0))) return true;

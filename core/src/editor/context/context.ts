@@ -10,34 +10,34 @@ import { topologyOf } from '../../input/formats/tiup/of-cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import type { FoundCursor } from '../cursor/cursor';
 
-/** What is known where somebody writes: the place, and the cluster around it. */
+/** The context of a completion: the cursor, and the cluster that is being edited. */
 export interface CursorContext {
   readonly path: string;
   readonly text: string;
   readonly cursor: FoundCursor;
-  /** Absent in a file in which nothing of a cluster stands yet. */
+  /** Undefined if the file does not describe a cluster yet. */
   readonly cluster: Cluster | undefined;
   readonly plan: Plan | undefined;
   readonly language: Language;
 }
 
-/** The instances besides the one that is being written. */
+/** Returns all instances except the one at the cursor. */
 export function peers(context: CursorContext): readonly Instance[] {
   return otherInstances(context).peers;
 }
 
-/** Those of one section. */
+/** Returns the instances of one section, except the one at the cursor. */
 export function sectionPeers(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
   const { bySection, effective } = otherInstances(context);
   return cached(bySection, server, () => effective.filter(({ section }) => section === server));
 }
 
-/** Those on one machine. */
+/** Returns the instances on one machine, except the one at the cursor. */
 export function peersOn(context: CursorContext, host: string): readonly EffectiveInstance[] {
   return otherInstances(context).byHost.get(host) ?? [];
 }
 
-/** What `monitored` has in force; nothing where no topology of TiUP stands. */
+/** Returns the effective values of the `monitored` section. Empty outside a TiUP topology. */
 export function monitoredValues(context: CursorContext): Values {
   return otherInstances(context).monitored;
 }
@@ -52,7 +52,7 @@ interface OtherInstances {
 
 const groupedByHost = rememberedOver((all: readonly EffectiveInstance[]) => groupBy(all, hostOf));
 
-/** Finds them once for a context, because the offers ask for them again and again. */
+/** Returns the other instances, cached for each context because many offers need them. */
 const otherInstances = remembered(({ cluster, cursor, path }: CursorContext): OtherInstances => {
   const topology = cluster?.kind.startsWith('tiup') === true ? topologyOf(cluster) : undefined;
   const effective = (topology?.instances ?? []).filter(({ node }) => !isBeingWritten(node, path, cursor));
@@ -71,7 +71,7 @@ function isBeingWritten(place: Place, path: string, { item }: FoundCursor): bool
   return from >= item.from && from < item.to;
 }
 
-/** What the item at the cursor says of itself: fields to text. */
+/** Returns the plain field values of the list item at the cursor, by field name. */
 export function ownValues({ cursor }: CursorContext): ReadonlyMap<string, string> {
   const index = cursor.path.indexOf('[]');
   return (index < 0 ? undefined : cursor.around[index + 1]?.values) ?? new Map();

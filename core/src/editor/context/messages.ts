@@ -1,4 +1,4 @@
-/** The words of completion and hover. */
+/** Holds the short texts that describe completion items. */
 import { type Arguments, type Language, render, tr } from '../../base/messages/message';
 
 const messages = {

@@ -1,8 +1,8 @@
-/** What may stand at a path of an object of TiDB Operator. */
+/** Finds the schema or the component configuration that applies at a path of a TiDB Operator object. */
 import { type ConfigComponent, configComponents } from '../../input/schemas/config/catalogue';
 import { type Schema, schemaOf, schemaRow } from '../../input/schemas/operator/schema';
 
-/** The object around an offset, by the lines at its left edge: what is half-written still is one. */
+/** The type of a Kubernetes object. It is read from unindented lines, so an unfinished object has one too. */
 export interface ObjectHead {
   readonly apiVersion: string;
   readonly kind: string;
@@ -20,14 +20,14 @@ export function isOperators({ apiVersion }: ObjectHead): boolean {
   return /^(?:core\.)?pingcap\.com\//.test(apiVersion);
 }
 
-/** Also where the `apiVersion` is still being typed. */
+/** Returns true for a TiDB Operator object, even if its `apiVersion` is still being typed. */
 export function isOperatorsToBe(head: ObjectHead): boolean {
   return isOperators(head) || (head.kind === 'TidbCluster' && 'pingcap.com/'.startsWith(head.apiVersion));
 }
 
 export type OperatorSpot =
   | { readonly kind: 'schema'; readonly schema: Schema }
-  /** In a configuration that begins at the step `root` of the path. */
+  /** A place inside a component's configuration, which begins at index `root` of the path. */
   | { readonly kind: 'config'; readonly component: ConfigComponent; readonly root: number };
 
 export function operatorSpot(path: readonly string[], head: ObjectHead): OperatorSpot | undefined {
@@ -42,7 +42,7 @@ export function operatorSpot(path: readonly string[], head: ObjectHead): Operato
   return schema === undefined ? undefined : { kind: 'schema', schema };
 }
 
-/** The component whose configuration a path leads into, and the step at which it begins. */
+/** Returns the component whose configuration contains the path, and the path index at which it begins. */
 function configAt(
   path: readonly string[],
   kind: string,

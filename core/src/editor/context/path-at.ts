@@ -1,4 +1,4 @@
-/** What stands at an offset of a file that was read: the keys that lead there, and the nodes. */
+/** Finds the keys and nodes that lead to an offset in a parsed file. */
 
 import type { MapNode, Pair, ParsedFile, Place, ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
@@ -6,19 +6,19 @@ import { resolve } from '../../base/text/tree/walk';
 import { tomlOf } from '../../input/formats/operator/config/config';
 
 export interface PathAt {
-  /** Keys, and `[]` for an item of a list. */
+  /** The keys from the root, with `[]` for a list item. */
   readonly path: readonly string[];
-  /** The innermost pair. */
+  /** The innermost key-value pair that contains the offset. */
   readonly pair: Pair;
-  /** The offset is in the key of the pair, else in its value or in an item of that. */
+  /** True if the offset is in the key of `pair`, and false if it is in the value. */
   readonly onKey: boolean;
-  /** The scalar at the offset that is no key. */
+  /** The scalar value at the offset. Undefined on a key. */
   readonly scalar: ScalarNode | undefined;
-  /** The maps on the way, the document's first. */
+  /** The maps along the path, starting with the document's root. */
   readonly maps: readonly MapNode[];
 }
 
-/** Returns the way to an offset, or undefined if no pair holds it. */
+/** Returns the path to an offset, or undefined if no key-value pair contains the offset. */
 export function pathAt(parsed: ParsedFile, offset: number): PathAt | undefined {
   const root = parsed.documents.find(({ root }) => root !== undefined && holds(root, offset))?.root;
   const steps = stepsTo(root, offset);
@@ -42,7 +42,7 @@ interface Step {
   readonly node: YamlNode | undefined;
 }
 
-/** Returns the steps from a node down to an offset. They lead into texts of TOML, but not through aliases. */
+/** Returns the steps from a node down to an offset. The steps enter embedded TOML, but do not follow aliases. */
 export function stepsTo(from: YamlNode | undefined, offset: number): Step[] {
   const content = contentOf(from);
   if (content?.kind === 'sequence') {
@@ -50,7 +50,7 @@ export function stepsTo(from: YamlNode | undefined, offset: number): Step[] {
     return node === undefined ? [] : [{ node }, ...stepsTo(node, offset)];
   }
   if (content?.kind !== 'map') return [];
-  // The last one counts: in TOML the place of a table may hold what stands before its end.
+  // Take the last match, because the range of a TOML table may also cover pairs that are listed before it.
   const pair = content.pairs.findLast((candidate) => holds(candidate, offset));
   if (pair === undefined) return [];
   const node = holds(pair.key, offset) ? undefined : pair.value;
@@ -62,7 +62,7 @@ function contentOf(node: YamlNode | undefined): YamlNode | undefined {
   return found?.kind === 'scalar' && isToml(found) ? tomlOf(found).root : found;
 }
 
-/** Several lines, or what looks like a key of TOML: a configuration in a manifest. */
+/** Returns true for a multi-line scalar that looks like TOML, such as a configuration in a manifest. */
 function isToml({ style, text }: ScalarNode): boolean {
   const isBlock = style === 'literal' || style === 'folded';
   return (isBlock || text.includes('\n')) && /^\s*(?:\[|[\w."-]+\s*=)/m.test(text);

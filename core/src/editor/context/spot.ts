@@ -1,4 +1,4 @@
-/** What may stand at a path of a topology of TiUP. */
+/** Classifies a path of a TiUP topology. The result, a spot, determines which keys or values are valid there. */
 
 import { componentOfRole, componentOfSection } from '../../input/config/maps';
 import type { ConfigComponent } from '../../input/schemas/config/catalogue';
@@ -16,17 +16,17 @@ export type Spot =
       readonly fields: readonly Field[];
       readonly server?: ServerSection;
     }
-  /** The value of such a key. */
+  /** The value of a known field. */
   | {
       readonly kind: 'value';
       readonly section: string;
       readonly field: Field;
       readonly server?: ServerSection;
     }
-  /** In a configuration, below the dotted `key`; empty at its top. */
+  /** A place in a component's configuration, below the dotted `key`. The key is empty at the top level. */
   | { readonly kind: 'config'; readonly component: ConfigComponent; readonly key: string };
 
-/** `isMeta`: the file wraps the topology as `meta.yaml` does. */
+/** Returns the spot at a path, or undefined if the path is unknown. `isMeta` is true for a `meta.yaml`. */
 export function tiupSpot(path: readonly string[], isMeta: boolean): Spot | undefined {
   if (isMeta && path.length === 0) return { kind: 'meta' };
   const steps = isMeta && path[0] === 'topology' ? path.slice(1) : path;
@@ -69,12 +69,12 @@ function configOf(section: string, name: string, server?: ServerSection): Config
   return name === 'config' ? componentOfRole(server.role) : undefined;
 }
 
-/** Items of a list are those of its key. */
+/** Joins the steps of a path into a dotted key, and skips list items. */
 export function keyOf(steps: readonly string[]): string {
   return steps.filter((step) => step !== '[]').join('.');
 }
 
-/** The step at which a configuration begins: behind `config`, or behind the component of `server_configs`. */
+/** Returns the path index at which a configuration begins: after `config`, or after `server_configs.<component>`. */
 export function configRoot(path: readonly string[], isMeta: boolean): number {
   const start = isMeta ? 1 : 0;
   return path[start] === 'server_configs' ? start + 2 : start + 3;
