@@ -1,12 +1,12 @@
-/** The lines that a line stands below, found by going up from it: a file of any length costs little. */
+/** The parent lines of the cursor's line. They are found by scanning upwards, which stays fast in long files. */
 import { indentOf, lineEnd } from '../../base/text/yaml/lexical';
 
 export interface Chain {
-  /** Starts of the lines above that the cursor stands below, outside of the piece that is read as a whole. */
+  /** The start offsets of the parent lines before `from`. Only these lines are read from that part of the file. */
   readonly outer: readonly number[];
-  /** Where the piece begins: the item of the outermost list, else the section. */
+  /** The offset from which every line is read: the start of the outermost list item, or else of the section. */
   readonly from: number;
-  /** The piece is an item, and ends here. */
+  /** The end offset of that list item. Undefined if the cursor is not in a list. */
   readonly itemEnd: number | undefined;
 }
 
@@ -16,7 +16,7 @@ interface Line {
   readonly isItem: boolean;
 }
 
-/** The lines to read for a cursor at `offset`, in the line that starts at `lineStart`. */
+/** Returns the lines to read for a cursor at `offset`, in the line that starts at `lineStart`. */
 export function chainTo(text: string, lineStart: number, offset: number): Chain {
   const lines: Line[] = [];
   let below = lineAt(text, lineStart, offset);
@@ -35,7 +35,7 @@ export function chainTo(text: string, lineStart: number, offset: number): Chain 
     below = line;
   }
   const item = lines.findIndex(({ isItem }) => isItem);
-  // `topology` of `meta.yaml` holds everything: its sections are what is read whole.
+  // In a `meta.yaml`, `topology` holds the whole cluster, so read only the section inside it.
   const whole =
     item >= 0 ? item : Math.min(lines.length - 1, text.startsWith('topology:', lines[0]?.start) ? 1 : 0);
   return {
@@ -45,7 +45,7 @@ export function chainTo(text: string, lineStart: number, offset: number): Chain 
   };
 }
 
-/** Where the first line begins that is no more part of an item. */
+/** Returns the start of the first line after a list item that has the given indentation. */
 function endOfItem(text: string, from: number, indent: number): number {
   for (let start = from; start < text.length; ) {
     const end = lineEnd(text, start);
@@ -59,14 +59,14 @@ function isTop({ indent, isItem }: Line): boolean {
   return indent === 0 && !isItem;
 }
 
-/** Whether a line begins with more spaces than that: most do, and are passed over. */
+/** Returns true if a line starts with more than `indent` spaces. This quick test skips most lines. */
 function isDeeper(text: string, start: number, indent: number): boolean {
   let at = start;
   while (at <= start + indent && text.charCodeAt(at) === 32) at++;
   return at > start + indent;
 }
 
-/** An empty line counts as far as the cursor is in it. */
+/** Describes the line from `start` to `end`. On a blank line, the spaces before the cursor count as indentation. */
 function lineAt(text: string, start: number, end: number): Line {
   const indent = indentOf(text, start, end);
   const at = start + indent;
@@ -79,10 +79,10 @@ function isEmpty(text: string, start: number, end: number): boolean {
   return at >= end || text[at] === '#' || text[at] === '\r';
 }
 
-/** The keys at a column around the line that starts at `lineStart`, as far as nothing stands further left. */
+/** Returns the keys at `column` above and below the cursor's line, up to the nearest lines that are indented less. */
 export function siblingKeys(text: string, lineStart: number, offset: number, column: number): string[] {
   const keys: string[] = [];
-  /** Takes the line; tells whether the map goes on. */
+  /** Records the key of a line. Returns false if the line is outside the map. */
   const take = (start: number): boolean => {
     const end = lineEnd(text, start);
     if (isEmpty(text, start, end)) return true;

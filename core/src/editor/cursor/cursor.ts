@@ -1,45 +1,45 @@
 /**
- * Where a cursor stands in a file that is being typed: which key it is below, and whether a key or a value is
- * being written. A half-written line is no YAML yet, so this reads indentation and brackets alone.
+ * Describes a cursor in a file that is being typed: the keys above it, and whether it is in a key or a value. An
+ * unfinished line is not valid YAML, so the cursor is derived from indentation and brackets only.
  */
-/** A map around the cursor, as far as its text tells. */
+/** The content of a map that encloses the cursor. */
 export interface Surrounding {
-  /** Its keys as written, but for the one at the cursor. */
+  /** The map's keys as written, except for the key at the cursor. */
   readonly keys: readonly string[];
-  /** Every key in it and in the maps below it, as dotted paths from here. */
+  /** The keys of the map and of its nested maps, as dotted paths relative to the map. */
   readonly below: readonly string[];
-  /** The plain values of its keys: text without quotes. */
+  /** The scalar values of the map by key, without quotes. */
   readonly values: ReadonlyMap<string, string>;
 }
 
 export interface Cursor {
-  /** From the top: keys, and `[]` for an item of a list. */
+  /** The keys from the root, with `[]` for a list item. */
   readonly path: readonly string[];
   readonly side: 'key' | 'value';
-  /** What is typed of the word at the cursor, and the offset where it begins; without quotes. */
+  /** The part of the word before the cursor, without quotes. `from` is its start offset. */
   readonly typed: string;
   readonly from: number;
-  /** Where the word ends of which a part stands behind the cursor. */
+  /** The end offset of the word, which may be after the cursor. */
   readonly to: number;
-  /** Keys that stand in the same map, before the cursor and behind it. */
+  /** The other keys of the same map, before and after the cursor. */
   readonly present: readonly string[];
-  /** What stands around the cursor: the whole file first, then one more for each step of `path`. */
+  /** The enclosing maps: the file's root first, and then one for each step of `path`. */
   readonly around: readonly Surrounding[];
-  /** The quote that is open. */
+  /** The opening quote of the word, or an empty string. */
   readonly quote: '' | '"' | "'";
-  /** Inside brackets or braces. */
+  /** True inside brackets or braces. */
   readonly isFlow: boolean;
-  /** Inside a text of TOML; its tables and keys are steps of `path` like those around it. */
+  /** True inside embedded TOML. The TOML tables and keys then continue `path`. */
   readonly toml: boolean;
-  /** A colon (in TOML a `=`) follows the word. */
+  /** True if a colon, or `=` in TOML, follows the word. */
   readonly hasColon: boolean;
-  /** In front of the word stands a dash and nothing else. */
+  /** True if only the dash of a list item precedes the word on its line. */
   readonly isItem: boolean;
-  /** Where the line of the cursor is indented to. */
+  /** The indentation of the cursor's line. */
   readonly column: number;
 }
 
-/** A cursor with the item of the outermost list around it: offsets of its lines. */
+/** A cursor with the offsets of the outermost list item that contains it. */
 export interface FoundCursor extends Cursor {
   readonly item: { readonly from: number; readonly to: number } | undefined;
 }

@@ -1,4 +1,4 @@
-/** Brackets and braces that are open, read character by character. */
+/** Tracks the open brackets and braces of YAML flow collections, character by character. */
 import type { Cursor } from './cursor';
 import { type Growing, growing, unquoted } from './growing';
 
@@ -10,7 +10,7 @@ interface FlowFrame {
 }
 
 export type FlowState = Pick<Cursor, 'path' | 'side' | 'typed' | 'quote'> & {
-  /** The maps within: the first stands for what the outermost bracket opened. */
+  /** The enclosing maps, starting with that of the outermost bracket. */
   readonly maps: readonly Growing[];
 };
 
@@ -71,7 +71,7 @@ export class Flow {
     return { path, side, typed, maps: this.maps(), quote: this.quote };
   }
 
-  /** Reads on behind the word at the cursor, which is no key of the map. */
+  /** Discards the word at the cursor, so that reading can continue without recording the word as a key. */
   skipWord(): void {
     const top = this.frames.at(-1);
     this.quote = '';

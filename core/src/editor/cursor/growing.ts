@@ -1,6 +1,6 @@
 import type { Surrounding } from './cursor';
 
-/** A map while it is read. */
+/** A mutable `Surrounding`, which is filled in while the lines of its map are read. */
 export interface Growing extends Surrounding {
   readonly keys: string[];
   readonly below: string[];
@@ -11,7 +11,7 @@ export function growing(): Growing {
   return { keys: [], below: [], values: new Map() };
 }
 
-/** Takes a key into its map, and its path into the maps around. `steps` lead from `maps[0]` to the last one. */
+/** Adds a key to the last map, and its dotted path to the enclosing maps. `steps[i]` is the key that opened `maps[i]`. */
 export function grow(maps: readonly Growing[], steps: readonly (string | undefined)[], key: string): void {
   maps.at(-1)?.keys.push(key);
   let path = key;

@@ -5,13 +5,13 @@ import { type Growing, grow, growing, unquoted } from './growing';
 import { tomlCursor } from './toml';
 
 interface Frame {
-  /** -1 for the frame of the file; in flow collections nothing is indented. */
+  /** The indentation of the key or dash that opened the frame, or -1 for the root. */
   readonly indent: number;
   readonly step: string | undefined;
   readonly map: Growing;
 }
 
-/** A block scalar that is open: the column that its lines exceed, and where the first of them starts. */
+/** An open block scalar. Its lines are indented more than `indent`, and the first begins at offset `start`. */
 interface Literal {
   readonly indent: number;
   readonly start: number;
@@ -19,7 +19,7 @@ interface Literal {
 
 const keyPattern = /^("[^"]*"|'[^']*'|[^\s#{}[\],:"'][^:#{}[\],]*?)\s*:(?=\s|$)/;
 
-/** Reads lines in block style, one by one, and knows at each what it stands below. */
+/** Reads block-style YAML line by line, and tracks the keys and list items that enclose the current line. */
 export class Scan {
   private stack: Frame[] = [{ indent: -1, step: undefined, map: growing() }];
   private readonly flow = new Flow();
@@ -43,7 +43,7 @@ export class Scan {
     } else if (key !== null && !this.flow.open) this.note(unquoted(key[1] ?? ''), value);
   }
 
-  /** The line `[start, offset)` up to the cursor. Undefined inside a comment. */
+  /** Reads the cursor's line from `start` to `offset`, and returns the cursor. Returns undefined inside a comment. */
   finish(start: number, offset: number): Cursor | undefined {
     const line = this.text.slice(start, offset);
     const column = line.length - line.trimStart().length;
@@ -62,7 +62,7 @@ export class Scan {
     return this.atWord(value.trimStart(), key === null ? 'key' : 'value', offset, column, isItem);
   }
 
-  /** Reads on behind the cursor, for the maps that were open there. */
+  /** Reads up to `most` lines after the cursor, to complete the maps that enclose the cursor. */
   goOn(from: number, most: number): void {
     const outermost = this.stack[this.stack.findIndex(({ step }) => step === '[]')] ?? this.stack[1];
     let start = from;
@@ -152,7 +152,7 @@ export class Scan {
     return this.text.length;
   }
 
-  /** How far the word at the cursor reaches behind it. */
+  /** Returns the end offset of the word at the cursor, and whether a colon follows the word. */
   private wordEnd(
     offset: number,
     side: Cursor['side'],
@@ -172,7 +172,10 @@ export class Scan {
     return { to: offset + length, hasColon: /^["']?\s*:/.test(rest.slice(length)) };
   }
 
-  /** Whether a line belongs to the block scalar that is open; an empty one does as far as the cursor is in it. */
+  /**
+   * Returns true if a line continues the open block scalar, and otherwise closes the scalar. A blank line continues
+   * it, unless the cursor is on that line at a `column` that is not indented enough.
+   */
   private inLiteral(line: string, column?: number): boolean {
     if (this.literal === undefined) return false;
     const isEmpty = line.trim() === '';
@@ -187,7 +190,7 @@ export class Scan {
     if (text !== '') this.stack.at(-2)?.map.values.set(key, unquoted(text));
   }
 
-  /** Takes indentation, dashes and the key of a line; gives what stands behind the indentation and dashes. */
+  /** Pushes frames for a line's dashes and key. Returns the text after the indentation and dashes, and its column. */
   private enter(text: string): { readonly rest: string; readonly at: number } {
     let at = text.length - text.trimStart().length;
     this.leave(at, text.startsWith('- ', at) || text.slice(at) === '-');
@@ -212,10 +215,7 @@ export class Scan {
     return { rest, at };
   }
 
-  /**
-   * Drops the frames that a line of this indentation has left; a dash may stand as far left as its list's
-   * key.
-   */
+  /** Pops the frames that end at a line with this indentation. A dash may have the same indentation as its list's key. */
   private leave(indent: number, dash: boolean): void {
     for (;;) {
       const top = this.stack.at(-1);

@@ -1,4 +1,4 @@
-/** Where a cursor stands in a text of TOML that is being typed. */
+/** Finds the cursor in TOML text that is being typed. */
 import type { Cursor } from './cursor';
 import { type Growing, growing, unquoted } from './growing';
 
@@ -7,7 +7,7 @@ type TomlCursor = Omit<Cursor, 'isItem' | 'column' | 'toml'>;
 const keyPattern = /^\s*((?:"[^"]*"|'[^']*'|[\w-]+)(?:\s*\.\s*(?:"[^"]*"|'[^']*'|[\w-]+))*)\s*=/;
 const tablePattern = /^\s*\[\[?\s*([^\]#]*?)\s*\]/;
 
-/** Reads the lines of `[from, to)`; undefined inside a comment or behind a table's head. */
+/** Returns the cursor in the TOML between `from` and `to`. Returns undefined in a comment or after a table header. */
 export function tomlCursor(text: string, from: number, to: number, offset: number): TomlCursor | undefined {
   const whole = growing();
   let table = '';
@@ -30,7 +30,7 @@ export function tomlCursor(text: string, from: number, to: number, offset: numbe
   return inLine(text, lineStart, offset, tableHere, whole);
 }
 
-/** Takes the key of a line; tells whether its list goes on in the next line. */
+/** Records the key and value of a line. Returns true if the value is an array that continues on the next line. */
 function take(line: string, table: string, into: Growing): boolean {
   const key = keyPattern.exec(line);
   if (key === null) return false;
@@ -60,7 +60,7 @@ function inLine(
     const head = /^\s*\[\[?\s*([^\]]*)$/.exec(line);
     if (line.includes(']')) return undefined;
     const typed = head?.[1] ?? line.trimStart();
-    // The name of a table is a key of the whole.
+    // The name in a table header is relative to the root, not to the current table.
     const steps = head === null ? splitDotted(table) : [];
     const present = whole.below.flatMap((path) => (steps.length === 0 ? [path] : below(path, table)));
     const around = [whole, ...steps.map(() => ({ ...growing(), keys: present, below: present }))];
@@ -81,7 +81,7 @@ function inLine(
   return inValue(value, steps, offset, end, whole);
 }
 
-/** Behind a `=`: the value itself, an item of its list, or a key or value of its inline table. */
+/** Returns the cursor after a `=`: in a plain value, an array item, or a key or value of an inline table. */
 function inValue(
   value: string,
   steps: readonly string[],
