@@ -1,4 +1,4 @@
-/** Beside each memory or disk setting, its share of the machine or Pod: `· 44 % of memory`. */
+/** Computes the inlay hints that show a memory or disk setting as a share of the machine or Pod: `· 44 % of memory`. */
 
 import { append } from '../../base/collections/maps';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
@@ -15,7 +15,7 @@ import { familiesOf } from '../../model/sizing/families';
 import { type SizedSetting, sizedSettings } from './sized-settings';
 
 export interface ShareHint {
-  /** The value that it stands behind. */
+  /** The value after which the hint is shown. */
   readonly at: Place;
   readonly label: string;
 }
@@ -25,7 +25,7 @@ const messages = {
   disk: tr('{share} of the disk'),
 };
 
-/** A setting as one instance has it. Bytes; undefined where no file says them. */
+/** A setting on one instance. `part` is its size and `whole` the memory or disk, in bytes. Undefined if unknown. */
 interface Use {
   readonly setting: SizedSetting;
   readonly part: number | undefined;
@@ -33,11 +33,11 @@ interface Use {
 }
 
 /**
- * A size gets its share, and a share gets its size. Where the instances that use a value have different machines, the
- * hint is a range. Where one of these machines is unknown, there is no hint.
+ * Returns a hint with the share for each size, and with the size for each share. If the instances that use a value
+ * have different machines, the hint is a range. If any of these machines is unknown, there is no hint.
  */
 export function shareHints(given: Cluster, plan: Plan | undefined, language: Language): ShareHint[] {
-  // Dumps have a store's capacity, which these settings limit, and not its disk.
+  // Use the files, not the dumps: a dump has the store's capacity, which these settings limit, not the disk size.
   const cluster = given.running?.written ?? given;
   const format = formatIn(language);
   const families = familiesOf(cluster, plan);
@@ -54,7 +54,7 @@ export function shareHints(given: Cluster, plan: Plan | undefined, language: Lan
       : format(messages[setting.resource], {
           share: range(shares, (share) => render(printShare(share, 'rough'), language)),
         });
-    // The dot keeps the hint's number apart from the value's.
+    // The dot separates the hint's number from the value's.
     return [{ at: setting.at, label: `· ${text}` }];
   });
 }
@@ -78,7 +78,7 @@ function usesByValue(cluster: Cluster): Use[][] {
   return [...uses.values()];
 }
 
-/** An instance's own settings, the shared ones that they do not replace, and the limit of its service. */
+/** Returns a function that lists an instance's own settings, the inherited ones, and its systemd memory limit. */
 function settingsInForce(cluster: Cluster): (instance: Instance) => SizedSetting[] {
   const configs = new Map(configMapsOf(cluster).map((config) => [config.map, config]));
   const inMap = (node: YamlNode | undefined) => {
@@ -111,14 +111,14 @@ function limitIn(node: YamlNode | undefined): SizedSetting | undefined {
   return at && { key, resource: 'memory', at, amount: parseSystemdSize(at.text) ?? 0, isShare: false };
 }
 
-/** Unknown too if a setting may be about any of several disks. */
+/** Returns the size of an instance's disk in bytes. Returns undefined if it is unknown or if a Pod has several disks. */
 function diskOf({ host, node, resources }: Instance): number | undefined {
   if (host !== undefined) return resources.machineDiskBytes;
   const claims = asSequence(find(asMap(node), 'storageClaims')?.value)?.items ?? [];
   return claims.length > 1 ? undefined : resources.diskBytes?.value;
 }
 
-/** `22–44 %`, `32–64 GiB`, `500 GB–2 TB`, or one value. */
+/** Formats the range of the values, such as `22–44 %`, `32–64 GiB` or `500 GB–2 TB`. Equal ends give one value. */
 function range(values: readonly number[], print: (value: number) => string): string {
   const low = print(values.reduce((a, b) => Math.min(a, b)));
   const high = print(values.reduce((a, b) => Math.max(a, b)));

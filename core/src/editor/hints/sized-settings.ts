@@ -1,4 +1,4 @@
-/** The settings that give a process a part of its machine's memory or disk. */
+/** Lists the settings that give a process a part of its machine's memory or disk. */
 
 import { remembered } from '../../base/collections/remembered';
 import type { Place } from '../../base/text/tree/node';
@@ -12,14 +12,14 @@ import type { ConfigComponent } from '../../input/schemas/config/catalogue';
 export interface SizedSetting {
   readonly key: string;
   readonly resource: 'memory' | 'disk';
-  /** The value. */
+  /** The place of the setting's value. */
   readonly at: Place;
-  /** Bytes, or with `isShare` a share of the memory that the process sees. */
+  /** The size in bytes or, if `isShare` is true, a fraction of the memory that the process sees. */
   readonly amount: number;
   readonly isShare: boolean;
 }
 
-/** `memory` and `disk` are in bytes. `share` is of the memory: below 1, or in percent; a larger number is bytes. */
+/** The unit of a setting. `memory` and `disk` are bytes. `share` is a fraction or percentage of memory, or bytes above 1. */
 type Kind = 'memory' | 'memory in MiB' | 'share' | 'disk';
 
 const kinds: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, Kind>>>>> = {
@@ -71,7 +71,7 @@ const kinds: Readonly<Partial<Record<ConfigComponent, Readonly<Record<string, Ki
   },
 };
 
-/** Those of one map. The amount is 0 where the value cannot be read, or means the default or no limit. */
+/** Returns the sized settings of a map. The amount is 0 if the value is unreadable, or means "default" or "no limit". */
 export const sizedSettings = remembered((config: ConfigMap): readonly SizedSetting[] =>
   allSettingsOf(config).flatMap((setting): SizedSetting[] => {
     const { key, value } = setting.entry;
@@ -86,7 +86,7 @@ export const sizedSettings = remembered((config: ConfigMap): readonly SizedSetti
 
 function numberOf({ entry, key }: Setting, config: ConfigMap): number | undefined {
   const { value } = entry;
-  // TiFlash has one capacity for each directory. Several may be on several disks.
+  // TiFlash has one capacity for each directory. Several directories may be on different disks, so they are skipped.
   if (value?.kind === 'sequence')
     return value.items.length === 1 ? parseReadableSize(asScalar(value.items[0])?.text ?? '') : undefined;
   if (key.type !== 'string') return amountOf(entry, key, config);
