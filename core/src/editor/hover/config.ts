@@ -1,4 +1,4 @@
-/** What a configuration key means, and what is in force. */
+/** Builds the hover of a configuration key: its meaning and its effective value. */
 
 import { codeSpan } from '../../base/messages/markdown';
 import { formatIn } from '../../base/messages/message';
@@ -14,10 +14,10 @@ import { configParagraphs } from '../context/config-text';
 import type { HoverContext } from './context';
 import { messages } from './messages';
 
-/** Keys of PD that the door explains at length, with what is in force. */
+/** The PD keys whose meaning and effective value a separate hover on replication explains. */
 const explainedElsewhere = /^replication\.(?:max-replicas|location-labels|isolation-level)$/;
 
-/** `map` is the whole configuration; `pair` the key in it that the cursor is on. */
+/** Returns the hover's paragraphs. `map` is the whole configuration, and `pair` is the entry under the pointer. */
 export function configHover(
   context: HoverContext,
   component: ConfigComponent,
@@ -39,7 +39,7 @@ export function configHover(
   return [`**${key}** — ${first}`, ...inForce, ...others];
 }
 
-/** A section of the configuration, such as `raftstore`. */
+/** Returns the hover of a configuration table, such as `raftstore`. */
 function tableHover({ language }: HoverContext, component: ConfigComponent, key: string): string[] {
   const count = [...configKeys(component).keys()].filter((known) => known.startsWith(`${key}.`)).length;
   return count === 0 ? [] : [`**${key}** — ${formatIn(language)(messages.table, { count })}`];
@@ -81,7 +81,7 @@ function inForceHere(
   ];
 }
 
-/** The map stands in `server_configs`: its key is there. */
+/** Returns true if the map is a component's entry in `server_configs`. */
 function isShared({ topology }: HoverContext, map: MapNode): boolean {
   const shared = find(topology, 'server_configs')?.value;
   return shared?.kind === 'map' && shared.pairs.some(({ value }) => value === map);

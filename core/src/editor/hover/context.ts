@@ -7,7 +7,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { clusterAt } from '../context/context-at';
 
-/** What is known where somebody points. */
+/** The context of a hover: the file, and the cluster under the pointer. */
 export interface HoverContext {
   readonly parsed: ParsedFile;
   readonly cluster: Cluster | undefined;
@@ -15,11 +15,11 @@ export interface HoverContext {
   /** The map that holds the sections of a topology. */
   readonly topology: MapNode | undefined;
   readonly language: Language;
-  /** The line of a place in its file, from 1. */
+  /** Returns the line number of a place in its file, starting at 1. */
   readonly lineOf: (place: Place) => number;
 }
 
-/** The scene at an offset of a file; nothing in a file that was not read. */
+/** Returns the hover context at an offset of a file, or undefined if the file is not in the analysis. */
 export function hoverContextAt(
   analysis: Analysis,
   path: string,

@@ -1,4 +1,4 @@
-/** Hover on what TiUP types: sections and fields. */
+/** Builds the hovers of the sections and fields of TiUP's own schema. */
 
 import { codeSpan } from '../../base/messages/markdown';
 import { formatIn, translate } from '../../base/messages/message';
@@ -11,7 +11,7 @@ import { sectionMeaning } from '../../input/schemas/tiup/section-meanings';
 import type { HoverContext } from './context';
 import { derivations, messages, mutabilities } from './messages';
 
-/** A field of a section; `item` is the instance that has it. */
+/** Returns the hover of a field. `item` is the map of the instance that has the field, if there is one. */
 export function fieldHover(
   context: HoverContext,
   section: string,
@@ -39,7 +39,7 @@ function meaningIn(section: string, name: string, { language }: HoverContext): s
   }
 }
 
-/** A section at the top of a topology, with how much stands in it. */
+/** Returns the hover of a top-level section, with its numbers of instances and machines. */
 export function sectionHover({ cluster, language }: HoverContext, section: string): string[] {
   const meaning = translate(sectionMeaning(section), language);
   if (meaning === undefined) return [];
@@ -63,7 +63,7 @@ function factsOf(field: Field, { language }: HoverContext): string[] {
   ];
 }
 
-/** What an instance gets, with TiUP's derived names and directories. Never a secret. */
+/** Returns the field's effective value on an instance, including TiUP's derived defaults. Secrets are omitted. */
 function valueInForce(context: HoverContext, { name }: Field, item: MapNode | undefined): string[] {
   const { cluster, language } = context;
   if (item === undefined || cluster === undefined) return [];

@@ -1,4 +1,4 @@
-/** What stands at an offset of a topology or of an object of TiDB Operator means. */
+/** Chooses the hover for an offset of a TiUP topology or a TiDB Operator object. */
 
 import { formatIn, translate } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
@@ -16,7 +16,7 @@ import { fieldHover, sectionHover } from './field';
 import { messages } from './messages';
 import { hostHover, labelKeyHover, labelValueHover, versionHover } from './names';
 
-/** Paragraphs of Markdown, in the scene's language; nothing where nothing is known. */
+/** Returns the hover as paragraphs of Markdown. The list is empty if there is nothing to explain. */
 export function topologyHover(context: HoverContext, offset: number): string[] {
   const at = pathAt(context.parsed, offset);
   if (at === undefined) return [];
@@ -50,7 +50,7 @@ function tiupHover(context: HoverContext, at: PathAt): string[] {
   return fieldHover(context, above.section, field, above.server === undefined ? undefined : at.maps.at(-1));
 }
 
-/** `root` is the step of the path where the configuration begins. */
+/** Returns the hover inside a component's configuration, which begins at index `root` of the path. */
 function inConfig(context: HoverContext, at: PathAt, component: ConfigComponent, root: number): string[] {
   const { path, pair, scalar } = at;
   const key = keyOf(path.slice(root));
@@ -69,14 +69,14 @@ function inConfig(context: HoverContext, at: PathAt, component: ConfigComponent,
   return configHover(context, component, key, map, pair);
 }
 
-/** The map that holds a step of the path: lists have steps and no map. */
+/** Returns the map that holds the key at index `step` of the path. List steps have no entry in `maps`. */
 function mapAt({ path, maps }: PathAt, step: number): MapNode | undefined {
   return maps[path.slice(0, step).filter((name) => name !== '[]').length];
 }
 
 interface Object {
   readonly head: ObjectHead;
-  /** Steps of the path that lead to it: `items` and its item in a `List`. */
+  /** The number of path steps before the object: 2 for an item of a `List`, and otherwise 0. */
   readonly depth: number;
 }
 

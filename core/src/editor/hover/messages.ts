@@ -1,4 +1,4 @@
-/** The words of hovers. */
+/** Holds the texts of hovers. */
 
 import { type Template, tr } from '../../base/messages/message';
 import type { Derivation, Mutability } from '../../input/schemas/tiup/field';
@@ -10,7 +10,7 @@ export const mutabilities: Readonly<Record<Mutability, Template>> = {
   expandable: tr('items can only be added at the end'),
 };
 
-/** What holds where the field is left out. */
+/** The descriptions of defaults that TiUP derives from other values. */
 export const derivations: Readonly<Record<Derivation, Template>> = {
   'global-ssh-port': tr('default: `global.ssh_port`'),
   'listen-host': tr('default: `global.listen_host`, otherwise `0.0.0.0` (`::` for an IPv6 host)'),
