@@ -174,7 +174,7 @@ function storesOf(ending: Ending): SimulatedStore[] {
         sharedDisk: cluster.stores[sharing[0]]?.node.id ?? node.id,
         diskBytes: {
           before: onDisk((at) => stage.before[at]?.usedBytes ?? 0),
-          after: onDisk((at) => world.momentOf(at).usedBytes),
+          after: onDisk((at) => world.filesOf(at, place)),
         },
       }),
       before: { state: script.cluster.stores[place]?.state ?? 'Up', ...(stage.before[place] ?? empty) },

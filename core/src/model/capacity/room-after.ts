@@ -1,5 +1,6 @@
 /** Whether the disks have room for the copies of lost stores. This is the only place that decides it by formulas. */
 
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { countTolerance } from '../../engines/placement/settle/follow-counts';
@@ -74,11 +75,16 @@ export function roomAfter(
     group.machines.some((nodes) => held > (counted.get(nodes[one.index]) ?? held) * (1 + countTolerance));
   const bytesOn = ({ group, process: one }: Stores, held: number) =>
     held * copyBytes + foreignBytesOf(group, one);
-  const fullest = (all: readonly Placed[]) =>
-    Math.max(
-      0,
-      ...all.filter(isTarget).map((one) => bytesOn(one, one.held) / diskOf(one.group, one.process)),
-    );
+  // A lost store leaves its free part of a shared disk to the others, and its files stay.
+  const fillOf = (one: Placed) => {
+    const { group, process: store } = one;
+    const sharing = diskSharers(cluster).get(group.machines[0]?.[store.index]) ?? [];
+    const gone = sharing.filter((node) => lost.has(node) || absent.has(node));
+    const kept = sum(gone.map((node) => bytesOn(one, before.get(node) ?? 0)));
+    const users = Math.max(1, sharing.length - gone.length);
+    return (users * bytesOn(one, one.held) + kept) / ((users + gone.length) * diskOf(group, store));
+  };
+  const fullest = (all: readonly Placed[]) => Math.max(0, ...all.filter(isTarget).map(fillOf));
   const after = placedCopies(left, rules, filling);
   const total = (amount: (one: Placed) => number) => sum(after.map((one) => one.group.count * amount(one)));
   const mean = (held: (one: Placed) => number) =>
@@ -111,6 +117,16 @@ export function roomAfter(
   const isShort = isBeyond(fullest(crowdedCopies(left, rules)), lowSpaceRatio);
   return { ...means, state: isShort ? 'short' : 'fills' };
 }
+
+/** Returns for each store that shares its disk all stores on that disk. */
+const diskSharers = remembered(({ stores }: Description) => {
+  const sharers = new Map<Node | undefined, readonly Node[]>();
+  for (const same of groupBy(stores, ({ disk }) => disk).values()) {
+    const nodes = same.map(({ node }) => node);
+    if (nodes.length > 1) for (const node of nodes) sharers.set(node, nodes);
+  }
+  return sharers;
+});
 
 const heldByNode = remembered((placed: readonly Placed[]) => {
   const held = new Map<Node | undefined, number>();

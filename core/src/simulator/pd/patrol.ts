@@ -9,6 +9,7 @@ import type { Operator, OperatorKind } from '../../engines/placement/model/opera
 import type { Region } from '../../engines/placement/model/region';
 import { applyOperator } from '../../engines/placement/operator/apply';
 import { AlikeRegions } from './alike-regions';
+import { hasTarget } from './has-target';
 import type { Kind, Move, Timing, Trip } from './pace';
 import type { World } from './world';
 
@@ -95,7 +96,7 @@ export class Patrol {
         misses++;
       } else if (outcome === 'moved') {
         later.push(id);
-        [misses, ran, hasTaker] = [0, true, this.world.hasTaker];
+        [misses, ran, hasTaker] = [0, true, hasTarget(this.world)];
       }
     }
     this.waiting = [...this.waiting.slice(at), ...later];

@@ -7,7 +7,7 @@ import { type ClusterView, revisedView } from '../../engines/placement/model/clu
 import { type Region, revised } from '../../engines/placement/model/region';
 import type { Store } from '../../engines/placement/model/store';
 import { DrawnRegions } from '../../engines/placement/settle/drawn-regions';
-import { isLowSpace, isUp } from '../../engines/placement/store/state';
+import { isLowSpace } from '../../engines/placement/store/state';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
@@ -315,9 +315,16 @@ export class World {
     for (const neighbour of this.onDisk[storeIndex] ?? []) {
       const usedBefore = isCounted ? (this.cluster.stores[neighbour]?.store.usedBytes ?? 0) : 0;
       const other = isCounted ? 0 : (this.otherBytes[neighbour] ?? 0);
-      free -= this.momentOf(neighbour).usedBytes - usedBefore + other;
+      free -= this.filesOf(neighbour, storeIndex) - usedBefore + other;
     }
     return free - (this.foreignBytes.get(storeIndex) ?? 0);
+  }
+
+  /** Returns the bytes of a store's files, as `seenBy` finds them on their disk. A store that is down deletes none. */
+  filesOf(storeIndex: number, seenBy: number): number {
+    const isKept = this.alive[storeIndex] === 0 && this.alive[seenBy] === 1;
+    const kept = isKept ? (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) : 0;
+    return Math.max(kept, this.momentOf(storeIndex).usedBytes);
   }
 
   /** Copies on stores that are up. */
@@ -336,18 +343,6 @@ export class World {
     const scale = { regions: this.weight, bytes: this.diskBytesAt(storeIndex) };
     const start = firstMoment(this.cluster, described, before, scale);
     return momentAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0);
-  }
-
-  /** Whether some store could take a copy now. */
-  get hasTaker(): boolean {
-    const { lowSpaceRatio } = this.view.config.schedule;
-    return this.view.stores.some(
-      (store, storeIndex) =>
-        this.alive[storeIndex] === 1 &&
-        isUp(store) &&
-        store.limit.addPeer &&
-        !isLowSpace(store, lowSpaceRatio),
-    );
   }
 
   /** Beyond the line from which on PD puts nothing more there. */

@@ -12,6 +12,18 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     fill: 0.2,
     dump: { other: 0.2, last: 'Up' },
   },
+  'the copies of a lost store go to the other store on its disk': {
+    zones: [2, 2, 1, 1],
+    storesPerMachine: 2,
+    replicas: 5,
+    fill: 0.2,
+    largeMachine: 0,
+    dump: { other: 0.2, last: 'Up' },
+    tidb: [0, 1],
+    tiflash: [0, 1],
+    tiproxy: [0, 1],
+    pick: 817556611,
+  },
   'the dump is more even than the rules': { zones: [3, 1, 1], dump: { other: 0.05, last: 'Down' } },
   'isolation-level forbids the stores that are also full': {
     isolation: true,
