@@ -82,10 +82,10 @@ describe('the documentation', () => {
     assert.deepEqual(dead, []);
   });
 
-  it('has no image on the page of the extension, where VS Code would need a network for it', () => {
+  it('has no image and no link to the sources on the page of the extension, which has no repository address', () => {
     const own = pages.filter(({ path }) => path.startsWith('extension/README'));
     assert.equal(own.length, 2);
-    for (const { text } of own) assert.doesNotMatch(text, /!\[|<img/);
+    for (const { text } of own) assert.doesNotMatch(text, /!\[|<img|\]\((?!README\.zh-cn\.md\))/);
   });
 
   it('has every page of the manual in its index, and every page of a rule in an index of rules', () => {

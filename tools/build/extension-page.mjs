@@ -4,10 +4,9 @@ import { readFileSync } from 'node:fs';
 
 export const pagePath = 'extension/README.md';
 
-/** VS Code shows one page in every language, so the Chinese one follows the English one. */
+/** Returns the English page followed by the Chinese page, because VS Code shows the same page in every language. */
 export function extensionPage() {
   const english = readFileSync(pagePath, 'utf8').replace('](README.zh-cn.md)', '](#zh-cn)');
   const chinese = readFileSync('extension/README.zh-cn.md', 'utf8');
-  // vsce resolves links from the root of the repository.
-  return `${english}\n<a id="zh-cn"></a>\n\n${chinese}`.replaceAll('](../', '](');
+  return `${english}\n<a id="zh-cn"></a>\n\n${chinese}`;
 }
