@@ -1,4 +1,7 @@
-/** What a step of a runbook is made of. An action's commands and its effect come from the same values. */
+/**
+ * Defines the actions that make up a step of a runbook. An action prints shell commands and applies their effect to a
+ * model of the cluster. Both come from the same values.
+ */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
@@ -6,78 +9,78 @@ import type { MasterKey } from './encryption/master-key';
 import type { Objects } from './kubectl-objects';
 import type { StoredTopology } from './stored-topology';
 
-/** How commands reach a cluster. What is empty or absent becomes a shell variable. */
+/** The names and addresses that commands need to reach a cluster. An empty or absent value becomes a shell variable. */
 export interface Access {
   readonly platform: 'tiup' | 'kubernetes';
-  /** TiDB Operator v1 where it is absent. */
+  /** The major version of TiDB Operator. The default is v1. */
   readonly operator?: 'v1' | 'v2';
   readonly cluster: string;
   readonly namespace?: string;
-  /** The namespaces of the Pods that are not in `namespace`, by their ids. */
+  /** The namespace of each Pod that is outside `namespace`, by the Pod's id. */
   readonly podNamespaces?: ReadonlyMap<string, string>;
   readonly version: string;
-  /** A member that is up: `ADDR:PORT`, on Kubernetes its Pod. */
+  /** A PD member that is up, as `ADDR:PORT`. On Kubernetes it is the id of the member's Pod. */
   readonly pdAddress?: string;
   readonly tidbAddress?: string;
-  /** The components accept only TLS with a client certificate. */
+  /** True if the components accept only TLS with a client certificate. */
   readonly hasTls?: boolean;
 }
 
-/** All that commands change. */
+/** The model of everything that commands can change in a cluster. */
 export interface ClusterState {
-  /** The version, and what PD holds: settings, rules and the labels of the stores. */
+  /** The description with the version and PD's state: settings, rules and the labels of the stores. */
   readonly cluster: Description;
-  /** PD's settings as text, by their path. It has at least those that are to change. */
+  /** PD's settings as text, by path. The map has at least the settings that will change. */
   readonly pdSettings: ReadonlyMap<string, string>;
-  /** What SQL sets, such as the options of a policy, by a name for it. */
+  /** The values that SQL statements set, such as the options of a policy, by entry name. */
   readonly sql: ReadonlyMap<string, string>;
-  /** What TiUP has stored. Empty on Kubernetes. */
+  /** The topology that TiUP has stored. Empty on Kubernetes. */
   readonly topology: StoredTopology;
-  /** What Kubernetes has stored. Empty with TiUP. */
+  /** The objects that Kubernetes has stored. Empty with TiUP. */
   readonly objects: Objects;
   /** The ids of the nodes that do not answer. */
   readonly dead: ReadonlySet<string>;
-  /** The key that the stored data needs, by `KeyHolder.id`. Where it is absent, that is the key in the configuration. */
+  /** The master key that the stored data needs, by `KeyHolder.id`. The default is the key in the configuration. */
   readonly masterKeys?: ReadonlyMap<string, MasterKey>;
-  /** Absent until a recovery begins. */
+  /** The progress of a recovery. Undefined until a recovery begins. */
   readonly recovery?: Recovery;
 }
 
-/** How far a recovery has come. Nodes are named by their ids. */
+/** The progress of a recovery. Nodes are named by their ids. */
 export interface Recovery {
   readonly stopped?: readonly string[];
-  /** PD's members, once they are no longer those of the description. */
+  /** PD's members. Undefined while they are still the members in the description. */
   readonly pdMembers?: readonly string[];
-  /** What PD needs before TiKV may use it. */
+  /** The step that PD still needs before TiKV may use it. */
   readonly pdNeeds?: 'pd-recover' | 'restart' | undefined;
   /** The stores that have not registered again since pd-recover. */
   readonly unregistered?: readonly string[];
-  /** The stores that no Region waits for any more. */
+  /** The lost stores that have been removed from the Regions' quorums. */
   readonly givenUp?: readonly string[];
 }
 
-/** The state after an action, or what the action needs and does not have. `instead`: a way out of its own. */
+/** The state after an action, or the reason why the action is refused. `instead` suggests an alternative. */
 export type Applied =
   | { readonly state: ClusterState }
   | { readonly refusal: Message; readonly instead?: Template };
 
 export interface Action {
-  /** For bash and dash. Each fails with an exit code if it is refused. */
+  /** Returns the command lines, for bash and dash. A command that is refused exits with an error code. */
   readonly commands: (access: Access) => readonly string[];
-  /** Refuses what PD, TiDB or the deployer would refuse. */
+  /** Returns the new state, or a refusal if PD, TiDB or the deployer would refuse the commands. */
   readonly apply: (state: ClusterState) => Applied;
-  /** The actions that lead back to `before`, or what is destroyed. */
+  /** Returns the actions that restore `before`, or a `Loss` if the action cannot be undone. */
   readonly undo: (before: ClusterState) => readonly Action[] | Loss;
-  /** For an action of a rollback: why it works only until its step has ended. */
+  /** For an action in a rollback, the reason why the action works only until its step has ended. */
   readonly expires?: Message;
 }
 
-/** What no command brings back. */
+/** Describes what an action destroys and no command can restore. */
 export interface Loss {
   readonly destroys: Message;
-  /** Files on a disk. */
+  /** True if files on a disk are destroyed. */
   readonly isData?: true;
-  /** A value that the user notes before the step, and can set again by hand. */
+  /** True if the user can note the old value before the step and set it again by hand. */
   readonly isNoted?: true;
 }
 
@@ -85,12 +88,12 @@ const unknownOld = tr(
   'The rollback needs the old value of {name}, which no file gives. Read it first with `{read}`, and set it back by hand.',
 );
 
-/** The rollback of a value that is unknown. `read`: the statement or command that shows it. */
+/** Returns the `Loss` for a value whose old state is unknown. `read` is the statement or command that shows the value. */
 export function toBeNoted(name: string, read: string): Loss {
   return { destroys: message(unknownOld, { name, read }), isNoted: true };
 }
 
-/** Plain text is a command that only reads. */
+/** An action, or the text of a read-only command. */
 export type Command = Action | string;
 
 export function commandLines(commands: readonly Command[], access: Access): string[] {
@@ -102,7 +105,7 @@ export function withRevived(state: ClusterState, ids: readonly string[]): Cluste
   return { ...state, dead: new Set([...state.dead].filter((id) => !ids.includes(id))) };
 }
 
-/** A copy of a map with one value set, or taken out if it is undefined. */
+/** Returns a copy of `map` with one entry set, or deleted if `value` is undefined. */
 export function withEntry<Value>(
   map: ReadonlyMap<string, Value>,
   key: string,

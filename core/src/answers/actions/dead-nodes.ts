@@ -1,4 +1,7 @@
-/** How nodes whose machines are dead are replaced. Source: pingcap/tiup, Manager.ScaleIn, ScaleOut and DestroyTombstone. */
+/**
+ * Provides the actions that replace nodes on dead machines. Source: pingcap/tiup, Manager.ScaleIn, ScaleOut and
+ * DestroyTombstone.
+ */
 
 import { tr } from '../../base/messages/message';
 import type { Action } from './action';
@@ -15,17 +18,20 @@ export const scaleOutEndsWithError = tr(
 
 const deleted = tr('The nodes’ data is deleted.');
 
-/** Takes nodes out at once. A store that PD still counts needs `drainStores` instead. */
+/** Returns an action that removes nodes at once. Use `drainStores` for a store that PD still counts. */
 export function dropNodes(nodes: readonly NodeName[]): Action {
   return { ...removeNodes(nodes, true), undo: destroys(deleted) };
 }
 
-/** TiUP lists them until they are Tombstone and pruned by force. */
+/** Returns an action that scales stores in. TiUP lists the stores until they are Tombstone and pruned by force. */
 export function drainStores(stores: readonly NodeName[]): Action {
   return { ...removeNodes(stores, false), undo: destroys(deleted) };
 }
 
-/** Kubernetes makes the Pods anew, empty. TiDB Operator v1 names a claim by the component and the Pod. */
+/**
+ * Returns an action that deletes Pods and their volume claims, so that Kubernetes recreates them empty. TiDB Operator
+ * v1 names a claim after the component and the Pod.
+ */
 export function emptyPods(pods: readonly NodeName[]): Action {
   const ids = idsOf(pods);
   const claimsOf = (own: readonly NodeName[]) =>
@@ -39,7 +45,7 @@ export function emptyPods(pods: readonly NodeName[]): Action {
         const claims = claimsOf(some).map(shellWord).join(' ');
         return claims === '' ? [] : kubectl(own, 'delete pvc', `${claims} --wait=false`);
       }),
-      // A Pod on a dead Node never confirms its end.
+      // A Pod on a dead Node never confirms its termination, so the deletion is forced.
       ...podCommands(access, 'delete pod', ids, '--force --ignore-not-found'),
     ],
     apply: (state) => {
@@ -50,7 +56,7 @@ export function emptyPods(pods: readonly NodeName[]): Action {
   };
 }
 
-/** Nodes on machines that the user chooses, and writes into `file`. The description does not have them. */
+/** Returns an action that adds nodes on machines that the user lists in `file`. The modelled state does not change. */
 export function addNodes(role: string, file = `${role}.yaml`): Action {
   return {
     commands: (access) =>

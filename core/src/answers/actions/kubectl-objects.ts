@@ -1,33 +1,33 @@
-/** The objects that the API server holds, and JSON merge patches of them (RFC 7386). */
+/** Models the objects that the Kubernetes API server holds, and JSON merge patches of them (RFC 7386). */
 
 import type { Json } from '../../base/text/json/value';
 import { asObject, fieldOf, type JsonObject } from '../../base/text/json/value';
 
 export interface ObjectName {
-  /** As kubectl takes it: `tidbcluster`, `tikvgroup`. */
+  /** The kind as kubectl accepts it, such as `tidbcluster` or `tikvgroup`. */
   readonly kind: string;
-  /** Empty becomes a shell variable: `${CLUSTER}`, `${TIKV_GROUP}`. */
+  /** The object's name. An empty name becomes a shell variable such as `${CLUSTER}` or `${TIKV_GROUP}`. */
   readonly name: string;
-  /** Where it may differ from the cluster's. */
+  /** The object's namespace, if it may differ from the cluster's. */
   readonly namespace?: string;
-  /** An earlier object of the cluster has this kind and name, in another namespace. */
+  /** True if an earlier object of the cluster has the same kind and name in another namespace. */
   readonly isNamesake?: boolean;
 }
 
-/** By `objectKey`, as their manifests have them: without defaults and without what the server or the operator adds. */
+/** Objects by `objectKey`, as written in their manifests: without defaults or fields added by the server or operator. */
 export type Objects = ReadonlyMap<string, JsonObject>;
 
 export function objectKey({ kind, name, namespace, isNamesake }: ObjectName): string {
   return `${kind} ${isNamesake ? `${namespace}/` : ''}${name}`;
 }
 
-/** A copy with one value set. A null stays, so this builds patches too. */
+/** Returns a copy of `into` with the value at a path set. A null is kept, so the result can serve as a patch. */
 export function withValue(into: Json | undefined, [key, ...below]: readonly string[], value: Json): Json {
   const object = asObject(into);
   return key === undefined ? value : { ...object, [key]: withValue(fieldOf(object, key), below, value) };
 }
 
-/** Objects are merged, null takes a key out, and anything else replaces what was there. */
+/** Applies a merge patch: objects are merged, null deletes a key, and any other value replaces the old value. */
 export function mergePatch(target: Json | undefined, patch: Json): Json {
   const changes = asObject(patch);
   if (changes === undefined) return patch;
@@ -39,7 +39,7 @@ export function mergePatch(target: Json | undefined, patch: Json): Json {
   return Object.fromEntries(result);
 }
 
-/** The patch that takes `patch` back on `target`. */
+/** Returns the patch that restores `target` after `patch` was applied to it. */
 export function inversePatch(target: Json | undefined, patch: Json): Json {
   const [old, changes] = [asObject(target), asObject(patch)];
   if (old === undefined || changes === undefined) return target ?? null;

@@ -1,4 +1,4 @@
-/** What kubectl does to the objects of TiDB Operator. */
+/** Provides the kubectl actions on the objects of TiDB Operator. */
 
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Json } from '../../base/text/json/value';
@@ -18,22 +18,22 @@ const messages = {
   claims: tr('The volume claims of {name} are deleted, with the data on them.'),
 };
 
-/** The Pods of one description: a component of a TidbCluster, or a group of TiDB Operator v2. */
+/** A set of Pods with one spec: a component of a TidbCluster, or a group of TiDB Operator v2. */
 export interface Workload {
   readonly object: ObjectName;
-  /** Below `spec`: `[tikv]` in a TidbCluster, nothing in a group. */
+  /** The path below `spec`: such as `[tikv]` in a TidbCluster, and empty in a group. */
   readonly path: readonly string[];
 }
 
 /** A new value of this annotation makes the operator restart Pods gracefully. */
 export const restartAnnotation = 'tidb.pingcap.com/restartedAt';
 
-/** A command in the cluster's namespace: `kubectl(access, 'get', 'pod -o wide')`. */
+/** Returns a kubectl command in the cluster's namespace. Example: `kubectl(access, 'get', 'pod -o wide')`. */
 export function kubectl({ namespace }: Pick<Access, 'namespace'>, verb: string, rest: string): string {
   return `kubectl ${verb} -n ${wordOr('NAMESPACE', namespace)} ${rest}`;
 }
 
-/** A command that names Pods by their ids, once for each of their namespaces. */
+/** Returns one kubectl command for each namespace of the Pods with these ids. */
 export function podCommands(access: Access, verb: string, ids: readonly string[], flags = ''): string[] {
   return byNamespace(
     access,
@@ -43,7 +43,7 @@ export function podCommands(access: Access, verb: string, ids: readonly string[]
   );
 }
 
-/** Lists the Pods of all namespaces of the cluster. */
+/** Returns the commands that list the Pods in all namespaces of the cluster. */
 export function showPods(access: Access): string {
   const others = [...new Set(access.podNamespaces?.values())].map((namespace) => ({ namespace }));
   return [access, ...others].map((own) => kubectl(own, 'get', 'pod -o wide')).join('\n');
@@ -68,7 +68,7 @@ function withObject(state: ClusterState, object: ObjectName, value: JsonObject |
   return { state: { ...state, objects: withEntry(state.objects, objectKey(object), value) } };
 }
 
-/** The paths below `spec` that ask for Pods with data or connections. */
+/** Returns the paths below `spec` of the components that have at least one replica. */
 function pathsWithPods({ kind }: ObjectName, value: Json | undefined): string[][] {
   const paths =
     kind === 'tidbcluster' ? components.map(({ key }) => [key]) : kind.endsWith('group') ? [[]] : [];
@@ -76,8 +76,8 @@ function pathsWithPods({ kind }: ObjectName, value: Json | undefined): string[][
 }
 
 /**
- * Applies a merge patch. `restarted`: Pods that read it only at their start. A rollback restarts them again, and
- * passes `newer` as for `SecretVariables`.
+ * Returns an action that applies a merge patch and restarts the Pods in `restarted`, which read the patched values
+ * only at startup. A rollback restarts them again, and passes `newer` (see `SecretVariables`).
  */
 export function patchObject(
   object: ObjectName,
@@ -96,7 +96,7 @@ export function patchObject(
       const old = state.objects.get(objectKey(object));
       if (old === undefined) return refusal(messages.missing, object);
       const patched = asObject(mergePatch(old, patch));
-      // The operator stops looking after a component that is taken out, and its Pods run on.
+      // The operator stops managing a component that is removed from the spec, and its Pods keep running.
       const orphans = pathsWithPods(object, old).some((path) => !valueAt(patched, ['spec', ...path]));
       if (orphans) return refusal(messages.hasPods, object);
       const objects = withEntry(state.objects, objectKey(object), patched);
@@ -106,7 +106,7 @@ export function patchObject(
       const applied = action.apply(before);
       const objects = withKeysKept(before, 'state' in applied ? applied.state : before)?.objects;
       if (objects === undefined) return { destroys: message(noWayBack) };
-      // Key by key: other tools have labels and annotations there too.
+      // Restore labels and annotations key by key, because other tools also write to these maps.
       const old = mergePatch(
         { metadata: { labels: {}, annotations: {} } },
         objects.get(objectKey(object)) ?? {},
@@ -117,30 +117,30 @@ export function patchObject(
   return action;
 }
 
-/** Sets the number of Pods. */
+/** Returns an action that sets the number of Pods. */
 export function scalePods({ object, path }: Workload, replicas: number): Action {
   return patchObject(object, withValue({}, ['spec', ...path, 'replicas'], replicas));
 }
 
-/** The Pods of a role, where no manifest is at hand. The name of a group of TiDB Operator v2 is left to a variable. */
+/** Returns the Pods of a role without reading a manifest. A group of TiDB Operator v2 is named by a shell variable. */
 export function workloadOf({ cluster, operator }: Access, role: string): Workload {
   return operator === 'v2'
     ? { object: { kind: `${role}group`, name: '' }, path: [] }
     : { object: { kind: 'tidbcluster', name: cluster }, path: [role] };
 }
 
-/** The same as a command, with the number in `${REPLICAS}`. */
+/** Returns a command that sets the number of Pods to `${REPLICAS}`. */
 export function scaleCommand(access: Access, { object, path }: Workload): string {
   const patch = flowPatch([...path, 'replicas'], `\${REPLICAS}`);
   return about(access, 'patch', object, ` --type merge -p ${patch}`);
 }
 
-/** A patch in YAML, whose value the shell fills in. */
+/** Returns a patch in flow-style YAML, in double quotes so that the shell expands `value`. */
 function flowPatch(path: readonly string[], value: string): string {
   return `"spec: ${path.reduceRight((inner, key) => `{${key}: ${inner}}`, value)}"`;
 }
 
-/** Creates an object from its whole manifest. A rollback passes `newer`, as for `SecretVariables`. */
+/** Returns an action that creates an object from its manifest. A rollback passes `newer` (see `SecretVariables`). */
 export function createObject(object: ObjectName, manifest: JsonObject, newer?: Secrets): Action {
   const variables = new SecretVariables(newer);
   const json = variables.json(ownerOf(object), manifest);
@@ -154,7 +154,10 @@ export function createObject(object: ObjectName, manifest: JsonObject, newer?: S
   };
 }
 
-/** Refuses an object that still has Pods: stores would go before their Regions have moved. */
+/**
+ * Returns an action that deletes an object. It refuses an object that still has Pods, because the stores would
+ * disappear before their Regions have moved.
+ */
 export function deleteObject(object: ObjectName): Action {
   return {
     commands: (access) => [about(access, 'delete', object)],
@@ -172,7 +175,7 @@ export function deleteObject(object: ObjectName): Action {
   };
 }
 
-/** An action that leaves the manifests as they are. */
+/** Returns an action that runs `command` and leaves the manifests unchanged. */
 function onPods({ object }: Workload, command: (access: Access) => string): Action {
   return {
     commands: (access) => [command({ ...access, ...object })],
@@ -181,14 +184,20 @@ function onPods({ object }: Workload, command: (access: Access) => string): Acti
   };
 }
 
-/** A graceful rolling restart. TiDB Operator v2 ignores the annotations of `overlay.pod` (pkg/reloadable, convertOverlay). */
+/**
+ * Returns an action for a graceful rolling restart. TiDB Operator v2 ignores the annotations of `overlay.pod`
+ * (pkg/reloadable, convertOverlay).
+ */
 function restartPods(pods: Workload): Action {
   const above = pods.path.length > 0 ? pods.path : ['template', 'metadata'];
   const patch = flowPatch([...above, 'annotations', restartAnnotation], "'$(date +%FT%T)'");
   return onPods(pods, (access) => about(access, 'patch', pods.object, ` --type merge -p ${patch}`));
 }
 
-/** The labels of the Pods and their volume claims. Sources: TiDB Operator's pkg/apis/label (v1) and api/core/v1alpha1 (v2). */
+/**
+ * Returns the label selector of the Pods and their volume claims. Sources: TiDB Operator's pkg/apis/label (v1) and
+ * api/core/v1alpha1 (v2).
+ */
 function selector({ object: { kind, name }, path: [component] }: Workload): string {
   return shellWord(
     component === undefined
@@ -197,7 +206,7 @@ function selector({ object: { kind, name }, path: [component] }: Workload): stri
   );
 }
 
-/** Ends when the last Pod is gone. A store goes only after its Regions have moved, so this waits for up to a week. */
+/** Returns an action that waits for the last Pod's deletion. The timeout is a week, since Regions must move first. */
 export function waitUntilGone(pods: Workload): Action {
   return onPods(pods, (access) =>
     kubectl(access, 'wait', `pod -l ${selector(pods)} --for=delete --timeout=168h`),
@@ -208,7 +217,7 @@ function statefulSetName({ object, path }: Workload): string {
   return [object.name, ...path].join('-');
 }
 
-/** Of a component of a TidbCluster. The operator makes it anew while the component is there. */
+/** Returns an action that deletes a component's StatefulSet. The operator recreates it while the component exists. */
 export function deleteStatefulSet(pods: Workload, podsAre: 'gone' | 'kept'): Action {
   const flags = podsAre === 'kept' ? ' --cascade=orphan' : '';
   return onPods(pods, (access) =>
@@ -216,7 +225,7 @@ export function deleteStatefulSet(pods: Workload, podsAre: 'gone' | 'kept'): Act
   );
 }
 
-/** The volume claims that Pods have left. */
+/** Returns an action that deletes the volume claims that Pods have left behind. */
 export function deleteClaims(pods: Workload): Action {
   return {
     ...onPods(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),

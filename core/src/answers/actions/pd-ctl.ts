@@ -1,11 +1,11 @@
-/** How pd-ctl and curl reach PD: through TiUP, or in the Pod of PD, whose image holds pd-ctl beside the server. */
+/** Builds the pd-ctl and curl commands that reach PD: through TiUP, or inside PD's Pod, whose image has pd-ctl. */
 
 import { atLeast } from '../../base/facts/versions';
 import type { Access } from './action';
 import { atPod, podAddress, podName } from './pods';
 import { hostPort, shellWord, withInput, wordOr } from './shell';
 
-/** The files of a client certificate. Sources: TiUP's `pkg/cluster/spec`, and TiDB Operator's mounts for PD. */
+/** Returns the flags for the client certificate. Sources: TiUP's `pkg/cluster/spec`, TiDB Operator's mounts for PD. */
 export function tlsFlags({ platform, cluster, hasTls }: Access): string {
   if (hasTls !== true) return '';
   if (platform === 'kubernetes')
@@ -23,7 +23,7 @@ export function inPod(access: Access, flags = ''): string {
   return `kubectl exec${flags} -n ${wordOr('NAMESPACE', namespace)} ${wordOr('PD', podName(pdAddress))} --`;
 }
 
-/** The bare command. pd-ctl reads a piped input as more arguments, so a script needs `pdCommand`. */
+/** Returns a builder of bare pd-ctl commands. pd-ctl reads piped input as arguments, so scripts need `pdCommand`. */
 export function pdCtlOf(access: Access): (command: string) => string {
   const address = ` -u ${pdUrl(access)}${tlsFlags(access)}`;
   const program =
@@ -33,12 +33,12 @@ export function pdCtlOf(access: Access): (command: string) => string {
   return (command) => `${program} ${command}`;
 }
 
-/** Returns a call of the shell function `pd`, which `setup.ts` defines. It fails when PD refuses or is not there. */
+/** Returns a call of the shell function `pd` from `setup.ts`. The call fails if PD refuses or is unreachable. */
 export function pdCommand(command: string): string {
   return `pd ${command}`;
 }
 
-/** A change that reads a JSON list from a file. The file is written where pd-ctl runs. */
+/** Returns the commands that write `items` to a JSON file where pd-ctl runs, and then pass that file to `command`. */
 export function pdChangeFrom(access: Access, command: string, items: readonly object[]): string[] {
   const isPod = access.platform === 'kubernetes';
   const file = `${isPod ? '/tmp/' : ''}regionwise-rules.tmp`;
@@ -53,13 +53,13 @@ export function pdChangeFrom(access: Access, command: string, items: readonly ob
   ];
 }
 
-/** A store by its address, and by PD's id where a dump gives it. */
+/** Identifies a store by its address, and by PD's id if a dump has the id. */
 export interface StoreName {
   readonly address: string;
   readonly id?: number | undefined;
 }
 
-/** PD's ids of these stores as one word, joined by commas. The shell function `store_id` asks PD where one is not known. */
+/** Returns PD's ids of the stores as one comma-separated word. If an id is unknown, `store_id` asks PD at run time. */
 export function storeIds({ platform }: Access, stores: readonly StoreName[]): string {
   const addressOf = platform === 'kubernetes' ? podAddress : hostPort;
   return stores.every(({ id }) => id !== undefined)
@@ -67,7 +67,7 @@ export function storeIds({ platform }: Access, stores: readonly StoreName[]): st
     : `"$(store_id ${stores.map(({ address }) => shellWord(addressOf(address))).join(' ')})"`;
 }
 
-/** Keeps a store that is still Offline. pd-ctl has `cancel-delete` since v6.1.0. */
+/** Returns the commands that cancel the removal of an Offline store. pd-ctl has `cancel-delete` since v6.1.0. */
 export function cancelRemoval(access: Access, store: StoreName): string[] {
   const isRecent = access.version === '' || atLeast(access.version, 'v6.1.0');
   const curl = `${access.platform === 'kubernetes' ? `${inPod(access)} ` : ''}curl -fgsS -X POST${tlsFlags(access)}`;

@@ -1,4 +1,4 @@
-/** The labels that PD keeps for a store. */
+/** Provides the actions on the labels that PD keeps for a store. */
 
 import { atLeast } from '../../base/facts/versions';
 import type { StoreLabel } from '../../engines/placement/model/store';
@@ -7,7 +7,7 @@ import type { Access, Action, ClusterState } from './action';
 import { pdCommand, type StoreName, storeIds } from './pd-ctl';
 import { shellWord } from './shell';
 
-/** A store with the id of its node, which need not be the address that PD has. */
+/** A store together with the id of its node, which may differ from the store's address in PD. */
 export interface NodeStore extends StoreName {
   readonly node: string;
 }
@@ -16,7 +16,10 @@ function labelsOf({ cluster }: ClusterState, id: string): readonly StoreLabel[] 
   return cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
 }
 
-/** A store that starts adds its labels to those that PD has, and takes none away. Source: tikv/pd pkg/core/store.go, MergeLabels. */
+/**
+ * Returns the state after stores have reported their labels at startup. PD merges the reported labels into the
+ * existing labels and deletes none. Source: tikv/pd pkg/core/store.go, MergeLabels.
+ */
 export function withReportedLabels(
   state: ClusterState,
   reported: ReadonlyMap<string, readonly StoreLabel[]>,
@@ -42,7 +45,7 @@ function setLabel(store: NodeStore, label: StoreLabel): Action {
   };
 }
 
-/** Takes one label away. Before v6.5, pd-ctl can only replace all of them, by `rest`. */
+/** Returns an action that deletes one label. Before v6.5, pd-ctl can only replace all labels, so it writes `rest`. */
 export function deleteLabel(store: NodeStore, key: string, rest: readonly StoreLabel[]): Action {
   return {
     commands: (access) => {

@@ -1,6 +1,6 @@
 /**
- * Actions that rebuild a PD without a majority. Sources: tikv/pd tools/pd-recover, and the page pd-recover in the docs
- * of TiDB and of TiDB Operator v1.
+ * Provides the actions that rebuild a PD cluster that has lost its majority. Sources: tikv/pd tools/pd-recover, and
+ * the page pd-recover in the docs of TiDB and of TiDB Operator v1.
  */
 
 import { message, tr } from '../../base/messages/message';
@@ -22,13 +22,13 @@ const messages = {
   notRebuilt: tr('pd-recover needs a PD that has a leader.'),
 };
 
-/** `--from-old-member` of pd-recover. */
+/** The first version in which pd-recover has `--from-old-member`. */
 export const fromOldMemberSince = 'v5.3.0';
 
-/** `health` is answered once PD has a leader. */
+/** A command that waits for PD. PD answers `health` only when it has a leader. */
 const waitForPd = `until ${pdCommand('health')} | grep '"health": true'; do sleep 5; done`;
 
-/** Starts one member as the only one. The flag is in force for this start alone. */
+/** Returns an action that starts `member` as the only PD member. `--force-new-cluster` applies to this start only. */
 export function forceNewCluster(member: string): Action {
   const onTiup = (access: Access) => {
     const edit = (script: string) =>
@@ -44,7 +44,7 @@ export function forceNewCluster(member: string): Action {
       edit('s| --force-new-cluster||g'),
     ];
   };
-  // In debug mode the Pod's start script idles. A copy of it starts PD with the Pod's own arguments.
+  // In debug mode the Pod's start script idles. An edited copy of the script starts PD with the Pod's own arguments.
   const inDebugMode = (access: Access) => [
     ...podCommands(access, 'annotate pod', [member], 'runmode=debug --overwrite'),
     `until ${inPod(access)} grep runmode /etc/podinfo/annotations; do sleep 5; done`,
@@ -63,7 +63,10 @@ export function forceNewCluster(member: string): Action {
   };
 }
 
-/** On TiUP the user has emptied the members' data directories. On Kubernetes only the first member starts. */
+/**
+ * Returns an action that starts PD without data. On TiUP the user must have emptied the members' data directories. On
+ * Kubernetes only the first member starts.
+ */
 export function startEmptyPd(members: readonly string[]): Action {
   const inPods = (access: Access) => [
     `cluster_id=$(${kubectl(access, 'get', `tidbcluster ${wordOr('CLUSTER', access.cluster)} -o 'jsonpath={.status.clusterID}'`)})`,
@@ -82,7 +85,7 @@ export function startEmptyPd(members: readonly string[]): Action {
   };
 }
 
-/** The operator does not scale a PD without a majority, so its StatefulSet is scaled too. */
+/** Returns commands that scale PD and its StatefulSet, because the operator does not scale a PD without a majority. */
 function setPdReplicas(access: Access, count: number): string[] {
   const name = wordOr('CLUSTER', access.cluster);
   return [
@@ -96,7 +99,10 @@ function withMembers(state: ClusterState, pdMembers: readonly string[]): Cluster
   return withRecovery(state, { pdMembers, stopped, pdNeeds: 'pd-recover' });
 }
 
-/** Moves PD's next ID past all that are in use. Either form leaves PD without its records of the stores. */
+/**
+ * Returns an action that runs pd-recover, which moves PD's next ID past all IDs in use. In both modes PD loses its
+ * records of the stores.
+ */
 export function recoverPd(from: 'old-member' | 'empty'): Action {
   return {
     commands: (access) => {
@@ -129,7 +135,7 @@ export function recoverPd(from: 'old-member' | 'empty'): Action {
   };
 }
 
-/** PD reads what pd-recover wrote only at its start. */
+/** Returns an action that restarts PD. PD reads what pd-recover wrote only at startup. */
 export function restartPd(members: readonly string[]): Action {
   return {
     commands: (access) => [

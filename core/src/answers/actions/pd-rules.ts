@@ -1,4 +1,4 @@
-/** Actions on PD's placement rules. Each is one request, which PD takes whole or not at all. */
+/** Provides the actions on PD's placement rules. Each action is one request, which PD applies atomically. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
@@ -18,7 +18,7 @@ export function ruleKey({ groupId, id }: Rule): string {
   return `${groupId}/${id}`;
 }
 
-/** A rule as pd-ctl reads it, without what is PD's default. */
+/** Returns a rule in the JSON format of pd-ctl, without the fields that have PD's default values. */
 export function ruleJson(rule: Rule): object {
   const constraints = rule.labelConstraints.map(({ key, op, values }) => ({ key, op, values }));
   return {
@@ -37,7 +37,7 @@ export function ruleJson(rule: Rule): object {
   };
 }
 
-/** Writes some rules and deletes others. pd-ctl deletes a rule that is saved without a count. */
+/** Returns an action that saves `rules` and deletes `dropped`. pd-ctl deletes a rule that is saved without a count. */
 export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = []): Action {
   const steps = [
     ...rules.map((rule): BatchStep => ({ action: 'add', rule })),
@@ -62,7 +62,10 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
   };
 }
 
-/** Replaces these groups by what `set` has of them. Without `--partial`, PD would delete all others: TiFlash's and the policies' too. */
+/**
+ * Returns an action that replaces the rule groups `ids` with their contents in `set`. Without `--partial`, PD would
+ * delete all other groups, including those of TiFlash and of the placement policies.
+ */
 export function saveBundles(ids: readonly string[], set: RuleSet | undefined): Action {
   const bundles = ids.map((id) => ({
     ...groupIn(set, id),
@@ -97,7 +100,7 @@ export function setRuleGroup(group: RuleGroup): Action {
   };
 }
 
-/** A group that nobody has set has the index 0 and overrides nothing. */
+/** Returns the rule group `id` of `set`. A group that was never set has index 0 and overrides nothing. */
 export function groupIn(set: RuleSet | undefined, id: string): RuleGroup {
   const { index = 0, override = false } = set?.groups.find((group) => group.id === id) ?? {};
   return { id, index, override };
@@ -107,7 +110,7 @@ function changed(state: ClusterState, change: RuleChange): Applied {
   const { cluster, topology } = state;
   const { rules, view } = cluster;
   if (rules === undefined) return { refusal: message(messages.off) };
-  // A rule must match a store. The labels of Pods are not known, and with no store nothing is checked.
+  // PD requires each rule to match a store. Pods have unknown labels, so they are left out, which skips the check.
   const stores = cluster.stores.flatMap(({ node, store }) => (topology.servers.has(node.id) ? store : []));
   const result = changeRules(rules, change, {
     keyType: view.config.keyType,

@@ -1,4 +1,4 @@
-/** Actions on PD's schedulers and on what it holds of a store. Source: tikv/pd tools/pd-ctl/pdctl/command. */
+/** Provides the actions on PD's schedulers and store records. Source: tikv/pd tools/pd-ctl/pdctl/command. */
 
 import { message, tr } from '../../base/messages/message';
 import { type Access, type Action, withEntry } from './action';
@@ -25,7 +25,7 @@ export function addScheduler(name: string): Action {
   return setting(name, 'running', `scheduler add ${shellWord(name)}`, () => removeScheduler(name));
 }
 
-/** `evict-leader-scheduler-4` takes store 4 out and leaves the others. */
+/** Returns an action that removes a scheduler. `evict-leader-scheduler-4` removes only store 4 from that scheduler. */
 export function removeScheduler(name: string): Action {
   return setting(name, undefined, `scheduler remove ${shellWord(name)}`);
 }
@@ -42,12 +42,12 @@ export function evictLeaders(store: StoreName): Action {
   );
 }
 
-/** `weights`: PD's id, the weight for leaders and that for Regions. */
+/** Returns an action that sets a store's weights. `weights` has PD's store id, the leader weight and the Region weight. */
 export function setStoreWeight(weights: string): Action {
   return setting(`weight of store ${weights.split(' ')[0]}`, weights, `store weight ${weights}`);
 }
 
-/** For a store that the deployer does not know. */
+/** Returns an action that deletes a store directly in PD, for a store that the deployer does not manage. */
 export function deleteStore(store: StoreName): Action {
   return setting(
     `state of ${store.address}`,

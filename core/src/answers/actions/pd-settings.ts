@@ -1,4 +1,4 @@
-/** Actions on PD's settings and members. */
+/** Provides the actions on PD's settings and members. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { holdsSecret } from '../../base/secrets/in-tree';
@@ -21,8 +21,8 @@ const messages = {
 };
 
 /**
- * `config set`, or its counterpart for the resource controller. A secret comes from a variable called after `secretName`.
- * Source: tikv/pd server/api/config.go, updateConfig.
+ * Returns an action that runs `config set`, or its counterpart for the resource controller. A secret value comes from
+ * a shell variable named after `secretName`. Source: tikv/pd server/api/config.go, updateConfig.
  */
 export function setPdSetting(key: string, text: string, secretName = key): Action {
   return {
@@ -57,7 +57,7 @@ export function setPdSetting(key: string, text: string, secretName = key): Actio
   };
 }
 
-/** Source: tikv/pd, `ScheduleConfig.Deprecated`. */
+/** Matches PD's deprecated settings. Source: tikv/pd, `ScheduleConfig.Deprecated`. */
 const deprecated = /^schedule\.(?:disable-.*|store-balance-rate)$/;
 
 const ranges = new Map<string, readonly [least: string, most: string, parse: (text: string) => number]>([
@@ -66,7 +66,7 @@ const ranges = new Map<string, readonly [least: string, most: string, parse: (te
 ]);
 
 function refusalOf({ cluster, topology }: ClusterState, key: string, text: string): Message | undefined {
-  // pd-ctl sends these as text, and PD wants a boolean or a list.
+  // pd-ctl sends these two settings as text, but PD expects a boolean or a list.
   if (/^keyspace\.(?:wait-region-split|pre-alloc)$/.test(key)) return message(messages.noCommand, { key });
   if (deprecated.test(key)) return message(messages.deprecated, { key });
   if (key === 'cluster-version') return message(messages.own, { key });
@@ -82,7 +82,7 @@ function refusalOf({ cluster, topology }: ClusterState, key: string, text: strin
   return odd && message(messages.strict, { store: odd.node.id });
 }
 
-/** Makes another member PD's leader. */
+/** Returns an action that makes the member `name` PD's leader. */
 export function transferPdLeader(name: string): Action {
   return {
     commands: () => [pdCommand(`member leader transfer ${shellWord(name)}`)],

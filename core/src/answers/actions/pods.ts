@@ -1,20 +1,20 @@
-/** Where kubectl finds a Pod. A TidbCluster may join a cluster from another namespace. */
+/** Resolves the name and namespace of a Pod for kubectl. A TidbCluster may join a cluster from another namespace. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Access } from './action';
 
-/** Among Pods of one name, the id is `NAME.NAMESPACE`. */
+/** Returns the name of a Pod. If several Pods have the same name, their ids are `NAME.NAMESPACE`. */
 export function podName(id: string): string {
   return id.replace(/\..*/s, '');
 }
 
-/** The access for commands about this Pod. */
+/** Returns `access` with the namespace of the Pod `id`. */
 export function atPod(access: Access, id = ''): Access {
   const namespace = access.podNamespaces?.get(id);
   return namespace === undefined ? access : { ...access, namespace };
 }
 
-/** The commands for these Pods, once for each of their namespaces. */
+/** Groups `pods` by namespace, and returns the commands for each group. */
 export function byNamespace<Pod extends { readonly id: string }>(
   access: Access,
   pods: readonly Pod[],
@@ -25,7 +25,7 @@ export function byNamespace<Pod extends { readonly id: string }>(
   );
 }
 
-/** How the address of a Pod in PD begins: `NAME.SERVICE.NAMESPACE`, as far as the id says it. */
+/** Returns the prefix of a Pod's address in PD: `NAME.SERVICE.NAMESPACE`, or `NAME` if the id has no namespace. */
 export function podAddress(id: string): string {
   const [name = '', namespace] = id.split('.');
   return namespace === undefined ? name : `${name}.${name.replace(/\d+$/, 'peer')}.${namespace}`;

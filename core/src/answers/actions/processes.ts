@@ -1,4 +1,4 @@
-/** Actions that stop and start processes. Source: pingcap/tiup pkg/cluster/operation/action.go. */
+/** Provides the actions that stop and start processes. Source: pingcap/tiup pkg/cluster/operation/action.go. */
 
 import { majority } from '../../base/facts/majority';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -29,7 +29,7 @@ export function isRunning({ dead, recovery }: ClusterState, id: string): boolean
   return !dead.has(id) && !recovery?.stopped?.includes(id);
 }
 
-/** A majority of PD's members runs, and no repair of it is half done. */
+/** Returns true if a majority of PD's members is running and no recovery of PD is unfinished. */
 export function pdServes(state: ClusterState): boolean {
   const { pdMembers = idsOf(state.cluster.nodes.filter(({ role }) => role === 'pd')), pdNeeds } =
     state.recovery ?? {};
@@ -55,7 +55,10 @@ export function stopNodes(nodes: readonly NodeName[]): Action {
   };
 }
 
-/** Nodes are named, because TiUP stops at the first machine that it cannot reach. On Kubernetes their Pods are made anew. */
+/**
+ * Returns an action that starts nodes. The command lists the nodes, because TiUP stops at the first machine that it
+ * cannot reach. On Kubernetes the Pods are recreated.
+ */
 export function startNodes(nodes: readonly NodeName[]): Action {
   const ids = idsOf(nodes);
   const without = (some: readonly string[] = []) => some.filter((id) => !ids.includes(id));
@@ -75,12 +78,13 @@ export function startNodes(nodes: readonly NodeName[]): Action {
   };
 }
 
-/** More addresses than this are no command that anybody reads. */
+/** The maximum number of addresses in one command. A longer list is unreadable. */
 const listedMost = 12;
 
 /**
- * Starts nodes whose machines are back. Kubernetes does that by itself, so there the commands show why it does not.
- * TiUP starts nothing that it has forgotten, and says that all went well: those are started by their unit.
+ * Returns an action that starts nodes whose machines are back. Kubernetes restarts Pods by itself, so there the
+ * commands only show why a Pod is down. TiUP reports success without starting a node that it no longer lists, so the
+ * nodes in `forgotten` are started through their systemd units.
  */
 export function bringBack(ids: readonly string[], forgotten: readonly string[] = []): Action {
   const known = ids.filter((id) => !forgotten.includes(id));
@@ -91,7 +95,7 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
   return {
     commands: (access) => {
       if (access.platform === 'kubernetes') {
-        // Operator v2 ends the names of Pods as it likes: no file has them.
+        // TiDB Operator v2 generates the suffix of a Pod's name, so the files do not have the names.
         const named = access.operator === 'v2' || ids.length > listedMost ? [] : ids;
         return [showNodes(access), ...podCommands(access, 'describe pod', named)];
       }
@@ -103,13 +107,13 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
   };
 }
 
-/** Lists the nodes with their state. */
+/** Returns the command that lists the nodes with their states. */
 export function showNodes(access: Access, role?: string): string {
   if (access.platform === 'kubernetes') return showPods(access);
   return tiupCommand(access, 'display', role === undefined ? '' : `-R ${role}`);
 }
 
-/** The `undo` of an action that has none. */
+/** Returns the `undo` function for an action that cannot be undone. */
 export function destroys(loss: Template): () => { readonly destroys: Message } {
   return () => ({ destroys: message(loss) });
 }

@@ -1,4 +1,7 @@
-/** A new cluster from a backup. Sources: the pages br-snapshot-manual of TiDB's docs and backup-restore-cr of TiDB Operator's. */
+/**
+ * Restores a backup into a new cluster. Sources: the pages br-snapshot-manual of TiDB's docs and backup-restore-cr of
+ * TiDB Operator's docs.
+ */
 
 import { tr } from '../../base/messages/message';
 import type { Access, Action } from './action';
@@ -20,7 +23,10 @@ function onTiup(old: Access): string[] {
   ].map((command) => command.replaceAll(`\${CLUSTER}`, `\${NEW_CLUSTER:?}`));
 }
 
-/** The user writes the new cluster's file, and on Kubernetes a Restore object. Its nodes stand for the old ones. */
+/**
+ * Returns an action that restores a backup. The user writes the new cluster's file, and on Kubernetes a Restore
+ * object. In the modelled state, the old nodes represent the new nodes.
+ */
 export function restoreBackup(): Action {
   return {
     commands: (access) =>

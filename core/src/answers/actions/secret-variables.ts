@@ -1,4 +1,4 @@
-/** JSON and YAML for a command, with a shell variable in place of each secret. */
+/** Prints JSON and YAML for a command, with a shell variable in place of each secret. */
 
 import { type Secret, secretsIn } from '../../base/secrets/in-tree';
 import type { Span } from '../../base/secrets/patterns/span';
@@ -9,24 +9,24 @@ import type { YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { shellWord, variableName, withInput } from './shell';
 
-/** Secrets by the names of their variables. */
+/** Secret values by the names of their shell variables. */
 export type Secrets = ReadonlyMap<string, string>;
 
-/** Stands before and after the name of a variable. JSON and `quotedInFlow` never write this character as it is. */
+/** The delimiter around a variable's name. JSON and `quotedInFlow` never write this character unescaped. */
 const mark = '\0';
 
-/** The variables of one command. Each is named after the place of its secret: `ORDERS_TIKV_ENV_DB_PASSWORD`. */
+/** The secret variables of one command. Each is named after its secret's path: `ORDERS_TIKV_ENV_DB_PASSWORD`. */
 export class SecretVariables {
   readonly secrets = new Map<string, string>();
-  /** The lines that escape each secret for the string that it stands in. */
+  /** The shell lines that escape each secret for the string that contains it. */
   private readonly escapes = new Set<string>();
-  /** The variable of each secret, by its path below its owner and its value. */
+  /** The variable name of each secret, keyed by the secret's path below its owner and by its value. */
   private readonly names = new Map<string, string>();
 
-  /** A rollback passes the secrets of the step that it takes back. Any other secret gets a name that starts with `OLD_`. */
+  /** A rollback passes the secrets of the step that it undoes as `newer`. Other secrets then get the prefix `OLD_`. */
   constructor(private readonly newer?: Secrets) {}
 
-  /** Returns a value as JSON, for `asArgument` or `asInput`. `owner` starts the names of its variables. */
+  /** Returns a value as JSON, for `asArgument` or `asInput`. `owner` is the prefix of the variable names. */
   json(owner: string, value: Json): string {
     const text = JSON.stringify(value);
     let [result, at] = ['', 0];
@@ -40,7 +40,7 @@ export class SecretVariables {
 
   /** Returns a node as one line of YAML, for `asInput`. */
   yaml(owner: string, node: YamlNode | undefined): string {
-    // A secret behind an alias is named after its first place.
+    // A secret that aliases repeat is named after its first occurrence.
     const secrets = new Map(
       secretsIn(node)
         .toReversed()
@@ -69,8 +69,9 @@ export class SecretVariables {
   }
 
   /**
-   * Returns the scalar in double quotes, which JSON and YAML read alike. Where it is not certain which part of it is the secret, as
-   * in a shell script, one variable stands for all of it. Otherwise the user would not know what to set.
+   * Returns the scalar in double quotes, which JSON and YAML read alike. If the secret's position in the scalar is
+   * uncertain, as in a shell script, one variable replaces the whole scalar. Otherwise the user would not know what
+   * to set.
    */
   private quoted(owner: string, { scalar: { text }, spans, path }: Secret): string {
     const whole: Span = { from: 0, to: text.length, path: [], isExact: true };
@@ -85,7 +86,7 @@ export class SecretVariables {
     return `"${result}${literal(at)}"`;
   }
 
-  /** Nodes that have the same secret at the same key share the variable of the first. */
+  /** Returns the variable name for a secret. Nodes with the same secret at the same key share the first node's variable. */
   private nameOf(owner: string, path: readonly string[], secret: string): string {
     const steps = path.filter((key) => key !== 'spec' && key !== 'template');
     const identity = JSON.stringify([steps, secret]);
@@ -103,8 +104,8 @@ export class SecretVariables {
   }
 
   /**
-   * Returns the variable that holds the secret as JSON spells it. It is empty while the user's variable is, so the command stops.
-   * A string of TOML within a string of JSON is escaped twice.
+   * Returns the name of a variable that holds the JSON-escaped secret. That variable is empty if the user's variable
+   * is empty, so the command stops. A TOML string inside a JSON string is escaped twice.
    */
   private escaped(name: string, isTwice: boolean): string {
     const once = `$(json_text "\${${name}:?}")`;
@@ -114,7 +115,7 @@ export class SecretVariables {
   }
 }
 
-/** Output drops invisible characters, and `${` would be taken for a variable to set. JSON can spell both otherwise. */
+/** Escapes invisible characters, which the output would drop, and the brace of `${`, which would look like a variable. */
 function printable(json: string): string {
   return json.replace(/[\p{Cc}\p{Cf}\u2028\u2029]|(?<=\$)\{/gu, (found) =>
     found

@@ -1,4 +1,4 @@
-/** What stands above commands: the names that they use, and the shell functions that they call. */
+/** Builds the setup lines above a block of commands: the variables and shell functions that the commands use. */
 
 import {
   type Language,
@@ -26,13 +26,13 @@ const messages = {
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
 };
 
-/** Commands that reach the cluster in one way. */
+/** Commands that share one `Access` to the cluster. */
 export interface Block {
   readonly commands: readonly Wording[];
   readonly access: Access;
 }
 
-/** Each stands before those that it calls. */
+/** The shell functions by name. A function is listed before the functions that it calls. */
 const helpers: Readonly<
   Record<string, { about: Template; body: (access: Access, language: Language) => string[] }>
 > = {
@@ -41,13 +41,13 @@ const helpers: Readonly<
     body: ({ platform }, language) => [
       `pd store | awk -v wanted="$*" 'BEGIN { count = split(wanted, address) }`,
       '  /"id":/ { id = $2; sub(/,/, "", id) }',
-      // A Pod's address is its name with that of its Service.
+      // A Pod's address is its name, a dot, and the name of its Service.
       String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
       '  END { if (found == count) { print ids; exit }',
       `    print "${translate(messages.noStore, language)}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
     ],
   },
-  // pd-ctl exits with 0 when PD refuses or is not there. It prints "Success" or the JSON of a reply only with status 200.
+  // pd-ctl exits with 0 even if PD refuses or is unreachable. It prints "Success" or JSON only for status 200.
   pd: {
     about: messages.pd,
     body: (access) => [
@@ -70,7 +70,7 @@ const helpers: Readonly<
   },
 };
 
-/** The shell expands nothing in a here-document with a quoted end. */
+/** Returns the part of a command that the shell expands, which excludes a here-document with a quoted delimiter. */
 function expanded(command: string): string {
   return command.replace(/<<'EOF'.*/s, '');
 }
@@ -80,7 +80,7 @@ function calls(commands: readonly string[], name: string): boolean {
   return commands.some((command) => call.test(expanded(command)));
 }
 
-/** The lines that a block needs, by the name that each defines: variables first, then functions. */
+/** Returns the definitions that a block needs, by name: variables first, then functions. */
 function definitionsOf({ commands, access }: Block): Map<string, Wording> {
   const functions: [name: string, text: Wording][] = [];
   const texts = commands.map((command) => (typeof command === 'string' ? command : render(command, 'en')));
@@ -101,7 +101,7 @@ function definitionsOf({ commands, access }: Block): Map<string, Wording> {
   return new Map([...variables, ...functions]);
 }
 
-/** Sets a variable that the files give. For any other, the line stops a script until it is set. */
+/** Returns the line that sets a variable. If the files give no value, the line stops the script until the user sets it. */
 function variableLine(name: string, { pdAddress = '', version, platform }: Access): Wording {
   const member = platform === 'kubernetes' ? podName(pdAddress) : hostPort(pdAddress);
   const value = name === 'PD' ? member : name === 'VERSION' ? version : '';
@@ -110,14 +110,15 @@ function variableLine(name: string, { pdAddress = '', version, platform }: Acces
   return message(verbatim(`export ${name}="\${${name}:?{hint}}"`), { hint });
 }
 
-/** The lines to run before these commands. */
+/** Returns the lines to run before the commands of `block`. */
 export function setupLines(block: Block): Wording[] {
   return [...definitionsOf(block).values()];
 }
 
 /**
- * The setup that several blocks share, and the commands of each. What differs between them, such as the address of a PD
- * that is replaced on the way, stands in each block that needs it. So a block never depends on which one ran before it.
+ * Returns the setup that several blocks share, and the commands of each block. A definition that differs between
+ * blocks, such as the address of a PD member that is replaced, is repeated in each block that needs it. A block
+ * therefore never depends on which block ran before it.
  */
 export function sharedSetup(blocks: readonly Block[]): {
   readonly setup: Wording[];

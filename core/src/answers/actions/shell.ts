@@ -1,21 +1,21 @@
 const plain = /^[\w@%+=:,./-]+$/;
 
-/** One word of a command: names come from files, and a command is copied into a shell. */
+/** Quotes `text` as one shell word if necessary. Names come from files, and users paste the commands into a shell. */
 export function shellWord(text: string): string {
   return plain.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** What a file gives, else a name to fill in: `${CLUSTER}`. Programs that read the JSON rely on this form. */
+/** Returns `text` as a shell word, or a placeholder like `${CLUSTER}` if it is empty. JSON consumers rely on this form. */
 export function wordOr(name: string, text: string | undefined): string {
   return text === undefined || text === '' ? `\${${name}}` : shellWord(text);
 }
 
-/** `ADDR:PORT` with an IPv6 address in brackets, as TiUP, PD and URLs have it. */
+/** Returns `ADDR:PORT` with an IPv6 address in brackets, as TiUP, PD and URLs write it. */
 export function hostPort(id: string): string {
   return id.replace(/^([^[]*:.*):(\d+)$/, '[$1]:$2');
 }
 
-/** Any text as the name of a shell variable. */
+/** Converts any text to a valid name for a shell variable. */
 export function variableName(text: string): string {
   return (
     text
@@ -25,17 +25,17 @@ export function variableName(text: string): string {
   );
 }
 
-/** A variable for the secret at a key. The command stops while it is not set. */
+/** Returns a reference to the variable for the secret at `key`. The command fails if the variable is not set. */
 export function secretVariable(key: string): string {
   return `\${${variableName(key)}:?}`;
 }
 
-/** For a program that exits with 0 on errors: prints its output, and fails unless a line matches `success`. */
+/** Returns `command` piped into a check that fails unless a line matches `success`. Some programs exit with 0 on errors. */
 export function checked(command: string, success: string): string {
   return `${command} | must_show ${shellWord(success)}`;
 }
 
-/** A command that reads these lines from its standard input. None of them may hold a line end. */
+/** Returns a command that reads `lines` from its standard input. No line may contain a line break. */
 export function withInput(command: string, lines: readonly string[]): string {
   return [`${command} <<'EOF'`, ...lines, 'EOF'].join('\n');
 }

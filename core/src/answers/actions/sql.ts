@@ -1,4 +1,4 @@
-/** Actions in SQL. */
+/** Provides the actions that run SQL statements. */
 
 import { message, tr } from '../../base/messages/message';
 import type { PolicyTarget } from '../../input/cluster/placement';
@@ -10,12 +10,15 @@ const messages = {
   inUse: tr('TiDB does not drop the policy {name} while {target} has it.'),
 };
 
-/** A name in SQL: `db.table` with each part in backticks. Without `parts`, the name is split at its dots. */
+/** Returns a name like `db.table` with each part in backticks. Without `parts`, the name is split at its dots. */
 function sqlName(name: string, parts: readonly string[] = name.split('.')): string {
   return parts.map((part) => `\`${part.replaceAll('`', '``')}\``).join('.');
 }
 
-/** A statement that sets the entry `name` of the state. `table`: one that it names, which may lack its database. */
+/**
+ * Returns an action that runs `text` and sets the entry `name` of the state. `table` is the table that the statement
+ * names, possibly without its database.
+ */
 function statement(
   text: string,
   name: string,
@@ -33,7 +36,7 @@ function statement(
   };
 }
 
-/** The query that shows a setting, a variable or the TiFlash replicas. Other entries are always known. */
+/** Returns the query that shows a setting, a variable or the TiFlash replicas. All other entries are always known. */
 function queryOf(entry: string): string {
   const [kind, subject, key = ''] = entry.split(' ');
   if (kind === 'GLOBAL') return `SELECT @@GLOBAL.${subject}`;
@@ -75,7 +78,7 @@ export function dropPolicy(name: string): Action {
   };
 }
 
-/** Without a policy, the target goes back to the default. */
+/** Returns an action that attaches `policy` to `target`. If `policy` is undefined, the target returns to the default. */
 export function attachPolicy(target: PolicyTarget, policy: string | undefined): Action {
   const { kind, name, parts, partition } = target;
   const what = `${kind} ${sqlName(name, parts)}${partition === undefined ? '' : ` PARTITION ${sqlName(partition, [partition])}`}`;
@@ -89,7 +92,10 @@ export function attachPolicy(target: PolicyTarget, policy: string | undefined): 
   );
 }
 
-/** Without a table, it is for each that the user finds by the query before it. `database.*` stands for a whole database. */
+/**
+ * Returns an action that sets the number of TiFlash replicas. `database.*` means a whole database. If `table` is
+ * undefined, the user runs the statement for each table that the preceding query lists.
+ */
 export function setTiflashReplicas(
   table: string | undefined,
   count: number,
@@ -115,7 +121,7 @@ export function setTiflashReplicas(
     : action;
 }
 
-/** `SET name = value`, for `CONFIG tikv key` or `GLOBAL variable`. */
+/** Returns an action that runs `SET name = value`. `name` has the form `CONFIG tikv key` or `GLOBAL variable`. */
 export function setOnline(name: string, value: string, old: string | undefined): Action {
   const literal = /^(?:[\d.]+|true|false)$/.test(value) ? value : JSON.stringify(value);
   return statement(`SET ${name} = ${literal}; SHOW WARNINGS`, name, value, () =>

@@ -1,4 +1,4 @@
-/** The topology that TiUP keeps for a deployed cluster, in the terms of an edit. Values are YAML on one line. */
+/** Models the topology that TiUP stores for a deployed cluster, as editable maps. Each value is one line of YAML. */
 
 import { groupBy } from '../../base/collections/maps';
 import { quotedInFlow } from '../../base/text/edit/copy-yaml';
@@ -11,11 +11,11 @@ import { plain } from '../../input/formats/tiup/decode';
 export type Values = ReadonlyMap<string, string>;
 
 export interface StoredTopology {
-  /** By id, each as it joined. Later edits are in `maps`. */
+  /** The instances by id, as they were when they joined. Later edits are in `maps`. */
   readonly servers: ReadonlyMap<string, Instance>;
-  /** By owner: `global`, `server_configs > tikv`, an id, `ID > config`. Settings have dotted keys. */
+  /** The values by owner: `global`, `server_configs > tikv`, an instance id, or `ID > config`. Settings have dotted keys. */
   readonly maps: ReadonlyMap<string, Values>;
-  /** Stores that were scaled in, and that TiUP lists until they are pruned. */
+  /** The ids of the stores that were scaled in. TiUP lists these stores until they are pruned. */
   readonly leaving: ReadonlySet<string>;
 }
 
@@ -82,7 +82,7 @@ function mapText(values: Iterable<readonly [string, string]> = []): string {
   return `{ ${[...values].map(([key, value]) => `${stringText(key)}: ${value}`).join(', ')} }`;
 }
 
-/** As a topology file. Stores that only a dump knows are left out. */
+/** Returns the topology as the text of a file. Stores that appear only in a dump are left out. */
 export function topologyText({ servers, maps }: StoredTopology): string {
   const below = (owner: string, names: readonly string[]) =>
     names.flatMap((name) => {

@@ -1,4 +1,4 @@
-/** `tiup cluster tls`. Source: pingcap/tiup, `Manager.TLS`, `checkTLSEnv` and `buildTLSTask`. */
+/** Models `tiup cluster tls`. Source: pingcap/tiup, `Manager.TLS`, `checkTLSEnv` and `buildTLSTask`. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Action } from './action';
@@ -9,7 +9,10 @@ export const tlsField = { owner: 'global', key: 'enable_tls' } as const;
 
 const severalMembers = tr('TiUP switches TLS only while PD has one member, and it has {count}.');
 
-/** Writes the certificates and all configurations, stops the whole cluster, and starts it again. `written`: `enable_tls` afterwards. */
+/**
+ * Returns an action that writes the certificates and all configurations, and then stops and starts the whole cluster.
+ * `written` is the new value of `enable_tls`.
+ */
 export function switchTls(hasTls: boolean, written: string | undefined): Action {
   return {
     commands: (access) => [tiupCommand(access, 'tls', hasTls ? 'enable' : 'disable')],

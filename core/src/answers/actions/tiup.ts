@@ -1,4 +1,4 @@
-/** Actions of `tiup cluster`. Source: pingcap/tiup, `components/cluster/command` and `pkg/cluster/manager`. */
+/** Provides the actions of `tiup cluster`. Source: pingcap/tiup, `components/cluster/command` and `pkg/cluster/manager`. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
@@ -33,7 +33,7 @@ const messages = {
   upgraded: tr('TiDB has no downgrade.'),
 };
 
-/** What a scale-in deletes that no other node has. */
+/** The data that a scale-in deletes and that no other node has, by role. */
 const losses: Partial<Record<Role, Template>> = {
   monitoring: tr('Prometheus’s history is deleted. Copy its data directory first.'),
   grafana: tr('Grafana’s own dashboards and users are deleted. Export them first.'),
@@ -42,7 +42,7 @@ const losses: Partial<Record<Role, Template>> = {
   drainer: tr('This Drainer’s replication ends. Note its checkpoint first.'),
 };
 
-/** TiUP stops these only when they are Tombstone and it is told to prune. */
+/** The roles whose nodes TiUP stops only when they are Tombstone and the user runs `prune`. */
 export const drainedRoles: readonly Role[] = ['tikv', 'tiflash', 'pump', 'drainer'];
 
 export function tiupCommand({ cluster }: Access, verb: string, rest = ''): string {
@@ -53,7 +53,7 @@ export function nodesFlag(ids: readonly string[]): string {
   return `-N ${shellWord(ids.map(hostPort).join(','))}`;
 }
 
-/** One line of an edit. Without a value, the key is taken out. */
+/** One edited line of the topology. An undefined `value` deletes the key. */
 export interface TopologyEdit {
   readonly owner: string;
   readonly key: string;
@@ -76,16 +76,16 @@ function editsBetween(from: StoredTopology, to: StoredTopology): TopologyEdit[] 
   });
 }
 
-/** The refusal of a command that must reach every machine. */
+/** Returns a refusal if a node of the topology is down, for commands that must reach every machine. */
 export function deadNode({ dead, topology }: ClusterState): Applied | undefined {
   const node = [...dead].find((id) => topology.servers.has(id));
   return node === undefined ? undefined : { refusal: message(messages.dead, { node }) };
 }
 
-/** A rolling restart: `-R tikv` or `-N …`, and the labels that stores report when they start. */
+/** A rolling restart, with its flags (`-R tikv` or `-N …`) and the labels that the stores report when they start. */
 export interface Reload {
   readonly flags: string;
-  /** The ids of the nodes that the flags choose. */
+  /** The ids of the nodes that the flags select. */
   readonly nodes: readonly string[];
   readonly labels: ReadonlyMap<string, readonly StoreLabel[]>;
 }
@@ -100,7 +100,7 @@ function shownValue(key: string, yaml: string): string {
   );
 }
 
-/** `edit-config`, with the lines to change in its editor as comments, and the restart that puts them in force. */
+/** Returns an action that runs `edit-config`, with the lines to change as comments, and then the optional `reload`. */
 export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): Action {
   const lines = edits.map(({ owner, key, value }) =>
     value === undefined ? `- ${owner} > ${key}` : `+ ${owner} > ${key}: ${shownValue(key, value)}`,
@@ -141,7 +141,10 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
   };
 }
 
-/** TiUP names a TiFlash by its `tcp_port`. PD lists it under `flash_service_port`, and a TiKV under what it advertises. */
+/**
+ * Returns a store with its address in PD, which may differ from its id in TiUP. TiUP names a TiFlash by `tcp_port`,
+ * while PD lists it under `flash_service_port`. PD lists a TiKV under its advertised address.
+ */
 export function storeNameOf(
   { node, store, hasPdId }: DescribedStore,
   { servers }: StoredTopology,
@@ -156,8 +159,9 @@ export function scaleOutCommands(access: Access, file: string): string[] {
 }
 
 /**
- * Writes `file` and scales out by it. TiUP ignores `server_configs` there, and takes `component_versions`. A rollback takes
- * the nodes out in `waves`. A scale-out that is itself a rollback passes `newer`, as for `SecretVariables`.
+ * Returns an action that writes `file` and scales out with it. TiUP ignores `server_configs` in that file, but
+ * accepts `component_versions`. A rollback removes the nodes in `waves`. A scale-out that is itself a rollback passes
+ * `newer` (see `SecretVariables`).
  */
 export function scaleOut(
   instances: readonly Instance[],
@@ -181,7 +185,7 @@ export function scaleOut(
     apply: (state) => {
       const taken = instances.find(({ id }) => state.topology.servers.has(id));
       if (taken !== undefined) return { refusal: message(messages.taken, { node: taken.id }) };
-      // Source: etcd, mayAddMember.
+      // PD accepts no new member while a member is down. Source: etcd, mayAddMember.
       const node = [...state.dead].find((id) => state.topology.servers.get(id)?.role === 'pd');
       if (node !== undefined && instances.some(({ role }) => role === 'pd'))
         return { refusal: message(messages.unhealthy, { node }) };
@@ -199,7 +203,7 @@ export function scaleOut(
   };
 }
 
-/** `prune` passes over a node that is not Tombstone yet, and ends without an error. */
+/** Returns an action that waits while a node is Offline. `prune` silently skips a node that is not yet Tombstone. */
 function untilDrained(instances: readonly Instance[]): Action {
   const nodes = nodesFlag(instances.map(({ id }) => id));
   return {
@@ -211,7 +215,7 @@ function untilDrained(instances: readonly Instance[]): Action {
   };
 }
 
-/** A scale-in without its inverse. `isForced` skips the machine, and forgets a store before PD has moved its data. */
+/** Returns a scale-in without `undo`. `isForced` skips the machine and removes a store before PD has moved its data. */
 export function removeNodes(
   nodes: readonly Pick<Instance, 'id' | 'role'>[],
   isForced: boolean,
@@ -231,7 +235,7 @@ export function removeNodes(
   };
 }
 
-/** `isForced` is not for stores that still count. */
+/** Returns a scale-in with its `undo`. Do not set `isForced` for stores that PD still counts. */
 export function scaleIn(instances: readonly Instance[], isForced = false): Action {
   const isDrained = instances.some(({ role }) => drainedRoles.includes(role));
   return {
@@ -267,14 +271,14 @@ function keepStores(instances: readonly Instance[], before: ClusterState): Actio
   };
 }
 
-/** Wipes the nodes that are Tombstone. Without `isForced` it fails on a machine that does not answer. */
+/** Returns an action that wipes the Tombstone nodes. Without `isForced` it fails on an unreachable machine. */
 export function prune(isForced = false): Action {
   return {
     commands: (access) => [tiupCommand(access, 'prune', isForced ? '--force' : '')],
     apply: (state) => ({
       state: { ...state, topology: withoutServers(state.topology, [...state.topology.leaving]) },
     }),
-    // PD has moved all of their copies away, so the directories hold nothing that is needed.
+    // PD has moved all copies off these nodes, so the directories hold no needed data.
     undo: () => ({ destroys: message(messages.pruned) }),
   };
 }
@@ -291,7 +295,7 @@ export const versionFlags: Readonly<Record<string, string>> = {
   tiproxy: '--tiproxy-version',
 };
 
-/** Without a version, the cluster keeps its own and only the pinned components change. */
+/** Returns an upgrade action. If `version` is undefined, only the pinned components change their versions. */
 export function upgradeCluster(version: string | undefined, pinned: readonly TopologyEdit[]): Action {
   const flags = pinned
     .map(({ key, value = '' }) => ` ${versionFlags[key]} ${shellWord(value.replaceAll('"', ''))}`)

@@ -1,6 +1,6 @@
 /**
- * Actions that take lost stores out of the Regions that have no quorum. Sources: tikv/pd pkg/unsaferecovery, and the
- * pages online-unsafe-recovery and tikv-control of TiDB's docs.
+ * Provides the actions that remove lost stores from the Regions that have no quorum. Sources: tikv/pd
+ * pkg/unsaferecovery, and the pages online-unsafe-recovery and tikv-control of TiDB's docs.
  */
 
 import { atLeast } from '../../base/facts/versions';
@@ -32,13 +32,13 @@ function online(target: string): string[] {
     pdCommand(`unsafe remove-failed-stores ${target}`),
     `while ${pdCommand(show)} | grep 'Collecting reports'; do sleep 10; done`,
     checked(pdCommand(show), 'recovery [Ff]inished'),
-    // PD forgets all Regions at the end of a recovery. It shows no hole while it knows no Region at all, so that is asked first.
+    // PD drops its Region records after a recovery, and reports no holes while it has none. Wait for a Region first.
     `until ${pdCommand('region topsize 1')} | grep '"start_key"'; do sleep 10; done`,
     `until ${pdCommand('region range-holes')} | grep -Fx '[]'; do sleep 10; done`,
   ];
 }
 
-/** PD asks every store that it knows and that is not `failed` for a report. */
+/** Applies an online recovery. PD waits for a report from every known store that is not in `failed`. */
 function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType<Action['apply']> {
   if (!pdServes(state)) return { refusal: message(messages.noPd) };
   const [store] = state.cluster.stores.flatMap(({ node, state: now }) =>
@@ -48,7 +48,10 @@ function applyOnline(state: ClusterState, failed: readonly string[]): ReturnType
   return { state: withRecovery(state, { givenUp: failed }) };
 }
 
-/** Names the lost stores to a PD that knows them, and waits until it knows all Regions again. PD makes them Tombstone. */
+/**
+ * Returns an action that reports the lost stores to PD, and waits until PD has records of all Regions again. PD must
+ * have records of these stores, and makes them Tombstone.
+ */
 export function removeFailedStores(stores: readonly StoreName[]): Action {
   return {
     commands: (access) => online(storeIds(access, stores)),
@@ -63,7 +66,10 @@ export function removeFailedStores(stores: readonly StoreName[]): Action {
   };
 }
 
-/** After pd-recover: every store that PD does not know counts as lost. So all `liveStores` must have registered first. */
+/**
+ * Returns a recovery for use after pd-recover. It treats every store that is unknown to PD as lost, so it first waits
+ * until `liveStores` stores have registered.
+ */
 export function removeUnknownStores(liveStores: number): Action {
   return {
     commands: () => [
@@ -75,14 +81,14 @@ export function removeUnknownStores(liveStores: number): Action {
   };
 }
 
-/** Prints the ids that `removeFailedStoresOffline` needs; nothing where they are known. */
+/** Returns a command that prints the ids that `removeFailedStoresOffline` needs, or no command if the ids are known. */
 export function showStoreIds(access: Access, stores: readonly StoreName[]): string[] {
   return knownIds(stores) === undefined
     ? [`stores=${storeIds(access, stores)} && echo "STORE_IDS=$stores"`]
     : [];
 }
 
-/** For the machine of each TiKV that is left, while it is stopped. `--data-dir` is there since v5.1. */
+/** Returns an action to run on the machine of each remaining TiKV while it is stopped. `--data-dir` exists since v5.1. */
 export function removeFailedStoresOffline(stores: readonly StoreName[]): Action {
   return {
     commands: ({ version }) => [
@@ -98,7 +104,7 @@ export function removeFailedStoresOffline(stores: readonly StoreName[]): Action 
   };
 }
 
-/** Asks a running TiKV. tikv-ctl has its own names for the flags of the certificate. */
+/** Returns a tikv-ctl command that queries a running TiKV. tikv-ctl has its own names for the certificate flags. */
 export function tikvRead(access: Access, store: string, command: string): string {
   const tls = tlsFlags(access)
     .replace(/ --(ca|cert|key)(?:cert)? /g, ' --$1-path ')

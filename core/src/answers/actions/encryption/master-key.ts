@@ -1,5 +1,5 @@
 /**
- * Which master key opens the data of a TiKV, or of TiFlash's learner. Source: tikv/tikv, components/encryption,
+ * Decides which master key opens the data of TiKV or of TiFlash's learner. Source: tikv/tikv, components/encryption,
  * `DataKeyManager::new`.
  */
 
@@ -10,21 +10,21 @@ export const methodKey = 'data-encryption-method';
 
 export type KeyTable = 'master-key' | 'previous-master-key';
 
-/** The settings below `security.encryption`, by the rest of their path. Texts have no quotes. */
+/** The settings below `security.encryption`, by the rest of their path. String values are unquoted. */
 export type Encryption = Values;
 
-/** The fields of a key's table. It is empty for data that was never encrypted. */
+/** The fields of a key's configuration table. Empty for data that was never encrypted. */
 export type MasterKey = Values;
 
 export const noKey: MasterKey = new Map();
 
-/** TiKV has written its data keys without encryption. */
+/** The marker for a TiKV that has written its data keys without encryption. */
 const exposed: MasterKey = new Map([['type', 'plaintext']]);
 
-/** The other fields only say how a key is reached. */
+/** The fields that identify a key. The other fields only say how to access it. */
 const identity = ['type', 'path', 'vendor', 'region', 'key-id', 'azure.keyvault-url', 'azure.hsm-url'];
 
-/** The entries below a path that ends with a dot, by the rest of theirs. */
+/** Returns the entries whose key starts with `path`, with that prefix removed. `path` ends with a dot. */
 export function below(values: Iterable<readonly [string, string]>, path: string): Values {
   return new Map(
     [...values].flatMap(([key, value]) => (key.startsWith(path) ? [[key.slice(path.length), value]] : [])),
@@ -44,14 +44,17 @@ function isSameKey(one: MasterKey, other: MasterKey): boolean {
   return identity.every((field) => textOf(one, field) === textOf(other, field));
 }
 
-/** What a running server needs. One that names a key may have encrypted with it, whatever its method is now. */
+/**
+ * Returns the key that the data of a running server needs. A server that names a key may have encrypted data with it,
+ * whatever its current method is.
+ */
 export function keyInUse(encryption: Encryption): MasterKey {
   const key = keyIn(encryption, 'master-key');
   if (isSecure(key)) return key;
   return isSecure(keyIn(encryption, 'previous-master-key')) ? exposed : noKey;
 }
 
-/** What the data needs after a start that has succeeded. */
+/** Returns the key that the data needs after a successful start. */
 export function keyAfterStart(encryption: Encryption, needed: MasterKey): MasterKey {
   const key = keyIn(encryption, 'master-key');
   if (needed.size > 0) return isSecure(key) ? key : exposed;
@@ -59,8 +62,9 @@ export function keyAfterStart(encryption: Encryption, needed: MasterKey): Master
 }
 
 /**
- * Why a server whose data needs `needed` does not start: the table that must name that key, or `exposed`. A secure key
- * fails on data keys in plain text without trying the previous one (`MemAesGcmBackend::decrypt_content`).
+ * Returns why a server whose data needs the key `needed` cannot start: the table that must name that key, or
+ * `exposed` if the data keys are stored in plain text. A secure key fails on such data keys without trying the
+ * previous key (`MemAesGcmBackend::decrypt_content`). Returns undefined if the server starts.
  */
 export function obstacleToStart(encryption: Encryption, needed: MasterKey): KeyTable | 'exposed' | undefined {
   const key = keyIn(encryption, 'master-key');

@@ -1,4 +1,4 @@
-/** The encryption of the Pods of TiKV and TiFlash, in the objects of TiDB Operator. */
+/** Reads and edits the encryption settings of TiKV and TiFlash Pods in the objects of TiDB Operator. */
 
 import { withTomlTable } from '../../../base/text/edit/toml-edit';
 import type { Json } from '../../../base/text/json/value';
@@ -10,7 +10,7 @@ import { mergePatch, withValue } from '../kubectl-objects';
 import type { KeyHolder } from './key-holder';
 import { below, type Encryption, encryptionPrefix, type MasterKey } from './master-key';
 
-/** By the kind of an object: the path of what has `replicas`, and below it those of the Pod's fields and the configuration. */
+/** Each row has an object's kind, the path of the map with `replicas`, and the nested paths of the Pod and its config. */
 const places = [
   ['tidbcluster', ['spec', 'tikv'], [], ['config']],
   ['tidbcluster', ['spec', 'tiflash'], [], ['config', 'proxy']],
@@ -18,7 +18,7 @@ const places = [
   ['tiflashgroup', ['spec'], ['template', 'spec'], ['proxyConfig']],
 ] as const;
 
-/** The fields through which a Pod gets a key file, or access to a KMS. */
+/** The fields that give a Pod a key file or access to a KMS. */
 const accessFields = [
   'additionalVolumes',
   'additionalVolumeMounts',
@@ -69,7 +69,7 @@ function leavesOf(value: Json | undefined, path: string): (readonly [string, str
   return Object.entries(object).flatMap(([key, inner]) => leavesOf(inner, `${path}${key}.`));
 }
 
-/** A configuration with this table in place of its own. Undefined for TOML that has the table inside an inline one. */
+/** Returns `config` with `table` replaced by `key`. Returns undefined for TOML that has the table in an inline table. */
 function withTable(config: Json | undefined, table: string, key: MasterKey): Json | undefined {
   if (Object.keys(asObject(config) ?? {}).length > 0)
     return [...key].reduce(

@@ -1,4 +1,4 @@
-/** Servers must be able to open their data with the configuration that an action leaves, and so with that of a rollback. */
+/** Checks that servers can open their encrypted data with the configuration that an action or a rollback leaves. */
 
 import { message, type Template, tr } from '../../../base/messages/message';
 import type { Applied, ClusterState } from '../action';
@@ -40,7 +40,7 @@ function holdersOf(state: ClusterState): KeyHolder[] {
   return [...tiupHolders(state), ...podHolders(state)];
 }
 
-/** The key that the data of each holder needs. */
+/** Returns the master key that the data of each holder needs, by the holder's id. */
 function neededKeys(state: ClusterState): Map<string, MasterKey> {
   return new Map(
     holdersOf(state).map(({ id, encryption }) => [id, state.masterKeys?.get(id) ?? keyInUse(encryption)]),
@@ -48,8 +48,9 @@ function neededKeys(state: ClusterState): Map<string, MasterKey> {
 }
 
 /**
- * `after`, with the keys that the data needs once the holders for which `restarts` holds have started. It refuses for
- * the others too: a deployer writes their files, and they may restart at any time.
+ * Returns `after` with the keys that the data needs once the holders selected by `restarts` have started. Returns a
+ * refusal if any holder could not start, selected or not: the deployer writes the files of all holders, and they may
+ * restart at any time.
  */
 export function started(
   before: ClusterState,
@@ -74,8 +75,9 @@ export function started(
 }
 
 /**
- * The state nearest to `old` that the servers of `reached` can start with. After encryption has gone on, it keeps the key.
- * After a rotation, it swaps the two keys. It is `old` itself where no key is in the way, and undefined where none helps.
+ * Returns the state closest to `old` with which the servers of `reached` can start. The result keeps the key after
+ * encryption was enabled, and swaps the two keys after a rotation. Returns `old` itself if no key blocks a start, and
+ * undefined if no key helps.
  */
 export function withKeysKept(old: ClusterState, reached: ClusterState): ClusterState | undefined {
   const needed = neededKeys(reached);

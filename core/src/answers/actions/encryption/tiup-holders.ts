@@ -1,4 +1,4 @@
-/** The encryption of the stores in TiUP's stored topology. */
+/** Reads and edits the encryption settings of the stores in TiUP's stored topology. */
 
 import { stringText } from '../../../base/text/edit/render';
 import type { ClusterState } from '../action';
@@ -37,7 +37,7 @@ function settingsOf({ topology }: Pick<ClusterState, 'topology'>, owner: string)
   return below(topology.maps.get(owner) ?? [], encryptionPrefix);
 }
 
-/** A path needs no quotes. */
+/** Returns a string as YAML. A plain file path stays unquoted. */
 function yamlText(value: string): string {
   return /^\/[\w./-]+$/.test(value) ? value : stringText(value);
 }
