@@ -1,4 +1,4 @@
-/** What TiDB Operator and Kubernetes refuse of a change, or take without doing it. */
+/** Finds the parts of a change that TiDB Operator or Kubernetes would refuse, or would accept without effect. */
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
@@ -90,7 +90,7 @@ const risks = {
   storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
 };
 
-/** Findings of an update that the order of the steps takes care of. */
+/** Matches the codes of the update findings that the order of the steps already handles. */
 const handled = /tiflash-|component-removed|claims-appended|config-not-loaded|resize-and-scale|region-size/;
 const harmless = /policy-moves-nothing|storage-class-changed|local-asks-more|webhook/;
 
@@ -106,7 +106,7 @@ const manifests: Phase = (book) => {
     const old = counterpart(manifest, manifestsOf(before));
     const findings = old === undefined ? [] : judgeUpdate(manifest.root, old.root);
     for (const { code, message: problem, at } of findings) {
-      // The operator sets it when PD first runs, and no file in git has it.
+      // The operator sets `bootstrapped` when PD first runs, so manifests in git do not have it.
       if (
         aboutBootstrap.includes(problem.template) &&
         textAt(mapAt(old?.root, 'spec'), 'bootstrapped') !== 'false'
@@ -137,7 +137,7 @@ function isOn(cluster: Cluster, key: string): boolean {
   );
 }
 
-/** The annotations that choose which Pods a scale-in removes. */
+/** Returns the `delete-slots` annotations as comparable text. They select the Pods that a scale-in removes. */
 function deleteSlots(cluster: Cluster): string {
   return manifestsOf(cluster)
     .flatMap(({ root }) =>
@@ -162,7 +162,7 @@ const switches: Phase = (book) => {
   );
   if (suspends !== undefined) book.refuse(refusals.suspended, 'suspendAction', {}, suspends.at);
   if (deleteSlots(before) !== deleteSlots(after)) book.refuse(refusals.slots, 'delete-slots');
-  // Volumes grow before the step that ends a pause.
+  // Volumes grow before the step that ends a pause, so that step would still find the cluster paused.
   const waits = changes.some(({ what }) =>
     isOn(after, 'paused') ? what !== 'quiet' : what === 'volumes' && isOn(before, 'paused'),
   );
@@ -182,14 +182,14 @@ const groups: Phase = (book) => {
   }
 };
 
-/** The zones that Kubernetes holds the Pods to. The policy of a group places only new ones. */
+/** Returns the zones to which Kubernetes restricts the Pods. A group's scheduling policy affects only new Pods. */
 function allowedZones({ pods, scheduling }: PodSet, kind: string): Zones | undefined {
   if (kind === 'tidbcluster') return scheduling.zones;
   const pod = asMap(findPath(pods, 'overlay.pod.spec')?.value);
   return selectedZone(pod) ?? requiredZones(asMap(findPath(pod, 'affinity')?.value), false);
 }
 
-/** A volume is bound to its zone, and a local one to its Node. */
+/** Checks changes to Pod scheduling. A volume is bound to its zone, and a local volume to its Node. */
 const boundVolumes: Phase = (book) => {
   const { before, after, kept, manifests: changes } = book.difference;
   const old = podsOf(before, kept);

@@ -2,24 +2,24 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { Command } from '../actions/action';
 import type { Difference } from './difference/difference';
 
-/** What is to be written into the topology or the manifests. */
+/** The changes to write into the topology or the manifests. */
 export type Edits = Partial<Pick<Difference, 'settings' | 'fields' | 'manifests' | 'relabelled'>>;
 
-/** TiUP or TiDB Operator: the actions of a change. The instances of one call have one role. */
+/** Builds the commands of a change for TiUP or TiDB Operator. All instances in one call have the same role. */
 export interface Deployer {
   readonly show: string;
-  /** `n`: the number of the step, for the name of its file. `waves`: how the nodes leave again in a rollback. */
+  /** Returns the commands that add nodes. The step number `n` names the file. A rollback removes the nodes in `waves`. */
   readonly scaleOut: (
     instances: readonly Instance[],
     n: number,
     waves: readonly (readonly Instance[])[],
   ) => Command[];
   readonly scaleIn: (instances: readonly Instance[]) => Command[];
-  /** Once they are gone or Tombstone. */
+  /** Returns the commands to run once the instances are gone or Tombstone. */
   readonly cleanUp: (instances: readonly Instance[]) => Command[];
-  /** Writes the edits, and restarts `restarted` one after another. */
+  /** Returns the commands that write the edits and restart the instances in `restarted` one by one. */
   readonly edit: (edits: Edits, restarted: readonly Instance[]) => Command[];
-  /** Whether any edit of its configuration restarts an instance. */
+  /** Returns true if any edit of the instance's configuration restarts the instance. */
   readonly restartsOnEdit: (instance: Instance) => boolean;
   readonly upgrade: () => Command[];
 }

@@ -1,4 +1,4 @@
-/** The end of a change against today. Whatever gets worse is a refusal or a risk, and the rest blocks nothing. */
+/** Compares the end state of a change with today. Whatever gets worse becomes a refusal or a risk. */
 
 import { remembered } from '../../base/collections/remembered';
 import { roleName } from '../../base/facts/roles';
@@ -28,7 +28,7 @@ const moreNodes = tr('Keep more nodes or cores, or add larger nodes first.');
 
 const otherObjective = tr('Leave this part of the change out, or change the objective.');
 
-/** What to do instead, by the resource that runs short or else by the condition. */
+/** The alternatives to suggest, keyed by the resource that runs short or else by the condition. */
 const waysOut: Readonly<Record<string, Template>> = {
   'disk-space': moreSpace,
   connections: tr('Keep more TiDB servers, or allow each more connections.'),
@@ -39,7 +39,7 @@ const waysOut: Readonly<Record<string, Template>> = {
   tiproxy: tr('Keep or add a TiProxy in another {level}.'),
 };
 
-/** Returns the new files with today's dumps and today's load. Whichever plan has observed something, it has done so on today's nodes. */
+/** Describes the new files with today's dumps and load. Observed values always refer to today's nodes. */
 export const endOf = remembered(({ sides: { today, wanted }, difference }: Runbook): Description => {
   const { removed, redeployed, relabelled, settings, placement } = difference;
   const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
@@ -57,20 +57,20 @@ export const endOf = remembered(({ sides: { today, wanted }, difference }: Runbo
   });
 });
 
-/** Returns the count of `size` for the end of a change that leaves too few stores. */
+/** Returns the number of TiKV stores that `size` recommends for the end of a change that leaves too few. */
 export function storesNeeded(book: Runbook): number {
   const tikv = ordersOf(endOf(book), 0).find(({ component }) => component === 'tikv');
   return tikv === undefined ? 0 : Math.max(tikv.present + 1, tikv.count.mid);
 }
 
-/** Refuses a change that ends overloaded or without an objective of its plan. Names all else that gets worse as a risk. */
+/** Refuses a change that ends overloaded or misses an objective of its plan. Reports other regressions as risks. */
 export function* judgingEnd(book: Runbook): Steps<void> {
   const { today, wanted } = book.sides;
   const end = endOf(book);
   const { worse: faults, old } = yield* worsening(today.description, end);
   const fatal = book.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
   const objective = wanted.plan?.objectives.survive;
-  // One cause breaks many conditions. The most direct one is named.
+  // One cause breaks many conditions, so only the most direct condition is reported.
   const [own = [], ofLosses = []] = [true, false].map((isAllUp) =>
     fatal.filter(({ what, level }) => !what.startsWith('objectives.') && (level === undefined) === isAllUp),
   );
@@ -81,7 +81,7 @@ export function* judgingEnd(book: Runbook): Steps<void> {
     if (level === undefined) book.refuse({ reason: afterwards, instead }, what, args);
     else book.refuse({ reason: missed, instead }, 'objectives.survive', args, objective?.at);
   }
-  // Whoever adds or removes nodes may do so to meet an objective, and should learn that it is still missed.
+  // A user may add or remove nodes to meet an objective, so report an objective that is still missed.
   const { added, removed } = book.difference;
   const stillMissed = old.filter(
     ({ what, isFatal }) => isFatal && what.startsWith('objectives.') && added.length + removed.length > 0,
@@ -90,7 +90,7 @@ export function* judgingEnd(book: Runbook): Steps<void> {
   nameUnknownCores(book, end);
 }
 
-/** Names a first CPU limit as a risk: a measured use cannot be converted to cores that no file gave. */
+/** Reports a newly added CPU limit as a risk, because a use measured on an unknown number of cores cannot be converted. */
 function nameUnknownCores(book: Runbook, end: Description): void {
   const { today } = book.sides;
   for (const role of ['tidb', 'tikv'] as const) {
@@ -103,10 +103,13 @@ function nameUnknownCores(book: Runbook, end: Description): void {
   }
 }
 
-/** Returns the worst fault of each condition. Each component has its own order, and the objective `survive` repeats a loss. */
+/**
+ * Returns the worst fault of each condition, and of each component for `nodes`. A loss and the objective `survive`
+ * can report the same fault, so only one of the two is kept.
+ */
 function firstOfEach(all: readonly Fault[]): Fault[] {
   const isSurvive = ({ what }: Fault) => what === 'objectives.survive';
-  // Of an unknown loss, the objective's sentence says more: it names what to add to the plan.
+  // If the result of a loss is unknown, keep the objective's sentence, which says what to add to the plan.
   const isRepeated = (fault: Fault) =>
     fault.status === 'unknown'
       ? fault.level !== undefined && all.some((one) => isSurvive(one) && one.status === 'unknown')

@@ -1,4 +1,4 @@
-/** What no order of steps can do, as far as the files and the dumps show it without a play. */
+/** Refuses the changes that no order of steps can make, as far as the files and dumps show without a simulation. */
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
@@ -112,7 +112,7 @@ const counts: Phase = (book) => {
   const stores = wanted.stores.filter(({ node }) => node.role === 'tikv');
   if (!touches || stores.length === 0) return;
   const levels = locationLabels.slice(0, locationLabels.indexOf(isolationLevel) + 1);
-  // PD goes by the labels that the stores have in this state. A rollback passes through states with renamed ones.
+  // PD uses the labels that the stores have in this state. A rollback passes through states with renamed labels.
   const count = new Set(
     stores.map(({ store }) => levels.map((level) => labelValueIn(store.labels, level)).join('/')),
   ).size;
@@ -122,7 +122,7 @@ const counts: Phase = (book) => {
     book.refuse(refusals.domains, isolationLevel, { count, replicas }, sectionOf('tikv'));
 };
 
-/** During an outage this is the only refusal: others may advise a scale-in, which deletes copies that a quorum needs. */
+/** Replaces all refusals during an outage. The others may advise a scale-in, which deletes copies that a quorum needs. */
 export const duringOutage: Phase = (book) => {
   const outage = outageNow(book.sides.today.description);
   if (outage === undefined || book.steps.length + book.refusals.length === 0) return;
@@ -132,7 +132,7 @@ export const duringOutage: Phase = (book) => {
   });
 };
 
-/** After the steps are written. */
+/** The checks that run after the steps are written. */
 export const impossible: readonly Phase[] = [
   fixedValues,
   refuseByClass,

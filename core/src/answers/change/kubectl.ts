@@ -1,4 +1,7 @@
-/** Each step patches only its own fields: `kubectl apply` of the whole file would start all steps at once. */
+/**
+ * Implements `Deployer` with kubectl. Each step patches only its own fields, because `kubectl apply` of the whole
+ * file would start all steps at once.
+ */
 
 import { groupBy } from '../../base/collections/maps';
 import { message, type Template, tr } from '../../base/messages/message';
@@ -32,7 +35,7 @@ export interface Pods extends Workload {
   readonly set: PodSet;
 }
 
-/** Changes that no patch takes back. */
+/** The changes that no patch can undo, each with its explanation. */
 const irreversible: readonly (readonly [(change: ManifestChange) => boolean, Template])[] = [
   [
     ({ what, path }) => what === 'volumes' && !path.includes('limits'),
@@ -55,7 +58,7 @@ function setsOf(object: Manifest): Pods[] {
   }));
 }
 
-/** The sets that these instances of a cluster belong to. */
+/** Returns the sets of Pods that contain these instances. */
 export function podsOf(cluster: Cluster, instances: readonly Instance[]): Pods[] {
   const ids = new Set(instances.map(({ id }) => id));
   return manifestsOf(cluster)
@@ -63,7 +66,7 @@ export function podsOf(cluster: Cluster, instances: readonly Instance[]): Pods[]
     .filter(({ set }) => set.instances.some((id) => ids.has(id)));
 }
 
-/** `state`: after the steps so far. */
+/** Returns the deployer for TiDB Operator. `state` returns the state after the steps written so far. */
 export function kubectlDeployer(access: Access, difference: Difference, state: () => ClusterState): Deployer {
   const { before, after, manifests } = difference;
   const wanted = new Set(after.instances.map(({ id }) => id));
@@ -91,7 +94,7 @@ export function kubectlDeployer(access: Access, difference: Difference, state: (
       ),
     cleanUp: (instances) => podsOf(before, instances).flatMap((pods) => afterPods(pods, difference, state())),
     edit: ({ manifests: changes = [] }, restarted) => {
-      // Whatever else changes in a Pod makes the operator restart it.
+      // Only a configuration change may need an explicit restart. The operator restarts a Pod on any other change.
       const isStale = (pods: Pods) => {
         const own = changes.filter(({ sets }) => sets.includes(pods.set));
         return own.length > 0 && own.every(({ what }) => what === 'config') && !restartsOnConfig(pods);
@@ -103,7 +106,7 @@ export function kubectlDeployer(access: Access, difference: Difference, state: (
   };
 }
 
-/** Of this set alone, or of its whole object. */
+/** Returns the changes that affect only this set of Pods, or that create or delete its whole object. */
 function changesOf({ object, set }: Pods, manifests: readonly ManifestChange[]): ManifestChange[] {
   return manifests.filter(
     ({ manifest, sets, path }) =>
@@ -112,7 +115,7 @@ function changesOf({ object, set }: Pods, manifests: readonly ManifestChange[]):
   );
 }
 
-/** A set without Pods so far gets all its new values at once. A new object's other components wait for their own steps. */
+/** Returns an action that creates a set's first Pods with all new values. Other sets of a new object start with no Pods. */
 function firstPods(pods: Pods, manifests: readonly ManifestChange[], { objects }: ClusterState): Action {
   const { object, path, set } = pods;
   const changes = changesOf(pods, manifests);
@@ -137,7 +140,7 @@ function firstPods(pods: Pods, manifests: readonly ManifestChange[], { objects }
   };
 }
 
-/** What is left to do once Pods of a set are gone. An object goes with its last Pods. */
+/** Returns the clean-up actions for after the Pods of a set are deleted. An object is deleted with its last Pods. */
 function afterPods(
   pods: Pods,
   { manifests, switchesTiflash }: Difference,
@@ -155,13 +158,13 @@ function afterPods(
   return [
     ...(isDeleted ? [] : write(changes)),
     ...(isEmptied && !isDeleted ? [deleteStatefulSet(pods, 'gone')] : []),
-    // A later TiFlash would find its old store id on the volumes, and refuse to start.
+    // A later TiFlash would find the old store id on the volumes and refuse to start.
     ...(isEmptied && set.role === 'tiflash' ? [deleteClaims(pods)] : []),
     ...(isDeleted && isLast ? [deleteObject(object)] : []),
   ];
 }
 
-/** A TidbCluster updates in place unless it is told otherwise; a group restarts unless it is. */
+/** Returns true if a configuration change restarts the Pods. The default is false in a TidbCluster and true in a group. */
 function restartsOnConfig({ object, set }: Pods): boolean {
   const text = (path: string) =>
     asScalar((findPath(set.pods, path) ?? findPath(set.spec, path))?.value)?.text;
@@ -174,7 +177,7 @@ function patchOf(patches: readonly Patch[]): Json {
   return patches.reduce<Json>((all, one) => withValue(all, fullPath(one), one.value), {});
 }
 
-/** One action for each object. */
+/** Returns one action for each changed object. */
 function write(changes: readonly ManifestChange[], restarted: readonly Pods[] = []): Action[] {
   return [...groupBy(changes, ({ manifest }) => objectKey(manifest))].map(([key, own]): Action => {
     const [{ manifest, path, value }] = own;

@@ -1,4 +1,4 @@
-/** The tasks of a change in the order that we prefer. The search leaves that order where it is not safe. */
+/** Lists the tasks of a change in the preferred order. The search deviates from that order if it is unsafe. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Steps } from '../../base/steps';
@@ -23,7 +23,7 @@ import { volumes } from './phases/volumes';
 import type { Runbook } from './runbook';
 import { needsForce } from './tiup';
 
-/** Writes all steps, and notes the flaws that are left on the way. */
+/** Writes all steps, and records the flaws that remain in intermediate states. */
 export function* writingSteps(book: Runbook, judge: StateJudge): Steps<void> {
   yield* writingInOrder(book, tasksOf(book), judge);
   if (book.refusals.length === 0) book.passing.push(...passingFlaws(book.states, judge));
@@ -31,7 +31,7 @@ export function* writingSteps(book: Runbook, judge: StateJudge): Steps<void> {
   revertedLabels(book);
 }
 
-/** Make room, restart while no data moves, and add before anything is taken away. */
+/** Returns the tasks in the preferred order: make room, restart while no data moves, and add nodes before removing any. */
 function tasksOf(book: Runbook): Task[] {
   const { state, sides, difference } = book;
   const { added, removed, kept, settings } = difference;
@@ -39,12 +39,12 @@ function tasksOf(book: Runbook): Task[] {
   const [oldPd = [], oldServers = []] = [true, false].map((isPd) =>
     leaving.filter(({ role }) => (role === 'pd') === isPd),
   );
-  // TiDB Operator chooses the Pods itself, so their members leave in one step.
+  // TiDB Operator chooses which Pods to remove, so on Kubernetes all old PD members leave in one step.
   const isDead = ({ id }: Instance) => state.dead.has(id);
   const deadPd = oldPd.filter((one) => (state.cluster.isKubernetes ? oldPd.some(isDead) : isDead(one)));
   const livePd = oldPd.filter((one) => !deadPd.includes(one));
   const replacesPd = joining.some(({ role }) => role === 'pd');
-  // Each later command of TiUP would end with an error at a dead machine that still has one of these.
+  // Every later TiUP command would fail on a dead machine that still has one of these servers.
   const stranded = oldServers.filter((one) => needsForce(state, one));
   const retiring = [...(replacesPd ? [] : livePd), ...oldServers.filter((one) => !stranded.includes(one))];
   const configuring = (moment: ReturnType<typeof momentOf>) =>
@@ -81,7 +81,7 @@ function tasksOf(book: Runbook): Task[] {
         name: `add ${role}`,
         run: () => {
           join(book, own);
-          // Until the old members have left, one place may have half of all.
+          // Until the old members have left, one location may hold half of all members.
           if (role === 'pd') leave(book, livePd);
         },
       }),
@@ -100,12 +100,15 @@ function tasksOf(book: Runbook): Task[] {
   ];
 }
 
-/** In the order of the files, but for the roles in `last`. Drainer reads what Pump has, so it joins and leaves after Pump. */
+/**
+ * Groups instances by role in file order, with the roles in `last` at the end. Drainer reads from Pump, so it joins
+ * and leaves after Pump.
+ */
 function byRole(instances: readonly Instance[], last: readonly Role[] = ['drainer']) {
   return [...groupBy(instances, ({ role }) => role)].sort(([a], [b]) => last.indexOf(a) - last.indexOf(b));
 }
 
-/** A key that comes with the upgrade. */
+/** Returns true if the change sets a key that the version before the upgrade lacks. */
 function isNewKey({ difference: { before, after } }: Runbook, change: SettingChange): boolean {
   return (
     before.version.value !== after.version.value &&
@@ -114,7 +117,7 @@ function isNewKey({ difference: { before, after } }: Runbook, change: SettingCha
   );
 }
 
-/** Returns the old keys that PD holds itself. The task of PD's other settings does not write them. */
+/** Returns the keys that PD persists and that the upgrade removes. The task for PD's other settings skips them. */
 function oldPdKeys({ difference }: Runbook): SettingChange[] {
   return difference.settings.filter((one) => isPersisted(one) && isOldKey(difference, one));
 }
@@ -130,14 +133,14 @@ function dropOldPdKeys(book: Runbook): void {
   recordPdSettings(book, onlyDropping(book.difference, old, book.state.objects));
 }
 
-/** Settings that switch over to other nodes go after those have joined, and new keys after the upgrade. */
+/** Returns when a role's settings change. A switch to other nodes waits until they join, and new keys for the upgrade. */
 function momentOf(book: Runbook, role: Role): 'first' | 'upgraded' | 'joined' {
   const own = book.difference.settings.filter((one) => one.role === role);
   if (own.some(({ key }) => key === 'binlog.enable' || key === 'disaggregated-tiflash')) return 'joined';
   return own.some((one) => isNewKey(book, one)) ? 'upgraded' : 'first';
 }
 
-/** Old keys may have to go before an upgrade, and new ones after it. */
+/** Returns the task that configures a role. Its parts drop old keys before an upgrade and add new keys after it. */
 function configure(book: Runbook, role: Role): Task {
   const { difference, cluster } = book;
   const own = difference.settings.filter((one) => one.role === role);

@@ -1,4 +1,4 @@
-/** The conditions of `change`'s verdict. */
+/** Builds the conditions and the headline of the verdict of `change`. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -26,7 +26,7 @@ const messages = {
   room: tr('{verdict}, if the data fits: the disk usage is unknown'),
 };
 
-/** `verdict`: the steps and their time, or that the change is refused. */
+/** Returns the outcome of a change. `verdict` states the steps and their duration, or that the change is refused. */
 export function changeOutcome(
   { refusals, risks, steps: drafts, difference, sides }: Runbook,
   steps: readonly Unrendered<ChangeStep>[],
@@ -36,7 +36,7 @@ export function changeOutcome(
   if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', verdict) }], []);
   const shrinks = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
   const outage = steps.find(interrupts);
-  // Risks and written effects may be outages that the simulation does not show, so such a plan promises nothing.
+  // A risk or a step's `effect` may be an outage that the simulation misses, so do not promise "no downtime" then.
   const service =
     steps.length === 0
       ? message(messages.nothing)

@@ -1,6 +1,6 @@
 /**
- * The data in parts that are each under one list of rules today, and under one in the wanted cluster. A played Region
- * belongs to one part, so that no step has to split it.
+ * Divides the data into parts. Each part has one list of placement rules today and one in the wanted cluster. A
+ * simulated Region belongs to one part, so no step has to split it.
  */
 
 import type { RuleView } from '../../engines/placement/model/cluster-view';
@@ -17,35 +17,35 @@ import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { Side, Sides } from './sides';
 
 export interface Placed extends TiflashSetting {
-  /** On TiKV. */
+  /** The placement rules for the copies on TiKV. */
   readonly rules: readonly Rule[];
 }
 
 export interface Part {
-  /** None for data that no file names a table for. */
+  /** The names of the part's tables. Empty for data for which no file names a table. */
   readonly tables: string[];
-  /** A key of it among today's rules. */
+  /** A key inside the part, for looking up today's rules. */
   readonly key: string;
-  /** Of all data, 0..1. */
+  /** The part's fraction of all data, 0..1. */
   share: number;
-  /** After the steps so far. */
+  /** The placement after the steps written so far. */
   now: Placed;
   readonly wanted: Placed;
 }
 
-/** TiFlash nodes that hold replicas. */
+/** Returns the number of TiFlash nodes that hold replicas. */
 export function tiflashNodes({ description }: Side): number {
   return description.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
 }
 
-/** Shares go by the sizes of the plan's tables; where one is not known, all parts are equal. */
+/** Returns the parts, with shares by the sizes of the plan's tables. If a size is unknown, all shares are equal. */
 export function partsOf({ today, wanted }: Sides): Part[] {
   const [was, is] = [tablesIn(today), tablesIn(wanted)];
   const ofTables = [...new Map([...was, ...is])].map(([key, { name, bytes }]) => {
     const now = placedAt(today.description, was.get(key)?.startKey);
     const tiflash = Math.min(was.get(key)?.tiflash ?? 0, tiflashNodes(today));
     const [old, next] = [was.get(key), is.get(key)];
-    // What a statement has set stays, unless the wanted files say otherwise.
+    // Replicas that a statement has set stay, unless the wanted files say otherwise.
     const isPlanned = wanted.hasOwnPlan && next?.isTiflashPlanned === true;
     const stays = old?.tiflashLabels !== undefined && next?.tiflashLabels === undefined && !isPlanned;
     const then = {
@@ -103,7 +103,7 @@ function placedAt({ rules, classes }: Description, key = ''): Placed {
   };
 }
 
-/** The cluster with the parts as its classes of data, each under its rules of the moment. */
+/** Returns the cluster with one data class for each part, under the part's current rules. */
 export function withParts(cluster: Description, parts: readonly Part[]): Description {
   const classes = parts.map(({ tables, share, now }, at): DataClass => {
     const range = tableRange(at + 1);
@@ -118,18 +118,18 @@ export function withParts(cluster: Description, parts: readonly Part[]): Descrip
   return { ...cluster, classes, regions: undefined, view: { ...cluster.view, rules } };
 }
 
-/** TiDB writes these rules itself, for a policy. */
+/** Returns true if the rules come from a placement policy. TiDB writes such rules itself. */
 function isOfPolicy({ rules }: Placed): boolean {
   return rules.some(({ groupId }) => groupId.startsWith('TiDB_'));
 }
 
-/** Puts the parts that have a policy, or get one, under the wanted rules. */
+/** Applies the wanted rules to the parts that have a policy today or in the wanted cluster. */
 export function takeWantedPolicies(parts: readonly Part[]): void {
   for (const part of parts)
     if (isOfPolicy(part.now) || isOfPolicy(part.wanted)) part.now = { ...part.now, rules: part.wanted.rules };
 }
 
-/** Puts the parts without a policy under the rules that PD holds now. Isolation by labels that no file has is left out. */
+/** Applies PD's current rules to the parts without a policy. Isolation by labels that no file has is ignored. */
 export function followRules(parts: readonly Part[], cluster: Description, unknown: readonly string[]): void {
   const { config, rules } = knownIsolation(cluster.view.config, cluster.rules, unknown);
   for (const part of parts) {

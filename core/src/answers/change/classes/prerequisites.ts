@@ -1,4 +1,4 @@
-/** Certificates and Secrets that must exist before a server starts with a new value. */
+/** Lists the certificates and Secrets that must exist before a server starts with a new value. */
 
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Json } from '../../../base/text/json/value';
@@ -25,13 +25,16 @@ const secrets = {
   ),
 };
 
-/** Sources: TiDB Operator v1.6, pkg/manager/member/pd_member_manager.go; v2.0, api/core/v1alpha1/common_types.go. */
+/**
+ * The fields that enable TLS for SQL clients, with the Secrets that each needs. Sources: TiDB Operator v1.6,
+ * pkg/manager/member/pd_member_manager.go; v2.0, api/core/v1alpha1/common_types.go.
+ */
 const clientTls = [
   [['tidb', 'tlsClient', 'enabled'], secrets.v1],
   [['template', 'spec', 'security', 'tls', 'mysql', 'enabled'], secrets.v2],
 ] as const;
 
-/** For the step that makes these edits. */
+/** Returns the prerequisites of the step that makes these edits. */
 export function prerequisites(
   settings: readonly SettingChange[],
   manifests: readonly ManifestChange[],
@@ -52,7 +55,7 @@ export function prerequisites(
   return [...files, ...mounted];
 }
 
-/** What a change writes at a path below `spec`, also where it writes a whole map above it. */
+/** Returns the value that a change writes at `wanted` below `spec`, also if the change writes a whole enclosing map. */
 function writtenAt({ path, value }: ManifestChange, wanted: readonly string[]): Json | undefined {
   return path.every((key, at) => key === wanted[at]) ? valueAt(value, wanted.slice(path.length)) : undefined;
 }

@@ -1,4 +1,7 @@
-/** What the class of a setting or a field forbids, and what has no class. */
+/**
+ * Refuses the changes that the class of a setting or field forbids, and lists the changed keys without a class. A
+ * class says how a value can change in a running cluster.
+ */
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { Dependence } from '../../../input/schemas/changes/change-class';
@@ -33,19 +36,19 @@ function because(dependence: Dependence): RefusalKind {
   return { reason: dependenceWords[dependence], instead: waysOut[dependence] };
 }
 
-/** A new node has no files yet, and nobody knows it. */
+/** Returns true if only a node's own files or identity forbid the change, so a new node may have the new value. */
 function bindsOnlyItsNode({ way }: SettingChange): boolean {
   return way?.how === 'never' && ['files', 'blobs', 'identity'].includes(way.because);
 }
 
-/** Those of nodes that stay, and those with which new nodes would join old ones of their role. */
+/** Returns the changed settings of the nodes that stay, and those in which new nodes would differ from their old peers. */
 function judgedSettings({ before, settings, inherited, switchesTiflash }: Difference): SettingChange[] {
   const hasPeers = ({ role }: SettingChange) =>
     before.instances.some((one) => one.role === role) && !(role === 'tiflash' && switchesTiflash);
   return [...settings, ...inherited.filter((one) => hasPeers(one) && !bindsOnlyItsNode(one))];
 }
 
-/** A setting with another procedure than that of the API version is judged in `procedures`. */
+/** Refuses settings and fields by their class. Procedures other than the API version are judged in `procedures`. */
 export const refuseByClass: Phase = (book) => {
   for (const setting of judgedSettings(book.difference)) {
     const { way, key, at } = setting;
@@ -54,7 +57,7 @@ export const refuseByClass: Phase = (book) => {
     if (way?.how === 'procedure' && way.procedure === 'api-version')
       book.refuse({ reason: procedureWords[way.procedure], instead: newCluster }, key, {}, at);
   }
-  // What TiUP itself refuses, and `pd_mode`, have refusals of their own.
+  // Fields that TiUP itself refuses, and `pd_mode`, are refused elsewhere.
   for (const { way, name, instance, isEditable, at } of book.difference.fields) {
     if (way?.how === 'never' && isEditable && instance !== undefined)
       book.refuse(because(way.because), name, {}, at);
@@ -64,9 +67,9 @@ export const refuseByClass: Phase = (book) => {
   }
 };
 
-/** The changed settings of which the catalogue does not say how they change. */
+/** Returns the changed keys for which the catalogue does not say how they can change. */
 export function unclassifiedKeys(difference: Difference): string[] {
-  // A move to another bucket replaces all of TiFlash. What is left here changes the place for only some nodes.
+  // A move to another bucket replaces all TiFlash nodes. A bucket change that remains here affects only some nodes.
   const isOpen = ({ way }: SettingChange) =>
     way === undefined || (way.how === 'procedure' && way.procedure === 'tiflash-bucket');
   const unknown = judgedSettings(difference).filter((one) => isOpen(one) && !isPersisted(one));

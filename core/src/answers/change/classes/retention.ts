@@ -1,4 +1,4 @@
-/** Prometheus deletes the metrics beyond a new retention, and no rollback brings them back. */
+/** Detects a shorter retention. Prometheus deletes the metrics beyond it, and no rollback restores them. */
 
 import { message, tr } from '../../../base/messages/message';
 import { asMap } from '../../../base/text/tree/walk';
@@ -15,14 +15,14 @@ import { deployedAs } from '../difference/tiup-fields';
 
 const lost = tr('Prometheus deletes the metrics beyond the new retention for good.');
 
-/** It has no command: Prometheus does this by itself after its restart. */
+/** The deletion of old metrics. It has no command, because Prometheus deletes them by itself after its restart. */
 const expiry: Action = {
   commands: () => [],
   apply: (state) => ({ state }),
   undo: () => ({ destroys: message(lost), isData: true }),
 };
 
-/** Infinite where there is no such limit. */
+/** The retention limits of Prometheus. A limit that is not set is infinite. */
 interface Retention {
   readonly days: number;
   readonly bytes: number;
@@ -30,7 +30,7 @@ interface Retention {
 
 const noLimit = Number.POSITIVE_INFINITY;
 
-/** The deletion that these edits cause, if one of them tightens a limit. */
+/** Returns the deletion of old metrics if one of the edits tightens a retention limit. */
 export function expiredMetrics(
   { before, after }: Difference,
   { fields = [], manifests = [] }: Edits,
@@ -49,7 +49,7 @@ export function expiredMetrics(
   return pairs.some(([old, now]) => now.days < old.days || now.bytes < old.bytes) ? [expiry] : [];
 }
 
-/** With a size, Prometheus gets no time. Source: TiUP, run_prometheus.sh.tpl. */
+/** Returns a TiUP Prometheus's retention. A size limit replaces the time limit. Source: TiUP, run_prometheus.sh.tpl. */
 function ofServer(cluster: Cluster, id: string): Retention {
   const instance = cluster.instances.find((one) => one.id === id);
   const text = (name: string) => String((instance && deployedAs(cluster, instance))?.values[name] ?? '');

@@ -1,4 +1,4 @@
-/** What differs between today's cluster and the wanted one. It plays nothing, so that a lens can ask for it. */
+/** The differences between today's cluster and the wanted cluster. Computing them needs no simulation, so lenses can. */
 import { groupBy } from '../../../base/collections/maps';
 import { isTombstone } from '../../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
@@ -13,27 +13,27 @@ export interface Difference {
   readonly before: Cluster;
   readonly after: Cluster;
   readonly added: readonly Instance[];
-  /** Never a store that only a dump has: no line of the change asks for that. */
+  /** The instances to remove. A store that appears only in a dump is never removed, because no edit asks for that. */
   readonly removed: readonly Instance[];
-  /** The old one must be gone before the new one can start: it has the same address, port or directory. */
+  /** Pairs in which the old instance must leave before the new one starts: they share an address, port or directory. */
   readonly redeployed: readonly Kept[];
-  /** Those that stay, as they are wanted. */
+  /** The instances that stay, as the wanted cluster describes them. */
   readonly kept: readonly Instance[];
   readonly relabelled: readonly Instance[];
-  /** TiFlash changes its architecture or its place in S3: all its old nodes are removed, and all new ones added. */
+  /** True if TiFlash changes its architecture or its S3 location. All old TiFlash nodes are then replaced. */
   readonly switchesTiflash: boolean;
   readonly settings: readonly SettingChange[];
-  /** Shared settings that change nothing for the instances that stay: the new ones start with them. */
+  /** Changed shared settings that affect no instance that stays. The new instances start with these values. */
   readonly inherited: readonly SettingChange[];
   readonly fields: readonly FieldChange[];
   readonly manifests: readonly ManifestChange[];
   readonly placement: PlacementChanges;
 }
 
-/** Instances are the same if their role and address are. What dumps say of `today` outranks its file. */
+/** Compares two clusters. Instances match by role and address. The dumps of `today` take precedence over its file. */
 export function differenceOf(today: Cluster, after: Cluster): Difference {
   const { absent, unlisted } = today.running ?? {};
-  // The deployer lists a Tombstone until it is pruned.
+  // The deployer lists a Tombstone store until it is pruned.
   const isDeployed = (one: Instance) => !absent?.has(one) || isTombstone(today, one);
   const before = absent?.size ? { ...today, instances: today.instances.filter(isDeployed) } : today;
   const kinds = [before, after]
@@ -45,7 +45,7 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const pairs = pairsOf(staying, after.instances);
   const fields = fieldChanges(before, after, pairs);
   const fixed = new Set(fields.flatMap(({ isEditable, instance }) => (isEditable ? [] : [instance])));
-  // Of a store that only a dump has, no settings are known.
+  // A store that appears only in a dump has no known settings to compare.
   const kept = pairs.filter(
     ([was, now]) => !fixed.has(now) && (was.node === undefined || was.tiflashMode === now.tiflashMode),
   );
@@ -81,7 +81,7 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   };
 }
 
-/** A file may list an address twice, by mistake. The first is then paired with the first, and the second with the second. */
+/** Pairs old and new instances by identity. If a file lists an address twice by mistake, duplicates pair up in order. */
 function pairsOf(before: readonly Instance[], after: readonly Instance[]): Kept[] {
   const old = groupBy(before, identityOf);
   const seen = new Map<string, number>();
@@ -102,7 +102,7 @@ function isInS3({ tiflashMode }: Instance): boolean {
   return tiflashMode === 'write' || tiflashMode === 'compute';
 }
 
-/** A Pod gets its labels from its Node, not from the manifest. */
+/** Returns true if a store's labels change. Always false for a Pod, which gets its labels from its Node. */
 function isRelabelled(was: Instance, now: Instance): boolean {
   return (
     now.host !== undefined &&

@@ -1,4 +1,4 @@
-/** A difference as the lines of a diff: `+ tikv 10.0.1.9:20160`, `~ tikv storage.block-cache.capacity  30GB → 24GB`. */
+/** Prints a difference as diff lines: `+ tikv 10.0.1.9:20160`, `~ tikv storage.block-cache.capacity  30GB → 24GB`. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { holdsSecret } from '../../../base/secrets/in-tree';
@@ -9,10 +9,10 @@ import { ruleKey } from '../../actions/pd-rules';
 import { storedTopologyOf } from '../../actions/stored-topology';
 import type { Difference } from './difference';
 
-/** A longer value is no overview. The steps have it in full. */
+/** The maximum length of a value in a line, in characters. The steps show longer values in full. */
 const valueMost = 60;
 
-/** Nodes that come, nodes that go, then values. A secret has no value. */
+/** Returns the lines for added nodes, then removed nodes, then changed values. The value of a secret is omitted. */
 export function differenceLines(difference: Difference): DiffLine[] {
   const { before, after, added, removed, redeployed, settings } = difference;
   const node = (sign: DiffLine['sign'], { role, id }: Instance): DiffLine => ({
@@ -58,7 +58,7 @@ function fieldLines({ before, fields }: Difference): DiffLine[] {
   );
 }
 
-/** Replicas, versions and configurations have lines of their own kind. */
+/** Returns the lines for changed manifest fields. Replicas, versions and settings are printed by other functions. */
 function manifestLines({ manifests, settings }: Difference): DiffLine[] {
   const isPlain = (value: Json | undefined) => value === null || typeof value !== 'object';
   const text = (value: Json | undefined) =>

@@ -1,4 +1,4 @@
-/** Values of Kubernetes objects that differ, each with what a change of it means. */
+/** Finds the values that differ between Kubernetes objects, and classifies the effect of each change. */
 
 import type { Json } from '../../../base/text/json/value';
 import { valueAt } from '../../../base/text/json/value';
@@ -17,23 +17,25 @@ export interface Manifest extends ObjectName {
 }
 
 export interface ManifestChange {
-  /** The wanted one; today's where it goes. */
+  /** The wanted manifest, or today's manifest if the object is deleted. */
   readonly manifest: Manifest;
-  /** Below `spec`, unless it starts with `metadata`. Empty where the whole object comes or goes. */
+  /** The path below `spec`, unless it starts with `metadata`. Empty if the whole object is created or deleted. */
   readonly path: readonly string[];
-  /** Null where it is taken out, as in a merge patch. */
+  /** The new value. Null deletes the field, as in a merge patch. */
   readonly value: Json;
   readonly old?: Json | undefined;
   /**
-   * `set`: it is written before the first Pod of a component or group comes, or after the last has gone. `pods`: something else
-   * that restarts them. `quiet`: nothing restarts. `unknown`: we know no safe procedure, so no step writes it.
+   * The kind of change.
+   * `set`: written before the first Pod of a component or group is created, or after the last Pod is deleted.
+   * `pods`: any other change that restarts the Pods. `quiet`: nothing restarts.
+   * `unknown`: no safe procedure is known, so no step writes the change.
    */
   readonly what: 'set' | 'replicas' | 'version' | 'volumes' | 'config' | 'pods' | 'quiet' | 'unknown';
-  /** The class of the field; undefined for a whole object, and for a monitor. */
+  /** The class of the field, which says how it can change. Undefined for a whole object and for a monitor. */
   readonly way?: OperatorClass | undefined;
-  /** A volume in a list gets another StorageClass, or one names its class for the first time. */
+  /** True if a volume in a list changes its StorageClass, or a volume names its class for the first time. */
   readonly changesClass?: boolean;
-  /** The Pods that it is about. */
+  /** The sets of Pods that the change affects. */
   readonly sets: readonly PodSet[];
   readonly at: Place | undefined;
 }
@@ -50,7 +52,7 @@ const meanings: Readonly<Record<OperatorClass['how'], ManifestChange['what']>> =
   never: 'unknown',
 };
 
-/** Of a TidbMonitor and its like. Their other fields restart nothing of the cluster. */
+/** Matches the volume fields of a TidbMonitor or a similar object. Its other fields restart nothing in the cluster. */
 const monitorVolumes = /(?:^|\.)(?:persistent|storage\w*)$/;
 
 export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest[] {
@@ -73,17 +75,17 @@ export function manifestsOf({ root, parts = [], kubernetes }: Cluster): Manifest
   );
 }
 
-/** The objects of a cluster as JSON. */
+/** Returns the Kubernetes objects of a cluster as JSON. */
 export function objectsIn(cluster: Cluster): Objects {
   return new Map(manifestsOf(cluster).map((one) => [objectKey(one), storedObject(one.root)]));
 }
 
-/** The same object among others. */
+/** Returns the manifest in `others` that describes the same object. */
 export function counterpart(manifest: Manifest, others: readonly Manifest[]): Manifest | undefined {
   return others.find((other) => objectKey(other) === objectKey(manifest));
 }
 
-/** The path of a change from the top of its object. */
+/** Returns the path of a change from the root of its object. */
 export function fullPath({ path }: Pick<ManifestChange, 'path'>): readonly string[] {
   return path[0] === 'metadata' ? path : ['spec', ...path];
 }
@@ -92,7 +94,7 @@ export function manifestChanges(before: Cluster, after: Cluster): ManifestChange
   const [old, wanted] = [manifestsOf(before), manifestsOf(after)];
   const whole = (manifest: Manifest, value: Json): ManifestChange => ({
     ...{ manifest, path: [], value, sets: manifest.sets },
-    // The Cluster of running groups exists, and we do not know what it holds.
+    // Running groups already have a Cluster object, and its contents are unknown.
     what: manifest.kind === 'cluster' ? 'unknown' : hasPods(manifest.sets) ? 'set' : 'quiet',
     at: value === null ? undefined : manifest.root,
   });
@@ -101,7 +103,7 @@ export function manifestChanges(before: Cluster, after: Cluster): ManifestChange
       const was = counterpart(manifest, old);
       return was === undefined ? [whole(manifest, storedObject(manifest.root))] : changesOf(was, manifest);
     }),
-    // The Cluster may just stand in a file that was not given.
+    // A missing Cluster object is not a deletion: it may be in a file that was not given.
     ...old
       .filter((one) => one.kind !== 'cluster' && counterpart(one, wanted) === undefined)
       .map((one) => whole(one, null)),
@@ -147,7 +149,7 @@ function changesOf(was: Manifest, manifest: Manifest): ManifestChange[] {
   });
 }
 
-/** Says whether all that changes is a `storage` figure which TiDB Operator v1 drops, such as TiDB's `requests.storage`. */
+/** Returns true if the only change is a `storage` value that TiDB Operator v1 ignores, like TiDB's `requests.storage`. */
 function isDroppedStorage(
   [set]: readonly PodSet[],
   path: string,
@@ -164,7 +166,7 @@ function isDroppedStorage(
   return !isRead && keys.every((one) => one === 'storage');
 }
 
-/** A map that comes or goes as a whole means as much as the weightiest of its fields. */
+/** Classifies a changed field. A map that is added or removed whole takes the most severe kind among its fields. */
 function meaningOf(path: string, old: Json | undefined, value: Json): ManifestChange['what'] {
   const own = meanings[operatorClass(path)?.how ?? 'manual'];
   const inside = /^(?:server|overlay(?:\.pod)?)$/.test(path)

@@ -1,4 +1,4 @@
-/** The part of a change that drops the settings which the new version lacks. It comes before the upgrade. */
+/** Extracts the part of a change that drops the settings that the new version lacks. That part precedes the upgrade. */
 
 import { applyEdits, removePair } from '../../../base/text/edit/edit';
 import { valueAt } from '../../../base/text/json/value';
@@ -9,13 +9,13 @@ import type { Difference } from './difference';
 import { fullPath, type ManifestChange } from './manifests';
 import type { SettingChange } from './settings';
 
-/** Returns whether the change drops a key that goes with the upgrade. */
+/** Returns true if the change drops a key that the upgrade removes. */
 export function isOldKey({ before, after }: Difference, change: SettingChange): boolean {
   const [was, is] = [before, after].map(({ version }) => change.known?.presence(version.value));
   return change.after === undefined && was === 'present' && is === 'removed';
 }
 
-/** Returns the difference that only drops `settings`, which are of one role. `objects` are the manifests as deployed at that step. */
+/** Returns a difference that only drops `settings`, all of one role. `objects` are the manifests deployed at that step. */
 export function onlyDropping(
   difference: Difference,
   settings: SettingChange[],
@@ -29,7 +29,10 @@ export function onlyDropping(
   return { ...difference, settings, fields: [], manifests };
 }
 
-/** Edits only a text of TOML. Of a map TiDB Operator keeps a fixed list of fields, which has no new keys to wait for. */
+/**
+ * Returns the change that removes `keys` from a TOML configuration. A configuration written as a map is skipped: TiDB
+ * Operator keeps only a fixed list of its fields, so it has no new keys that must wait for the upgrade.
+ */
 function dropping(change: ManifestChange, keys: readonly string[], objects: Objects): ManifestChange[] {
   const text = valueAt(objects.get(objectKey(change.manifest)), fullPath(change));
   if (typeof text !== 'string') return [];

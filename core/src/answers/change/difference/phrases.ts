@@ -1,4 +1,4 @@
-/** A difference in a few words: "adds 2 TiKV in z2". For the summary of a plan, and for the lenses of changed sections. */
+/** Summarises a difference in phrases like "adds 2 TiKV in z2", for a plan's summary and the lenses of changed sections. */
 
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
@@ -23,16 +23,16 @@ const messages = {
 };
 
 export interface Phrase {
-  /** Undefined for what is about the whole cluster. */
+  /** The role that the phrase is about. Undefined for the whole cluster. */
   readonly role: Role | undefined;
-  /** It is about `server_configs`, and not about the section of its role. */
+  /** True if the phrase is about `server_configs` rather than the section of its role. */
   readonly isShared: boolean;
   readonly text: Words;
-  /** The same in fewer words where there are some: `+2 TiKV`. */
+  /** A shorter form such as `+2 TiKV`, or the same as `text` if there is none. */
   readonly short: Words;
 }
 
-/** `2 TiKV in z2`; the instances have one role. */
+/** Returns a phrase like `2 TiKV in z2`. All instances have the same role. */
 export function countedNodes({ after }: Difference, instances: readonly Instance[]): Message {
   const [top, finer] = after.replication.locationLabels.value;
   const places = [...new Set(instances.map(({ labels }) => labels.find(({ key }) => key === top)?.value))];

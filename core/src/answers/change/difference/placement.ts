@@ -1,4 +1,4 @@
-/** Placement policies and rules that differ. */
+/** Finds the placement policies and rules that differ between two clusters. */
 
 import type { Place } from '../../../base/text/tree/node';
 import type { Rule } from '../../../engines/placement/model/rule';
@@ -12,12 +12,12 @@ export interface Attached {
 }
 
 export interface PlacementChanges {
-  /** New ones, and those with other options. */
+  /** The policies that are new or have different options. */
   readonly policies: readonly { readonly policy: PlacementPolicy; readonly isNew: boolean }[];
   readonly droppedPolicies: readonly string[];
-  /** Tables, partitions, databases and ranges that get another policy, or none. */
+  /** The tables, partitions, databases and ranges whose policy is changed or removed. */
   readonly attached: readonly Attached[];
-  /** Those with a rule or a group that is new or differs. */
+  /** The rule files that contain a new or changed rule or group. */
   readonly ruleFiles: readonly RuleFile[];
   readonly droppedRules: readonly Rule[];
 }
@@ -59,7 +59,7 @@ function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
   return new Map(placement?.policies.map((policy) => [policy.name.toLowerCase(), policy]));
 }
 
-/** The last one of each target counts. A table is told by its database only if both files always name that. */
+/** Returns the last policy attached to each target. A table's key includes its database only if `isQualified` is true. */
 function attachments({ placement }: Cluster, isQualified: boolean): Map<string, Attached> {
   return new Map(
     placement?.attachments.flatMap(({ target, policy }): [string, Attached][] => {

@@ -1,4 +1,4 @@
-/** Where TiFlash's Write Nodes keep their data. */
+/** Finds the S3 location in which TiFlash's Write Nodes keep their data. */
 
 import { withoutUrlSecrets } from '../../../base/secrets/patterns/addresses';
 import { asMap } from '../../../base/text/tree/walk';
@@ -11,7 +11,10 @@ export const placeKeys: readonly string[] = ['endpoint', 'bucket', 'root'].map(
   (name) => `storage.s3.${name}`,
 );
 
-/** As `HOST/BUCKET/ROOT`: the scheme and spare slashes name no other objects. A place without a bucket is not known. */
+/**
+ * Returns each Write Node's location as `HOST/BUCKET/ROOT`, without the scheme and redundant slashes. A node without
+ * a bucket is skipped.
+ */
 function placesOf(cluster: Cluster): string[] {
   return cluster.instances.flatMap(({ tiflashMode, config }) => {
     if (tiflashMode !== 'write') return [];
@@ -25,7 +28,7 @@ function placesOf(cluster: Cluster): string[] {
   });
 }
 
-/** A place that holds data today and that no wanted node has, with the one that follows it. */
+/** Returns an S3 location that holds data today and that no wanted node uses, with the location that replaces it. */
 export function movedPlace(before: Cluster, after: Cluster): { from: string; to: string } | undefined {
   const wanted = placesOf(after);
   const [from, to] = [placesOf(before).find((place) => !wanted.includes(place)), wanted[0]];

@@ -1,4 +1,4 @@
-/** Settings of the servers that differ between two states of a cluster, however the files spell and nest them. */
+/** Finds the server settings that differ between two states of a cluster, however the files spell and nest them. */
 
 import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
 import type { Place, YamlNode } from '../../../base/text/tree/node';
@@ -16,35 +16,35 @@ import { serverSections } from '../../../input/schemas/tiup/topology';
 
 export interface SettingChange {
   readonly role: Role;
-  /** Its map below `server_configs`: `tikv`, `tiflash-learner`. */
+  /** The name of the setting's map below `server_configs`, such as `tikv` or `tiflash-learner`. */
   readonly section: string;
   readonly key: string;
-  /** What the catalogue knows of it. */
+  /** The catalogue's entry for the setting. */
   readonly known: ConfigKey | undefined;
-  /** How this change goes, by its direction and today's defaults. Undefined where that is unknown. */
+  /** How this change can be applied, given its direction and today's defaults. Undefined if that is unknown. */
   readonly way: SettingClass | undefined;
-  /** As pd-ctl and SQL take them; undefined where the file leaves it to the default. */
+  /** The old and new values as pd-ctl and SQL accept them. Undefined if the file relies on the default. */
   readonly before: string | undefined;
   readonly after: string | undefined;
-  /** PD's dump has the new value already. */
+  /** True if PD's dump already has the new value. */
   readonly isInForce: boolean;
   /** The new value as YAML. */
   readonly written: string | undefined;
-  /** It stands at the instances, and not in the map that all share. */
+  /** True if the setting is written on the instances rather than in the shared map. */
   readonly isOwn: boolean;
-  /** Of the wanted cluster. */
+  /** The affected instances of the wanted cluster. */
   readonly instances: Instance[];
   readonly at: Place | undefined;
 }
 
-/** An instance today, and as it is wanted. */
+/** An instance in today's cluster, paired with the same instance in the wanted cluster. */
 export type Kept = readonly [before: Instance, after: Instance];
 
 interface Entry extends ConfigEntry {
   readonly isOwn: boolean;
 }
 
-/** One change for each key and new value. The old value of what PD keeps is that of its dump, where there is one. */
+/** Returns one change for each key and new value. For a setting that PD persists, a dump supplies the old value. */
 export function settingChanges(before: Cluster, after: Cluster, kept: readonly Kept[]): SettingChange[] {
   const changes = new Map<string, SettingChange>();
   for (const pair of kept) {
@@ -76,7 +76,7 @@ function changesIn(
     role;
   const [was, is] = [entriesOf(before, section, old[map]), entriesOf(after, section, now[map])];
   return [...new Map([...was, ...is])].flatMap(([key, entry]): SettingChange[] => {
-    // The labels of a machine are compared as places.
+    // The labels of an instance on a machine are compared separately, as its location.
     if (now.host !== undefined && /^server\.labels\b/.test(key)) return [];
     const known = component && configKey(component, key);
     const running =
@@ -84,7 +84,7 @@ function changesIn(
     const wanted = is.get(key);
     const texts = { before: textOf(running ?? was.get(key)?.value), after: textOf(wanted?.value) };
     const config = component && { component, map: entry.map, ...judgedBy(after, component) };
-    // A value that only the dump has otherwise is drift: nobody asked to change it.
+    // A value that differs only in the dump is drift, not a requested change.
     if (isSame({ ...texts, before: textOf(was.get(key)?.value) }, known, config)) return [];
     return [
       {
@@ -119,7 +119,7 @@ function textOf(node: YamlNode | undefined): string | undefined {
     : valueText(node);
 }
 
-/** `1h` is `60m`, and a default that is written out is still the default. */
+/** Returns true if two values mean the same: `1h` equals `60m`, and an explicit default equals an absent value. */
 function isSame(
   texts: Pick<SettingChange, 'before' | 'after'>,
   known: ConfigKey | undefined,
@@ -127,7 +127,8 @@ function isSame(
 ): boolean {
   if (texts.before === texts.after) return true;
   if (known === undefined || config === undefined) return false;
-  // What a default is depends on the version; where that is a guess, only PD's own rarely change.
+  // Defaults depend on the version. If the version is a guess, trust only PD's persisted defaults, which rarely
+  // change.
   const usual = config.guessed && !known.persisted ? undefined : known.fallback(config.version)?.toString();
   const [one, other] = [texts.before ?? usual, texts.after ?? usual];
   if (one === undefined || other === undefined) return false;
@@ -136,14 +137,14 @@ function isSame(
   return meaning(one) === meaning(other);
 }
 
-/** Settings that PD keeps, and that `config set` does not take. */
+/** Matches the settings that PD persists but that `config set` does not accept. */
 export const notPlain = /^(?:label-property|schedule\.schedulers|schedule\.store-limit(?:\.|$))/;
 
 export function isPersisted({ role, key, known }: SettingChange): boolean {
   return role === 'pd' && (known?.persisted === true || notPlain.test(key));
 }
 
-/** The value that is written, else the default. With 0, PD derives the keys of a merge from its size again. */
+/** Returns the written value, or else the default. PD derives `max-merge-region-keys` from the size if it is 0. */
 export function valueInForce(
   version: string,
   change: SettingChange,

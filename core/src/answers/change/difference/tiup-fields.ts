@@ -1,4 +1,4 @@
-/** Fields of a TiUP topology that differ, with TiUP's defaults filled in: directories, ports, limits. */
+/** Finds the fields that differ between two TiUP topologies, such as directories and ports, with defaults filled in. */
 
 import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
@@ -27,12 +27,12 @@ export interface FieldChange {
   readonly owner: string;
   readonly instance: Instance | undefined;
   readonly name: string;
-  /** The new value as YAML; undefined where it is taken out. */
+  /** The new value as YAML. Undefined if the field is deleted. */
   readonly written: string | undefined;
-  /** `tiup cluster edit-config` accepts the change. */
+  /** True if `tiup cluster edit-config` accepts the change. */
   readonly isEditable: boolean;
   readonly way: FieldClass | undefined;
-  /** Whether it does harm depends on what no file shows. */
+  /** True if the harm of the change depends on facts that no file shows. */
   readonly isDoubtful?: boolean;
   readonly at: Place | undefined;
 }
@@ -47,7 +47,7 @@ const deployed = remembered((cluster: Cluster) => {
   return { ...topology, byNode: new Map(topology.instances.map((instance) => [instance.node, instance])) };
 });
 
-/** An instance as TiUP deploys it; undefined on Kubernetes, and for a store that only a dump has. */
+/** Returns an instance as TiUP deploys it. Undefined on Kubernetes, and for a store that appears only in a dump. */
 export function deployedAs(cluster: Cluster, { node }: Instance): EffectiveInstance | undefined {
   const map = asMap(node);
   return map === undefined || cluster.kubernetes !== undefined
@@ -98,7 +98,10 @@ function asWritten(cluster: Cluster, instance: EffectiveInstance | undefined): E
   return topologyOf(cluster).instances.find(({ node }) => node === instance?.node);
 }
 
-/** `edit-config` compares TiFlash's directories before they are made absolute, so a space after a comma is no change. */
+/**
+ * Returns true if `edit-config` accepts a change to TiFlash's directories. It compares them before they are made
+ * absolute, so a space after a comma is no change.
+ */
 function keepsDirectories(
   name: string,
   was: EffectiveInstance | undefined,
@@ -108,7 +111,10 @@ function keepsDirectories(
   return field?.mutability === 'expandable' && isEditable(field, was?.values[name], is?.values[name]);
 }
 
-/** `isMeta`: the old file is TiUP's own, which also has what TiUP found out or derived. Only what the new file writes counts then. */
+/**
+ * Returns the changed fields of a section. `isMeta` is true if the old file is TiUP's own, which also has detected
+ * and derived values. Only the fields in the new file count then.
+ */
 function changesOf(
   section: MapSection,
   was: Level,
@@ -141,7 +147,7 @@ function changesOf(
   });
 }
 
-/** Whether a new instance needs the name of an old one, or a port or a directory of one on its machine. */
+/** Returns true if a new instance needs an old instance's name, or its port or directory on the same machine. */
 export function clashes(old: EffectiveInstance | undefined, now: EffectiveInstance | undefined): boolean {
   if (old === undefined || now === undefined) return false;
   if (old.section === now.section && old.values.name && old.values.name === now.values.name) return true;

@@ -1,4 +1,4 @@
-/** What `check` finds in the topology or the manifests that a state has stored. */
+/** Runs `check` on the topology or the manifests that are stored in an intermediate state of a change. */
 
 import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
@@ -14,27 +14,27 @@ import { topologyText } from '../../actions/stored-topology';
 import type { Runbook } from '../runbook';
 import { type Flaw, harms } from './flaw';
 
-/** The readers and the rules, which this layer cannot import. */
+/** The readers and rules of `check`. They are passed in because this layer cannot import them. */
 export interface Checker {
-  /** The cluster of a topology or of manifests, on the machines of both plans. Manifests have their own version. */
+  /** Reads a topology or manifests into a cluster on the machines of both plans. Manifests state their own version. */
   readonly read: (text: string, version: string) => Cluster | undefined;
-  /** The errors of a cluster, and the warnings that a step must not bring. */
+  /** Returns the errors of a cluster, and the warnings that a step must not introduce. */
   readonly findings: (cluster: Cluster) => readonly Finding[];
 }
 
 const noPump = tr('TiDB does not start with binlog.enable while there is no Pump.');
 
-/** The errors of these families are the validation of TiUP and of the servers. */
+/** Matches the rule families whose errors mirror the validation in TiUP and in the servers. */
 const validation = /^(?:tiup|config)\//;
 
-/** The topology or the manifests of a state, as a file. */
+/** Returns the topology or the manifests of a state as the text of a file. */
 export function storedText({ cluster, topology, objects }: ClusterState): string {
   return cluster.isKubernetes
     ? [...objects.values()].map((object) => JSON.stringify(object)).join('\n---\n')
     : topologyText(topology);
 }
 
-/** `nodesOf`: the ids of the nodes that serve. */
+/** Returns two functions of a state: `flawsOf` lists the new flaws of its files, `nodesOf` the ids of its serving nodes. */
 export function filesJudge({ sides, start }: Runbook, { read, findings }: Checker) {
   const { isKubernetes } = start.cluster;
   const known = new Map<string, { cluster: () => Cluster | undefined; flaws: () => Flaw[] }>();
@@ -76,7 +76,7 @@ function flawOf({ code, severity, message: why }: Finding): Flaw {
   };
 }
 
-/** No rule of `check`, because the Pump of a finished topology may be deployed apart from it. */
+/** Reports binlog without a Pump. `check` has no such rule, since a finished topology may use a Pump deployed separately. */
 function binlogFlaws(cluster: Cluster): Flaw[] {
   const writes = componentMaps(cluster, 'tidb').some((map) =>
     booleanOf(asScalar(findPath(map, 'binlog.enable')?.value)?.text),

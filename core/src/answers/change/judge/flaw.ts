@@ -1,22 +1,22 @@
 import type { Message } from '../../../base/messages/message';
 
-/** What is wrong with a state on the way, and with neither end of the change. */
+/** A problem that an intermediate state of a change has, and that neither the start nor the end has. */
 export interface Flaw {
-  /** The same for one flaw in all states: a rule's code, or `survive zone`. */
+  /** Identifies the flaw across states: a rule's code, or a text like `survive zone`. */
   readonly key: string;
-  /** `refused`: the deployer or a server does not take the state. `objective`: a failure is no longer survived. */
+  /** The severity. `refused`: the deployer or a server rejects the state. `objective`: a failure is no longer survived. */
   readonly harm: (typeof harms)[number];
-  /** The percentage of the memory that block caches take, where that is the flaw. */
+  /** The percentage of memory that the block caches take, if that is the flaw. */
   readonly share?: number;
-  /** Whole sentences. */
+  /** The explanation, in whole sentences. */
   readonly why: Message;
 }
 
-/** The mildest first. */
+/** The severities of a flaw, mildest first. */
 export const harms = ['warning', 'objective', 'error', 'refused'] as const;
 
 export interface PassingFlaw extends Flaw {
-  /** The numbers of the step that brings it and of the step that ends it. */
+  /** The numbers of the step that introduces the flaw and of the step that ends it. */
   readonly from: number;
   readonly to: number;
 }

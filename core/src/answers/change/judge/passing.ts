@@ -1,4 +1,4 @@
-/** The flaws that are left in the chosen order: each is a risk with its duration, or refuses the change. */
+/** Reports the flaws that remain in the chosen order of steps. Each becomes a risk with a duration, or a refusal. */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printDuration } from '../../../base/units/print';
@@ -16,7 +16,7 @@ export const noOrder: RefusalKind = {
   instead: tr('Make it two changes, with a file between them that has no errors.'),
 };
 
-/** One entry for each run of states with the same flaw. `states`: after each step; the last is the end of the change. */
+/** Returns one entry for each run of consecutive states with the same flaw. `states` has the state after each step. */
 export function passingFlaws(states: readonly ClusterState[], judge: StateJudge): PassingFlaw[] {
   const found: PassingFlaw[] = [];
   for (const [at, state] of states.slice(0, -1).entries()) {
@@ -31,7 +31,7 @@ export function passingFlaws(states: readonly ClusterState[], judge: StateJudge)
   return found;
 }
 
-/** `minutes`: of each step of the plan. */
+/** Returns the risk message for a temporary flaw. `minutes` has the duration of each step. */
 export function passingRisk({ from, to, why }: PassingFlaw, minutes: readonly number[]): Message {
   const time = minutes.slice(from - 1, to).reduce((sum, one) => sum + one, 0);
   return message(risk, { from, to, why, time: printDuration(time * 60_000) });

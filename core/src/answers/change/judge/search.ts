@@ -1,4 +1,4 @@
-/** Searches for an order of the tasks in which no state on the way has a flaw. */
+/** Searches for an order of the tasks in which no intermediate state has a flaw. */
 
 import { render } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
@@ -7,13 +7,16 @@ import type { Phase, Runbook } from '../runbook';
 import { type Flaw, harms } from './flaw';
 import type { StateJudge } from './state';
 
-/** Steps that stay together. */
+/** A group of steps that the search keeps together. */
 export interface Task {
   readonly name: string;
   readonly run: Phase;
-  /** The names of the tasks that it continues. */
+  /** The names of the tasks that must come before this task. */
   readonly follows?: readonly string[];
-  /** The same work in smaller tasks. They cost more restarts, so they are taken only if the whole has no safe place. */
+  /**
+   * The same work as smaller tasks. They cost more restarts, so they are used only if the whole task fits nowhere
+   * safely.
+   */
   readonly parts?: readonly Task[];
 }
 
@@ -24,12 +27,13 @@ interface Blocked {
   readonly obstacles: readonly Obstacle[];
 }
 
-/** Tasks that one round tries after its first dead end. A flaw that no order avoids would else cost all orders. */
+/** The maximum number of tasks that a round tries after its first dead end. Without it, all orders might be tried. */
 const backtracksMost = 32;
 
 /**
- * Writes the tasks, in the given order if that is safe. Where no order is, it splits a task, and then accepts the mildest
- * obstacle. It accepts that for one task only, so the next task must end it.
+ * Writes the steps of the tasks, in the given order if that is safe. If no order is safe, the search first splits a
+ * task and then accepts the mildest obstacle. An obstacle is accepted for one task only, so the next task must end
+ * it.
  */
 export function* writingInOrder(book: Runbook, tasks: readonly Task[], judge: StateJudge): Steps<void> {
   const goBack = book.checkpoint();
@@ -60,14 +64,17 @@ function harmOf({ obstacles }: Blocked): number {
   return Math.max(...obstacles.map(({ harm }) => harms.indexOf(harm)));
 }
 
-/** Depth first. Returns nothing with all tasks written, or else what blocks each task at the dead end that is nearest to the goal. */
+/**
+ * Searches depth first. Returns an empty list once all tasks are written, or else the blocked tasks at the dead end
+ * that is closest to the goal.
+ */
 function* searching(
   book: Runbook,
   tasks: readonly Task[],
   judge: StateJudge,
   accepted: ReadonlySet<string>,
 ): Steps<readonly Blocked[]> {
-  // The same tasks leave the same state in any order.
+  // A set of tasks produces the same state in any order.
   const visited = new Set<string>();
   let deadEnd: { readonly open: number; readonly blocked: readonly Blocked[] } | undefined;
   let backtracks = 0;
@@ -97,7 +104,10 @@ function* searching(
   return (yield* descending(tasks)) ? [] : (deadEnd?.blocked ?? []);
 }
 
-/** Of what was written after so many steps and refusals. `isLast`: it ends in the wanted cluster, which needs no judge. */
+/**
+ * Returns the obstacles added since the runbook had `steps` steps and `refusals` refusals. If `isLast` is true, the
+ * final state is the wanted cluster and is not judged.
+ */
 function obstaclesSince(
   book: Runbook,
   judge: StateJudge,
@@ -106,7 +116,7 @@ function obstaclesSince(
   isLast: boolean,
 ): Obstacle[] {
   const refused = book.refusals.slice(refusals);
-  // A refused action is not applied, so the states behind it mean nothing.
+  // A refused action is not applied, so the later states are meaningless.
   if (refused.length > 0)
     return refused.map(({ reason }) => ({ key: render(reason, 'en'), harm: 'refused' }));
   return [
@@ -115,7 +125,10 @@ function obstaclesSince(
   ];
 }
 
-/** Whether a step from this one on restarts TiDB while there is one, and an end has several. The simulation names the downtime. */
+/**
+ * Returns true if a step at or after `from` restarts the only TiDB server, although the start or the end of the
+ * change has several. The simulation reports the downtime.
+ */
 function restartsOnlyTidb({ steps, sides }: Runbook, from: number): boolean {
   const count = (nodes: readonly Node[]) => nodes.filter(({ role }) => role === 'tidb').length;
   let servers = count(sides.today.description.nodes);

@@ -1,4 +1,4 @@
-/** The judge of one state between the two ends of a change: `check` with its budgets, and `survive`. */
+/** Judges one intermediate state of a change with `check`, including its budgets, and with `survive`. */
 
 import { rememberedPair } from '../../../base/collections/remembered';
 import { message, tr } from '../../../base/messages/message';
@@ -13,14 +13,14 @@ import { survivalJudge } from './survival';
 
 export type StateJudge = (state: ClusterState) => readonly Flaw[];
 
-/** Finds the flaws that neither end has. It serves both directions, and remembers equal states. */
+/** Returns a judge that finds the flaws that neither end has. It also serves rollbacks, and caches equal states. */
 export const stateJudge = rememberedPair((book: Runbook, checker: Checker): StateJudge => {
   const files = filesJudge(book, checker);
   const survival = survivalJudge(book);
   return (state) => {
     const ids = files.nodesOf(state);
     const lost = survival(state, ids);
-    // The rules on PD's majority say the same as a lost failure.
+    // The rules on PD's majority would repeat a failure that is no longer survived.
     return [
       ...files.flawsOf(state).filter(({ key }) => lost.length === 0 || !key.startsWith('pd/')),
       ...labelFlaws(book.sides, state.cluster, ids),
@@ -34,8 +34,8 @@ const missing = tr(
 );
 
 /**
- * Returns a flaw if a store lacks a location label that PD asks for in this state, which no stored file shows. `ids`: the nodes
- * that serve. A Pod gets its labels from its Node.
+ * Returns a flaw if a store lacks a location label that PD requires in this state, which no stored file shows. `ids`
+ * are the serving nodes. Pods are skipped, because they get their labels from their Nodes.
  */
 function labelFlaws({ today, wanted }: Sides, cluster: Description, ids: ReadonlySet<string>): Flaw[] {
   const [first] = cluster.isKubernetes ? [] : gapsIn(cluster).filter(({ store }) => ids.has(store));

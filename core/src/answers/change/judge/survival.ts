@@ -1,4 +1,4 @@
-/** Whether a state survives the failures that both ends of the change survive. */
+/** Checks whether an intermediate state survives the failures that both ends of the change survive. */
 
 import { cached } from '../../../base/collections/maps';
 import { once } from '../../../base/collections/remembered';
@@ -18,7 +18,7 @@ import type { Flaw } from './flaw';
 
 const sentence = tr('{why}');
 
-/** `ids`: the nodes that serve in the state. */
+/** Returns a function that lists the survival flaws of a state. Its `ids` are the nodes that serve in that state. */
 export function survivalJudge(book: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
   const { sides } = book;
   const ends = () => [sides.today.description, endOf(book)];
@@ -54,7 +54,7 @@ export function survivalJudge(book: Runbook): (state: ClusterState, ids: Readonl
   };
 }
 
-/** Then more stores take nothing away from what a cluster survives. Otherwise PD may put two copies into one place. */
+/** Returns true if extra stores cannot reduce what the cluster survives. Otherwise PD may put two copies in one location. */
 function keepsCopiesApart(cluster: Description): boolean {
   const machines = cluster.nodes.flatMap(({ role, machine }) => (role === 'tikv' ? machine : []));
   return (
@@ -65,7 +65,7 @@ function keepsCopiesApart(cluster: Description): boolean {
   );
 }
 
-/** What `survive` depends on, as text: PD's members and the rules; the TiDB servers and the stores with their labels. */
+/** Returns the inputs of `survive` as text: PD's members and the rules, and the TiDB servers and labelled stores. */
 function factsOf(cluster: Description): { readonly quorums: string; readonly servers: readonly string[] } {
   const idsOf = (role: string) => cluster.nodes.flatMap((node) => (node.role === role ? node.id : []));
   const rules = survivalClasses(cluster).map((one) =>
@@ -86,12 +86,12 @@ function factsOf(cluster: Description): { readonly quorums: string; readonly ser
   return { quorums: `${idsOf('pd').sort()} ${rules.sort()}`, servers: [...idsOf('tidb'), ...stores] };
 }
 
-/** The cluster with the nodes of a state, and with its data under the rules that PD then holds. */
+/** Describes the cluster with the nodes of a state, and with its data under the rules that PD has in that state. */
 function describeState(book: Runbook, state: ClusterState, ids: ReadonlySet<string>): Description {
   const { sides, start, difference } = book;
   const { cluster, dead, sql } = state;
   const wanted = sides.wanted.description;
-  // New labels may rename the places, and all nodes must use the same names.
+  // New labels may rename the locations, and all nodes must use the same names.
   const isRelabelled = difference.relabelled.some(({ id }) => labelsIn(state, id) !== labelsIn(start, id));
   const placed = new Map(isRelabelled ? wanted.nodes.map((node) => [node.id, node]) : []);
   const nodes = new Map(
@@ -109,7 +109,7 @@ function describeState(book: Runbook, state: ClusterState, ids: ReadonlySet<stri
   );
   if (hasNewPolicies) takeWantedPolicies(parts);
   followRules(parts, cluster, wanted.unknownLabels);
-  // The Regions move, so a dump no longer says where they are.
+  // The Regions move, so the dumps no longer show where they are.
   const dumps = cluster.dumps.filter((dump) => dump !== 'store' && dump !== 'region');
   return withParts(withStores({ ...cluster, dumps, nodes: [...nodes.values()] }, stores), parts);
 }

@@ -1,4 +1,4 @@
-/** What PD needs besides the restart when stores get other labels. */
+/** Computes what PD needs, besides the restart, when the labels of stores change. */
 
 import { message, tr } from '../../../base/messages/message';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
@@ -21,7 +21,7 @@ const reverted = tr(
   'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
 );
 
-/** Each relabelled store as PD has it, with the labels that it gets. */
+/** Returns each relabelled store as PD has it, together with its new labels. */
 function relabelledStores({ cluster, difference }: Runbook) {
   const wanted = new Map(difference.relabelled.map((one) => [one.id, storeLabels(one)]));
   return cluster.stores.flatMap((described) => {
@@ -30,7 +30,7 @@ function relabelledStores({ cluster, difference }: Runbook) {
   });
 }
 
-/** The labels that PD has for a store and that its old file does not name: somebody set them with pd-ctl. */
+/** Returns the labels that PD has for a store and that the old file lacks. Somebody set these labels with pd-ctl. */
 export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLabel[] {
   const written = sides.today.cluster.running?.written.instances.find((one) => one.id === id);
   const held = start.cluster.stores.find(({ node }) => node.id === id)?.store.labels ?? [];
@@ -39,7 +39,7 @@ export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLab
     : held.filter(({ key }) => labelValueIn(storeLabels(written), key) === '');
 }
 
-/** Deletes the labels that the files drop. PD would keep them. */
+/** Returns the actions that delete the labels that the files drop. Otherwise PD would keep them. */
 export function staleLabels(book: Runbook): Action[] {
   return relabelledStores(book).flatMap(({ described, labels }) => {
     const unwritten = unwrittenLabels(book, described.node.id);
@@ -50,7 +50,7 @@ export function staleLabels(book: Runbook): Action[] {
   });
 }
 
-/** A store that starts reports the labels of its file, also where PD was given other values. */
+/** Adds a risk if a restart reverts labels that were changed in PD. A starting store reports the labels of its file. */
 export const revertedLabels: Phase = (book) => {
   const { start, steps, sides, risks } = book;
   const restarted = new Set(
@@ -65,7 +65,7 @@ export const revertedLabels: Phase = (book) => {
   if (drifted.length > 0) risks.push(message(reverted, { names: book.names(drifted) }));
 };
 
-/** The rules that name a label value which is renamed, with the new name beside the old one. Refuses a policy that does. */
+/** Returns the rules that name a renamed label value, extended to match both names. Refuses a policy that names one. */
 export function widenedRules(book: Runbook): Rule[] {
   const stores = relabelledStores(book);
   const isGone = (key: string, value: string) =>

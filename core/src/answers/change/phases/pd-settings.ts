@@ -1,4 +1,4 @@
-/** PD reads its scheduling and replication settings from the file only at its first start; later they take pd-ctl. */
+/** Changes PD's scheduling and replication settings with pd-ctl. PD reads them from its file only at its first start. */
 
 import { tr } from '../../../base/messages/message';
 import { coveredValue } from '../../../base/secrets/in-tree';
@@ -42,10 +42,10 @@ const refused = {
   },
 } satisfies Record<string, RefusalKind>;
 
-/** They move copies, so the phase `placement` finds their moment. */
+/** Matches the settings that move copies. The phase `placement` decides when they change. */
 const placing = /^replication\.(?:max-replicas|location-labels|isolation-level|strictly-match-label)$/;
 
-/** One step that sets these in their order. `restored`: those that a rollback needs, if not all. */
+/** Adds one step that applies `changes` in order. A rollback restores only the changes in `restored`. */
 export function setInPd(
   book: Runbook,
   kind: StepKind,
@@ -72,13 +72,13 @@ export function setInPd(
   });
 }
 
-/** Sets those of `settings` that PD holds, and that move no copies. */
+/** Adds a step for the settings that PD persists and that move no copies. */
 export function pdSettings(book: Runbook, settings: readonly SettingChange[]): void {
   const changes = settings.filter(
     (one) => isPersisted(one) && !placing.test(one.key) && !one.key.startsWith('replication-mode.'),
   );
   for (const { key, at } of changes) if (notPlain.test(key)) book.refuse(refused.notPlain, key, {}, at);
-  // PD validates after each value, so one that it refuses now may be right after the others.
+  // PD validates after each value. A value that it refuses now may be valid after the others, so it comes last.
   const isRefused = (one: SettingChange) =>
     Number(!withSetting(book.cluster, one.key, valueInForce(book.cluster.version, one, 'after') ?? '').ok);
   setInPd(
@@ -88,12 +88,12 @@ export function pdSettings(book: Runbook, settings: readonly SettingChange[]): v
   );
 }
 
-/** Writes the settings of `difference` that PD holds into the deployed files. */
+/** Adds a step that writes the changed settings that PD persists into the deployed files. */
 export function recordPdSettings(book: Runbook, difference: Difference): void {
   const { deployer, cluster } = book;
   const ofPd = difference.settings.filter(({ role }) => role === 'pd');
   const settings = ofPd.filter(isPersisted);
-  // A manifest has all of PD's settings in one value, which a step for the others has written already.
+  // A manifest has all of PD's settings in one value, which the step for PD's other settings has already written.
   if (settings.length === 0 || (cluster.isKubernetes && settings.length < ofPd.length)) return;
   const manifests = difference.manifests.filter(
     ({ what, sets }) => what === 'config' && sets[0]?.role === 'pd',

@@ -1,6 +1,6 @@
 /**
- * All that moves TiKV's copies, in the order that PD accepts: labels, new stores, stricter rules, then the old stores.
- * Only the last of these steps waits for the data, so that no copy is moved twice.
+ * Writes the steps that move TiKV's copies, in an order that PD accepts: labels, new stores, stricter rules, and then
+ * the removal of old stores. Only the last step waits for the data, so that no copy moves twice.
  */
 
 import { message, tr } from '../../../base/messages/message';
@@ -64,7 +64,7 @@ const risks = {
   ),
 };
 
-/** Adds one step. `waits`: until PD has moved everything. */
+/** A function that adds one step. If `waits` is true, the step lasts until PD has moved all data. */
 type Move = (waits: boolean) => void;
 
 export const placement: Phase = (book) => {
@@ -82,15 +82,15 @@ export const placement: Phase = (book) => {
       ? []
       : [(waits) => setReplication(book, name, text, String(old), waits)];
   const [levels, isolation] = [wanted('location-labels'), wanted('isolation-level')];
-  // The old level may be no label any more, or forbid the places that the copies are to go to.
+  // Clear the old isolation level first if it is no longer a location label, or if the change removes the level.
   const lifts =
     isolation === '' ||
     (isolation !== undefined && levels?.split(',').includes(now.isolationLevel) === false);
-  // With strictly-match-label a store does not start while its labels and PD's differ.
+  // With strictly-match-label, a store does not start while its labels differ from PD's location labels.
   const loosens =
     now.strictlyMatchLabel && (levels !== undefined || wanted('strictly-match-label') === 'false');
   const stale = staleLabels(book);
-  // An isolation level needs a place for each copy, so fewer replicas come before it, and more after it.
+  // An isolation level needs a location for each copy. So lower the replicas before setting it, and raise them after.
   const isolating = set('isolation-level', isolation, lifts ? '' : now.isolationLevel);
   const counting = set('max-replicas', wanted('max-replicas'), now.maxReplicas);
   const moves: Move[] = [
@@ -110,7 +110,7 @@ export const placement: Phase = (book) => {
   const drains = book.nodesOf(leaving).length > 0;
   for (const move of moves) move(move === moves.at(-1) && !drains);
   book.isMoving = moves.length > 0 && drains;
-  // Old stores still give room while others are redeployed.
+  // The old stores leave last, because they provide room while other stores are redeployed.
   redeploy(book);
   leave(book, leaving);
   const strict = wanted('strictly-match-label') ?? `${now.strictlyMatchLabel}`;
@@ -134,7 +134,7 @@ function takeWantedLabels(book: Runbook): void {
   }));
 }
 
-/** A store tells PD its labels when it starts, so the file must have them in any case. */
+/** Adds the steps that change store labels. A store reports its labels when it starts, so the file must be edited. */
 function relabel(book: Runbook, waits: boolean): void {
   const { relabelled } = book.difference;
   const widened = widenedRules(book);
@@ -146,12 +146,12 @@ function relabel(book: Runbook, waits: boolean): void {
   add(book, { kind: relabelling, args, commands, operations: book.restart(relabelled), at }, waits);
 }
 
-/** PD writes these settings into its own rule; rules of policies stay as they are. */
+/** Adds a step for a replication setting. PD copies it into its default rule, and leaves the rules of policies alone. */
 function setReplication(book: Runbook, name: string, text: string, old: string, waits: boolean): void {
   const key = `replication.${name}`;
 
   const commands = [setPdSetting(key, text)];
-  // TiDB Operator copies the labels that PD asks for from the Nodes.
+  // TiDB Operator copies the labels that PD requires from the Nodes.
   if (name === 'location-labels' && book.cluster.isKubernetes) takeWantedLabels(book);
   const was = book.state.pdSettings.has(key) ? old || "''" : '?';
   const args = { keys: `${name} = ${text || "''"}`, old: `${name} = ${was}` };

@@ -1,4 +1,7 @@
-/** DR auto-sync on, off, or with other sites. Source: docs.pingcap.com, two-data-centers-in-one-city-deployment. */
+/**
+ * Enables or disables DR auto-sync, or changes its sites. Source: docs.pingcap.com,
+ * two-data-centers-in-one-city-deployment.
+ */
 
 import { tr } from '../../../base/messages/message';
 import { isPersisted } from '../difference/settings';
@@ -21,7 +24,7 @@ export const replicationMode: Phase = (book) => {
     ({ description }) => description.requests.drAutoSync !== undefined,
   );
   const mode = changes.filter(({ key }) => key === modeKey);
-  // Without the mode, PD ignores the sites.
+  // PD ignores the sites while DR auto-sync is off.
   const sites = changes.filter(({ key, after }) => key !== modeKey && (isOn || after !== undefined));
   const kind = { ...pdSetting, before: wasOn && isOn ? [wasInSync] : [], waitFor: isOn ? inSync : off };
   const restored = changes.filter(({ key }) => wasOn || book.state.pdSettings.get(key));

@@ -1,4 +1,4 @@
-/** Changed policies as SQL, and changed rules as commands of pd-ctl. */
+/** Turns changed policies into SQL statements, and changed rules into pd-ctl commands. */
 
 import { message, tr } from '../../../base/messages/message';
 import type { Rule } from '../../../engines/placement/model/rule';
@@ -12,7 +12,7 @@ const keepsDefault = tr(
   'A list of rules is added to PD’s own, so pd/default stays and its copies add up with the others. To replace it, write a bundle for the group pd.',
 );
 
-/** New policies first: a policy cannot be dropped while a table has it. */
+/** Returns the actions for rules and policies. Drops come last, since a policy cannot be dropped while a table uses it. */
 export function ruleCommands(book: Runbook): Action[] {
   const { policies, attached, droppedPolicies } = book.difference.placement;
   return [
@@ -25,7 +25,10 @@ export function ruleCommands(book: Runbook): Action[] {
   ];
 }
 
-/** Only the rules that the files change are touched. New and dropped ones go together: PD takes no state without a rule, or with two leaders. */
+/**
+ * Returns the actions for only the rules that the files change. New and dropped rules go in one request, because PD
+ * rejects a state without a rule or with two leaders.
+ */
 function ruleActions({ difference: { before, after, placement }, cluster, risks }: Runbook): Action[] {
   if (placement.ruleFiles.length + placement.droppedRules.length === 0) return [];
   const [old, wanted] = [writtenRules(before), writtenRules(after)];
@@ -51,7 +54,8 @@ function ruleActions({ difference: { before, after, placement }, cluster, risks 
     ),
   );
   const touched = [...new Set([...groups, ...[...changed, ...dropped].map(({ groupId }) => groupId)])];
-  // Only a bundle changes a group together with its rules. It replaces the whole group, so the files must have all of it.
+  // Only a bundle changes a group together with its rules. It replaces the group, so the files must have the whole
+  // group.
   const isWhole = after.placement?.ruleFiles.every(({ shape }) => shape === 'bundle' || shape === 'bundles');
   if (groups.length > 0 && isWhole) return [saveBundles(touched, wanted)];
   const saves = changed.length + dropped.length === 0 ? [] : [saveRules(changed, dropped)];

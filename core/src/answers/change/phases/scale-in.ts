@@ -1,4 +1,4 @@
-/** Old nodes leave: stores in waves, PD members one by one. */
+/** Writes the steps that remove old nodes: stores in waves, and PD members one by one. */
 
 import { atLeast } from '../../../base/facts/versions';
 import { message, tr } from '../../../base/messages/message';
@@ -80,12 +80,12 @@ const undoByHttp = tr(
 
 const inWaves = tr('No other wave is running: a Region can have copies in both.');
 
-/** The steps that take instances of one role out of the cluster. */
+/** Adds the steps that remove instances of one role from the cluster. */
 export function leave(book: Runbook, instances: readonly Instance[]): void {
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, cluster } = book;
-  // A Tombstone only waits for TiUP's prune. Its Pod still has to be scaled in.
+  // On TiUP a Tombstone store only needs `prune`. On Kubernetes its Pod still has to be scaled in.
   const running = instances.filter((one) => cluster.isKubernetes || !isTombstone(difference.before, one));
   const waves = running.length === 0 ? [] : wavesOf(book, running);
   const isLastCdc =
@@ -131,7 +131,10 @@ function kindOf(instance: Instance, { isKubernetes, version }: Description): Ste
   return instance.role === 'tidb' || instance.role === 'tiproxy' ? gateways : servers;
 }
 
-/** A change of leader also makes TiKV fetch the list of members anew. The operator does it by itself. */
+/**
+ * Returns an action that moves PD's leader to a member that stays, which also makes TiKV reload the member list. TiDB
+ * Operator moves the leader by itself.
+ */
 function leaderAway(book: Runbook): Action[] {
   const { kept, added } = book.difference;
   const [next] = book.nodesOf(
@@ -140,7 +143,7 @@ function leaderAway(book: Runbook): Action[] {
   return next === undefined || book.cluster.isKubernetes ? [] : [transferPdLeader(next.name)];
 }
 
-/** TiUP cannot change a directory or a port: each such instance leaves and joins again, one at a time. */
+/** Adds the steps that remove and re-add instances one at a time, because TiUP cannot change a directory or a port. */
 export function redeploy(book: Runbook, isTiflash = false): void {
   for (const [old, now] of book.difference.redeployed) {
     if ((old.role === 'tiflash') !== isTiflash) continue;

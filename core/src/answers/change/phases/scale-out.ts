@@ -1,4 +1,7 @@
-/** New nodes join before old ones leave. Source: docs.pingcap.com, scale-tidb-using-tiup and scale-a-tidb-cluster. */
+/**
+ * Writes the steps that add new nodes, which join before old nodes leave. Source: docs.pingcap.com,
+ * scale-tidb-using-tiup and scale-a-tidb-cluster.
+ */
 
 import { message, tr } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
@@ -28,7 +31,7 @@ const gateways: StepKind = {
   waitFor: tr('The state of {names} is Up, and the load balancer sends connections there.'),
 };
 
-/** Source: pingcap/tiup, buildSessionCertTasks. */
+/** The restart of TiDB after the first TiProxy has joined. Source: pingcap/tiup, buildSessionCertTasks. */
 const signing: StepKind = {
   ...restarting,
   title: tr('Restart TiDB one by one, so that sessions can move'),
@@ -50,7 +53,7 @@ export function isStore({ role }: { readonly role: Role }): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/** One step for instances of one role. `waits`: until new stores have their share of the data. */
+/** Adds a step that scales out instances of one role. If `waits` is true, it lasts until new stores have their data. */
 export function join(book: Runbook, instances: readonly Instance[], waits = true): void {
   const [first] = instances;
   if (first === undefined) return;

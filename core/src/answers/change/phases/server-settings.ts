@@ -1,4 +1,7 @@
-/** Settings and fields of running servers: online where the server allows it, else by a rolling restart of those concerned. */
+/**
+ * Writes the steps that change the settings and fields of running servers: online if the server allows it, and
+ * otherwise by a rolling restart of the affected servers.
+ */
 
 import { roleName } from '../../../base/facts/roles';
 import { message, tr } from '../../../base/messages/message';
@@ -58,7 +61,7 @@ const binlogEnds = tr(
   'A TiCDC changefeed has taken over from each Drainer, or nothing needs their data. Binlog’s replication ends here.',
 );
 
-/** What restarts nothing, then what restarts every component. */
+/** Adds a step for the fields that restart nothing, and then a step for the fields that restart every component. */
 export function sharedFields(book: Runbook): void {
   const { fields, manifests, kept } = book.difference;
   add(book, quiet, [], {
@@ -71,10 +74,10 @@ export function sharedFields(book: Runbook): void {
   });
 }
 
-/** The settings and fields of the instances of one role that stay. `difference` may be a part of the change. */
+/** Adds a step for the settings and fields of the kept instances of one role. `difference` may be part of the change. */
 export function serverSettings(book: Runbook, role: Role, difference = book.difference): void {
   const { deployer } = book;
-  // Those that have joined already started with the old shared values.
+  // Instances that have already joined started with the old shared values.
   const joined = book.present(difference.added.filter((one) => one.role === role));
   const kept = [...difference.kept.filter((one) => one.role === role), ...joined];
   const settings = difference.settings
@@ -117,7 +120,10 @@ export function serverSettings(book: Runbook, role: Role, difference = book.diff
     );
 }
 
-/** A default that depends on the machine cannot be set by a statement. The server finds it again when it starts. */
+/**
+ * Adds a step for online changes. No statement can restore a default that depends on the machine, so the rollback of
+ * such a value restarts the server, which derives the default again.
+ */
 function addOnline(
   book: Runbook,
   concerned: readonly Instance[],
@@ -133,7 +139,7 @@ function addOnline(
   add(book, restartsBack ? { ...online, undo: byRestart } : online, [], edits, statements, undoneAs);
 }
 
-/** Undefined where it takes a restart. Source: docs.pingcap.com, dynamic-config. */
+/** Returns the statements for a change, or undefined if it needs a restart. Source: docs.pingcap.com, dynamic-config. */
 function onlineStatements(book: Runbook, change: SettingChange, all: number): Action[] | undefined {
   const { role, key, known, instances } = change;
   const [before, text] = (['before', 'after'] as const).map((side) =>

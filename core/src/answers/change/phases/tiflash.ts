@@ -1,6 +1,6 @@
 /**
- * TiFlash: tables never want more replicas than there are nodes, and coupled and disaggregated nodes never run together.
- * Source: docs.pingcap.com, scale-tidb-using-tiup and tiflash-disaggregated-and-s3.
+ * Writes the steps for TiFlash. No table ever has more replicas than there are nodes, and coupled and disaggregated
+ * nodes never run together. Source: docs.pingcap.com, scale-tidb-using-tiup and tiflash-disaggregated-and-s3.
  */
 
 import { message, tr } from '../../../base/messages/message';
@@ -63,7 +63,7 @@ export const tiflash: Phase = (book) => {
   const movesData = [...joining, ...leaving].some(({ tiflashMode }) => tiflashMode !== 'compute');
   if (isUnknown && (movesData || difference.redeployed.some(([old]) => old.role === 'tiflash')))
     book.risks.push(message(noTables));
-  // A node that is redeployed is away for a while.
+  // A node that is redeployed is absent for a while, so it does not count.
   const redeploys = difference.redeployed.some(([old]) => old.role === 'tiflash' && holdsRegions(old));
   const least = difference.switchesTiflash ? 0 : nodes - Number(redeploys);
   setReplicas(
@@ -81,7 +81,7 @@ export const tiflash: Phase = (book) => {
   setReplicas(book, raising, ({ wanted }) => Math.min(wanted.tiflash, nodes), Math.min(2, nodes), isFirst);
 };
 
-/** `isNeeded`: also where no file names a table; `most` is the number for those. */
+/** Adds a step that sets TiFlash replicas. `isNeeded` adds it even if no file names a table; such tables get `most`. */
 function setReplicas(
   book: Runbook,
   kind: StepKind,
@@ -89,7 +89,7 @@ function setReplicas(
   most: number,
   isNeeded: boolean,
 ): void {
-  // A statement replaces the labels too. New labels wait for the new nodes.
+  // The statement also replaces the labels. New labels are set only after the new nodes have joined.
   const labelsOf = ({ now, wanted }: Part) => (kind === raising ? wanted : now).tiflashLabels;
   const isRelabelled = (part: Part) =>
     countOf(part) > 1 && `${labelsOf(part)}` !== `${part.now.tiflashLabels}`;
@@ -102,7 +102,7 @@ function setReplicas(
     part.now = { ...part.now, tiflash: countOf(part), tiflashLabels: labelsOf(part) };
   const query = book.sql(kind === lowering ? `${replicas} WHERE replica_count > ${most}` : replicas);
   const isCovered = changed.length === 0 && book.parts.some(({ now }) => now.tiflash > 0);
-  // Without TiFlash no table had a replica, and the new nodes can leave again only when none has.
+  // Without TiFlash no table had a replica. A rollback must restore that before the new nodes can leave.
   const old = kind === raising && tiflashNodes(book.sides.today) === 0 ? 0 : undefined;
   const unnamed = isCovered ? [] : [setTiflashReplicas(undefined, most, old)];
   book.add({
@@ -118,7 +118,10 @@ function setReplicas(
   });
 }
 
-/** ALTER DATABASE overwrites the setting of each of its tables. So it comes first, and those that files name are set again. */
+/**
+ * Returns the tables that need a statement. ALTER DATABASE overwrites the setting of each of its tables, so databases
+ * come first, and their tables that the files name are set again.
+ */
 function tablesToSet(parts: readonly Part[], changed: readonly Part[]): (readonly [string, Part])[] {
   const all = parts.flatMap((part) => part.tables.map((table) => [table, part] as const));
   const databases = all.filter(([table, part]) => table.endsWith('.*') && changed.includes(part));

@@ -1,4 +1,4 @@
-/** TLS between the components. A node with it and one without cannot talk, so all switch at once. */
+/** Switches TLS between the components. Nodes with and without TLS cannot communicate, so all switch at once. */
 
 import { message, tr } from '../../../base/messages/message';
 import { switchTls, tlsField } from '../../actions/tiup-tls';
@@ -53,7 +53,7 @@ export function isTlsSwitch({ owner, name }: FieldChange): boolean {
   return owner === tlsField.owner && name === tlsField.key;
 }
 
-/** PD shrinks to one member, TiUP switches the whole cluster, and the other members join again. */
+/** Adds the steps that shrink PD to one member, switch the whole cluster, and add the other members again. */
 export const tls: Phase = (book) => {
   const { fields, kept, added, redeployed } = book.difference;
   const field = fields.find(isTlsSwitch);

@@ -1,4 +1,7 @@
-/** A new version, with the defaults that change. Source: docs.pingcap.com, upgrade-tidb-using-tiup and upgrade-a-tidb-cluster. */
+/**
+ * Writes the upgrade step, and lists the defaults that change. Source: docs.pingcap.com, upgrade-tidb-using-tiup and
+ * upgrade-a-tidb-cluster.
+ */
 
 import { roleName } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
@@ -64,7 +67,7 @@ export const upgrade: Phase = (book) => {
   if (book.cluster.isKubernetes) book.cluster = { ...book.cluster, version: to };
 };
 
-/** Of the documented keys that the wanted files leave unset. */
+/** Returns messages on the changed defaults of the documented keys that the wanted files leave unset. */
 function changedDefaults({ before, after }: Difference): Message[] {
   const [from, to] = [before.version.value, after.version.value];
   return (['tikv', 'pd', 'tidb', 'tiflash'] as const).flatMap((role) => {

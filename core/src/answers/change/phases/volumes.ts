@@ -1,4 +1,7 @@
-/** Volumes on Kubernetes grow first: TiDB Operator resizes none while a scale-in runs (pingcap/tidb-operator#6035). */
+/**
+ * Grows volumes on Kubernetes. This comes early, because TiDB Operator resizes no volume during a scale-in
+ * (pingcap/tidb-operator#6035).
+ */
 
 import { roleName } from '../../../base/facts/roles';
 import { tr } from '../../../base/messages/message';

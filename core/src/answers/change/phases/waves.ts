@@ -1,4 +1,4 @@
-/** Which nodes may leave at the same time, in a scale-in or in the rollback of a scale-out. */
+/** Decides which nodes may leave at the same time, in a scale-in or in the rollback of a scale-out. */
 
 import { groupBy } from '../../../base/collections/maps';
 import type { Instance } from '../../../input/cluster/cluster';
@@ -6,14 +6,17 @@ import { isForTiflash } from '../../../model/description/classes';
 import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Runbook } from '../runbook';
 
-/** Stores leave together only if no Region has a copy on two of them: PD keeps its copies in different places. */
+/**
+ * Groups instances into waves that leave together. Stores share a wave only if they share a location, because PD
+ * keeps a Region's copies in different locations.
+ */
 export function wavesOf(book: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
   const role = instances[0]?.role;
   if (book.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
   const placeFor = role === 'tikv' ? separatingDomain(book) : undefined;
   const waves = groupBy(instances, (instance) => {
     const [node] = book.nodesOf([instance]);
-    // Stores that are down or leaving already hold no copy that a later wave could count on.
+    // Stores that are down or already leaving form the first wave, because later waves cannot rely on their copies.
     const isUp =
       !book.state.dead.has(instance.id) &&
       book.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
@@ -22,7 +25,10 @@ export function wavesOf(book: Runbook, instances: readonly Instance[]): (readonl
   return [...waves].sort(([a], [b]) => Number(b === '') - Number(a === '')).map(([, wave]) => wave);
 }
 
-/** By the coarsest label that has a place for each copy, today and in the wanted cluster. None under rules of your own. */
+/**
+ * Returns a function that gives a node's location on the coarsest level with enough locations for the copies of today
+ * and of the wanted cluster. Returns undefined under custom placement rules.
+ */
 function separatingDomain({ sides: { today, wanted } }: Runbook): ((node: Node) => string) | undefined {
   const both = [today.description, wanted.description];
   const rules = both
