@@ -1,4 +1,4 @@
-/** From today's cluster and the wanted one to a runbook that has been played. */
+/** Plans a change: writes a runbook from today's cluster to the wanted cluster, and simulates it. */
 
 import { type Language, message, tr, withoutRepeats } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -43,16 +43,16 @@ const messages = {
   ),
 };
 
-/** A step that takes longer counts as one that never ends. */
+/** The time limit of the simulation. A step that takes longer counts as never ending. */
 const horizonMs = 2 * 365 * 86_400_000;
 
 export interface ChangeRequest {
   readonly language: Language;
-  /** Undefined for a place that is not in the wanted files. */
+  /** Returns the changed line at a place, or undefined if the place is not in the wanted files. */
   readonly lineOf: (place: Place) => ChangedLine | undefined;
-  /** Adds what is wrong with the wanted files by themselves. */
+  /** Adds the problems that the wanted files have on their own. */
   readonly check: Phase;
-  /** For `stateJudge`. */
+  /** The readers and rules for `stateJudge`. */
   readonly checker: Checker;
 }
 
@@ -63,7 +63,7 @@ export function* writingRunbook(
 ): Steps<Runbook> {
   const book = new Runbook(sides, differenceOf(sides.today.cluster, sides.wanted.cluster));
   yield* writingSteps(book, stateJudge(book, checker));
-  // A command is often refused because of something that has a refusal with a better way out.
+  // A refused command often has a cause whose own refusal gives better advice, so those refusals take precedence.
   const ofCommands = book.refusals.splice(0);
   for (const phase of impossible) phase(book);
   if (book.refusals.length === 0) book.refusals.push(...ofCommands);
@@ -76,7 +76,7 @@ export function* writingRunbook(
   return book;
 }
 
-/** In steps of some milliseconds, most of which tell the share that is done. */
+/** Plans and simulates a change. Yields every few milliseconds, usually with the fraction that is done. */
 export function* planning(sides: Sides, request: ChangeRequest): Generator<unknown, Result<ChangeResult>> {
   const book = yield* writingRunbook(sides, request);
   if (book.refusals.length === 0) yield* judgingEnd(book);

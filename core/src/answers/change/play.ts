@@ -1,4 +1,4 @@
-/** What the simulation of a plan shows: steps that do not end, and what the judge says of the moments in between. */
+/** Judges the simulation of a change: finds the steps that never end, and the risks while the steps run. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -32,10 +32,10 @@ const refusals = {
 
 const meanwhile = tr('While a node restarts in step {n}, {why}.');
 
-/** Regions that are asked whether their rules can be met. */
+/** The maximum number of Regions that are checked for rules that cannot be met. */
 const askedMost = 200;
 
-/** Refuses the first step that does not end, or that costs Regions their quorum. */
+/** Refuses the first step that never ends or that makes Regions lose their quorum. */
 export function judgePlay(book: Runbook, ending: Ending): void {
   const { stage, operations } = ending;
   const stepOf = (at: number) =>
@@ -65,7 +65,7 @@ export function judgePlay(book: Runbook, ending: Ending): void {
     );
 }
 
-/** A restart is a short loss. The effect of its step says whether PD or TiDB stops. */
+/** Adds risks, judging each restart as a short loss. The step's effect already says whether PD or TiDB stops. */
 function nameRisks(book: Runbook, ending: Ending): void {
   const { world, before } = ending.stage;
   const moments = before.map((_, place) => world.momentOf(place));

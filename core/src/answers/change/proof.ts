@@ -1,4 +1,4 @@
-/** Whether the actions of a plan lead to the wanted cluster. What they leave over is refused as not planned. */
+/** Checks that the actions of a plan lead to the wanted cluster. Any remaining difference is refused as not planned. */
 
 import { tr } from '../../base/messages/message';
 import type { Config } from '../../engines/placement/model/config';
@@ -33,7 +33,7 @@ export function prove(book: Runbook): void {
   for (const subject of new Set(left)) book.refuse(notPlanned, subject);
 }
 
-/** What the files change must be as the new one has it. All else must be as it was, also where it has drifted. */
+/** Returns the keys with a wrong end value. A changed key must have the wanted value, and any other its start value. */
 function threeWay(old: Values, wanted: Values, start: Values, end: Values): string[] {
   const keys = new Set([old, wanted, start, end].flatMap((values) => [...values.keys()]));
   return [...keys].filter(
@@ -53,7 +53,7 @@ function pdLeftovers(book: Runbook): string[] {
       ['location-labels', `${locationLabels}`],
       ['strictly-match-label', `${strictlyMatchLabel}`],
     ]);
-  // Both by one version: PD keeps its values through an upgrade, whatever the new defaults are.
+  // Read both files with one version, because PD keeps its values through an upgrade whatever the new defaults are.
   const written = (cluster: Cluster) =>
     values(pdConfigOf({ ...(cluster.running?.written ?? cluster), version: after.version }));
   const held = ({ cluster }: ClusterState) => values(cluster.view.config);
@@ -89,7 +89,7 @@ function ruleLeftovers({ start, state, sides, difference: { before, after, place
           ruleTexts(start.cluster.rules),
           ruleTexts(state.cluster.rules),
         );
-  // Without a file of rules, PD's own follows the settings, each of which may have drifted.
+  // Without a rule file, PD's default rule follows the replication settings, each of which may have drifted.
   const followsSettings = (name: string) =>
     name === 'pd/default' && placement.ruleFiles.length + placement.droppedRules.length === 0;
   const sql = sqlEntries(after);
@@ -104,7 +104,7 @@ function ruleLeftovers({ start, state, sides, difference: { before, after, place
   ];
 }
 
-/** The topology that the commands leave is read like a file, and compared with the wanted one. */
+/** Reads the topology that the commands leave like a file, and returns its differences from the wanted topology. */
 function topologyLeftovers({ state, difference: { before, after } }: Runbook): string[] {
   const [end] = analyseFile('topology.yaml', topologyText(state.topology)).read.clusters;
   if (end === undefined) return [after.path];
@@ -114,7 +114,7 @@ function topologyLeftovers({ state, difference: { before, after } }: Runbook): s
   );
   return [
     ...(state.cluster.version === after.version.value ? [] : [after.version.value]),
-    // A store that only a dump has is in no stored topology, and runs all the same.
+    // A store that appears only in a dump is running, although no stored topology lists it.
     ...[
       ...added.filter(({ id }) => !state.topology.servers.has(id)),
       ...removed,
@@ -126,7 +126,7 @@ function topologyLeftovers({ state, difference: { before, after } }: Runbook): s
   ];
 }
 
-/** The Kubernetes objects and fields that differ from the wanted manifests after the last command. */
+/** Returns the Kubernetes objects and fields that differ from the wanted manifests after the last command. */
 function objectLeftovers({ state, difference }: Runbook): string[] {
   const wanted = objectsIn(difference.after);
   const nameOf = (key: string, path: readonly string[]) => `${key} > ${path.join('.')}`;
@@ -138,12 +138,12 @@ function objectLeftovers({ state, difference }: Runbook): string[] {
       const end = state.objects.get(key);
       return end === undefined ? key : objectChanges(end, object).map(([path]) => nameOf(key, path));
     }),
-    // The Cluster may just stand in a file that was not given.
+    // A Cluster object may be in a file that was not given, so it is no leftover.
     ...[...state.objects].flatMap(([key, { kind }]) => (wanted.has(key) || kind === 'Cluster' ? [] : key)),
   ].filter((name) => !respelled.includes(name));
 }
 
-/** Whether a configuration changes only its spelling, which needs no restart. */
+/** Returns true if only the spelling of a configuration changes, which needs no restart. */
 function isRespelled({ what, sets: [set] }: ManifestChange, { settings, kept }: Difference): boolean {
   const isOwn = ({ id }: { readonly id: string }) => set?.instances.includes(id);
   return what === 'config' && kept.some(isOwn) && !settings.some(({ instances }) => instances.some(isOwn));

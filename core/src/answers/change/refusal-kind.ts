@@ -1,6 +1,6 @@
 import type { Template } from '../../base/messages/message';
 
-/** Why a change is refused, and what to do instead. Both may name `{subject}`. */
+/** The reason why a change is refused, and what to do instead. Both templates may use `{subject}`. */
 export interface RefusalKind {
   readonly reason: Template;
   readonly instead: Template;

@@ -1,4 +1,4 @@
-/** A change plan while it is written: the steps so far, and the cluster that they leave. */
+/** Holds a change plan while it is being written: the steps so far, and the state of the cluster after them. */
 
 import {
   type Arguments,
@@ -32,22 +32,22 @@ import { tiupDeployer } from './tiup';
 
 export type { RefusalKind };
 
-/** What every step of one kind says. */
+/** The texts and properties that all steps of one kind share. */
 export interface StepKind {
   readonly title: Template;
   readonly before: readonly Template[];
   readonly waitFor: Template;
   readonly ifSkipped: Template;
   readonly undo: Template;
-  /** `undo` says already what the step destroys. */
+  /** True if the step cannot be undone. `undo` then already says what the step destroys. */
   readonly isFinal?: true;
-  /** It only removes what nodes have left behind, so nobody misses its rollback. */
+  /** True if the step only removes what nodes have left behind, so it needs no rollback. */
   readonly isCleanUp?: true;
-  /** All nodes are down at once, which the simulator does not run. */
+  /** True if all nodes are down at once, which the simulator does not model. */
   readonly stopsCluster?: true;
-  /** For its commands, besides what is played. Our assumption. */
+  /** The estimated minutes for running the commands, on top of the simulated time. This is our assumption. */
   readonly minutes: number;
-  /** What takes the time, and what users notice, where the play does not show it. */
+  /** What takes the time, and what users notice, if the simulation does not show it. */
   readonly bottleneck?: Template;
   readonly effect?: Template;
 }
@@ -56,40 +56,40 @@ export interface Draft {
   readonly kind: StepKind;
   readonly args: Arguments;
   readonly commands: readonly Command[];
-  /** Other commands with the same effect, whose rollback the step takes. */
+  /** Other commands with the same effect. The step uses their rollback instead of its own. */
   readonly undoneAs?: readonly Command[] | undefined;
-  /** Further things that must hold before. */
+  /** Further preconditions of the step. */
   readonly before?: readonly Message[];
-  /** What the simulator plays for it. */
+  /** The operations that the simulator runs for the step. */
   readonly operations?: readonly Operation[];
-  /** The simulated PD then takes what the actions have made of it. With `apply`, the step waits for the data. */
+  /** If set, the simulated PD takes the configuration that the actions produce. `apply` also waits for the data to move. */
   readonly configures?: 'set' | 'apply';
-  /** In the wanted files. */
+  /** The places in the wanted files that cause the step. */
   readonly at?: readonly (Place | undefined)[];
 }
 
 /** A step whose actions have been applied. */
 export interface WrittenStep extends Draft {
   readonly access: Access;
-  /** The actions that take the step back, in their order, and what they cannot bring back. */
+  /** The actions that undo the step, in order, and what those actions cannot restore. */
   readonly rollback: readonly Action[];
   readonly destroys: readonly Message[];
-  /** Those of `destroys` that the user cannot bring back by hand either. */
+  /** The entries of `destroys` that the user cannot restore by hand either. */
   readonly lost: readonly Message[];
-  /** The others: values that the user reads before the step. */
+  /** The other entries of `destroys`: values that the user notes before the step. */
   readonly noted: readonly Message[];
   readonly deletesData: boolean;
 }
 
-/** How one step is taken back. */
+/** The rollback of one step. */
 export interface StepRollback {
-  /** None where they are refused. */
+  /** The actions that undo the step. Empty if they are refused. */
   readonly actions: readonly Action[];
-  /** Why the actions would fail or do harm. */
+  /** The reason why the actions would fail or do harm. */
   readonly refusal?: Message;
-  /** What they leave as the step has made it, such as a master key. */
+  /** The names of the values that the actions do not restore, such as a master key. */
   readonly keeps: readonly string[];
-  /** Why nothing leads to the old cluster once the step has ended. Empty where something does. */
+  /** The reasons why no rollback leads to the old cluster once the step has ended. Empty if a rollback does. */
   readonly ends: readonly Message[];
 }
 
@@ -100,7 +100,7 @@ export interface Refusal {
   readonly at: Place | undefined;
 }
 
-/** Adds the steps or the refusals for one kind of difference, if there is any. */
+/** A function that adds the steps or the refusals for one kind of difference, if the change has that kind. */
 export type Phase = (book: Runbook) => void;
 
 export const allHealthy = tr(
@@ -116,19 +116,19 @@ export class Runbook {
   readonly steps: WrittenStep[] = [];
   readonly refusals: Refusal[] = [];
   readonly risks: Message[] = [];
-  /** What is wrong on the way in the best order. */
+  /** The temporary flaws that remain in the best order of steps. */
   readonly passing: PassingFlaw[] = [];
   readonly parts: readonly Part[];
   readonly deployer: Deployer;
   readonly start: ClusterState;
   readonly deadNodes: DeadNodes;
-  /** After the steps so far. */
+  /** The state after the steps written so far. */
   state: ClusterState;
-  /** After each step. */
+  /** The state after each step. */
   readonly states: ClusterState[] = [];
-  /** Of each step, once the plan is proved. */
+  /** The rollback of each step. It is set once the plan is proved. */
   rollback: readonly StepRollback[] = [];
-  /** A step has started PD moving copies, and left the waiting to a later one. */
+  /** True if a step has made PD start moving copies and has left the waiting to a later step. */
   isMoving = false;
   private readonly first: Pick<Script, 'start' | 'cluster'>;
   private members: Set<Node>;
@@ -149,7 +149,7 @@ export class Runbook {
       : tiupDeployer(this.subject, difference, () => this.state);
   }
 
-  /** With all nodes of both sides, and the settings after the steps so far. */
+  /** The cluster with the nodes of both sides, and with the settings after the steps so far. */
   get cluster(): Description {
     return this.state.cluster;
   }
@@ -158,7 +158,10 @@ export class Runbook {
     this.state = { ...this.state, cluster };
   }
 
-  /** Commands go to a PD and a TiDB that are there at this step, the newest first: old ones may be about to leave. */
+  /**
+   * The target of commands: a PD and a TiDB that exist at this step. Nodes that stay are preferred over those that
+   * leave.
+   */
   get subject(): Subject {
     const stays = (node: Node) =>
       Number(this.sides.wanted.description.nodes.some(({ id }) => id === node.id)) -
@@ -186,12 +189,12 @@ export class Runbook {
     };
   }
 
-  /** A statement that only reads. */
+  /** Returns the command for a read-only SQL statement. */
   sql(query: string): string {
     return mysqlAsWritten(this.subject.tidbAddress, query, false);
   }
 
-  /** Applies the step's actions. What one of them refuses, the plan refuses. */
+  /** Adds a step and applies its actions. If an action is refused, the plan is refused. */
   add(draft: Draft): void {
     const access = this.subject;
     const [rollback, losses]: [Action[], Loss[]] = [[], []];
@@ -215,7 +218,7 @@ export class Runbook {
     }
     const obstacle = obstacleTo(this, draft, before, this.members);
     if (obstacle !== undefined) {
-      // It has a better way out than what the commands refuse for the same cause.
+      // The obstacle gives better advice than the commands' refusals for the same cause, so it replaces them.
       this.refusals.length = refused;
       const { kind, subject, args } = obstacle;
       if (!this.refusals.some((one) => one.reason.template === kind.reason)) this.refuse(kind, subject, args);
@@ -243,7 +246,7 @@ export class Runbook {
     }
   }
 
-  /** Returns a function that takes back all that is written from now on. It may be called often. */
+  /** Returns a function that discards everything written after this call. The function may be called repeatedly. */
   checkpoint(): () => void {
     const { state, isMoving } = this;
     const members = [...this.members];
@@ -258,7 +261,7 @@ export class Runbook {
     };
   }
 
-  /** Those among the instances that are there at this step. */
+  /** Returns the instances that are in the cluster at this step. */
   present(instances: readonly Instance[]): Instance[] {
     const ids = new Set([...this.members].map(({ id }) => id));
     return instances.filter(({ id }) => ids.has(id));
@@ -269,17 +272,17 @@ export class Runbook {
     this.refusals.push({ subject, reason: message(reason, all), instead: message(instead, all), at });
   }
 
-  /** An operation that begins when the one before it has ended. */
+  /** Returns an operation that begins when the previous operation has ended. */
   operation(what: Operation['what'], more: Partial<Operation>): Operation {
     return { kind: 'do', atMs: 'next', what, subject: '', joins: [], leaves: [], nodes: [], ...more };
   }
 
-  /** Puts `cluster` and `parts` in force. With `apply` the step waits until PD has moved all that follows from it. */
+  /** Returns an operation that puts `cluster` and `parts` in force. With `apply` it waits until PD has moved all data. */
   configured(what: 'set' | 'apply'): Operation {
     return this.operation(what, { settings: withParts(this.cluster, this.parts) });
   }
 
-  /** A rolling restart of those among the instances that are there at this step. */
+  /** Returns a rolling restart of the instances that are in the cluster at this step. */
   restart(instances: readonly Instance[]): Operation[] {
     const nodes = this.nodesOf(instances).filter((node) => this.members.has(node));
     return nodes.length === 0 ? [] : [this.operation('restart', { nodes })];

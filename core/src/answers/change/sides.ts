@@ -2,11 +2,11 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 
-/** One state of the cluster. */
+/** One side of a change: today's cluster or the wanted cluster. */
 export interface Side {
   readonly cluster: Cluster;
   readonly description: Description;
-  /** Its own, or else that of the other side. */
+  /** The side's own plan, or else the plan of the other side. */
   readonly plan: Plan | undefined;
   readonly hasOwnPlan: boolean;
 }

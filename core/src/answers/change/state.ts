@@ -1,4 +1,4 @@
-/** The state that a change starts from, and the parts of it that the wanted files give. */
+/** Builds the state that a change starts from, and reads the policies and rules that a cluster's files define. */
 
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { isTombstone } from '../../input/cluster/as-running';
@@ -16,7 +16,7 @@ import { objectsIn } from './difference/manifests';
 import { isPersisted, valueInForce } from './difference/settings';
 import type { DeadNodes } from './running/dead-machines';
 
-/** `cluster`: today's, with the stores that will join. */
+/** Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. */
 export function startState(
   cluster: Description,
   { before, settings, removed, redeployed }: Difference,
@@ -33,7 +33,7 @@ export function startState(
     const text = valueInForce(cluster.version, change, 'before');
     if (text !== undefined) pdSettings.set(change.key, text);
   }
-  // The usual value stands in for one that an import did not see. No rollback may set it.
+  // If an import did not see a value, the description has the usual value. A rollback must not set that placeholder.
   if (cluster.standings.replicas === 'unknown') pdSettings.delete('replication.max-replicas');
   if (cluster.standings.locationLabels === 'unknown') pdSettings.delete('replication.location-labels');
   const tombstones = [...removed, ...redeployed.map(([old]) => old)].filter((one) =>
@@ -49,7 +49,7 @@ export function startState(
   };
 }
 
-/** The policies of a cluster's SQL files, and what has them. */
+/** Returns the policies in a cluster's SQL files and their attachments, as entries of `ClusterState.sql`. */
 export function sqlEntries({ placement }: Cluster): Map<string, string> {
   const result = new Map(placement?.policies.map((policy) => [policyEntry(policy.name), optionsOf(policy)]));
   for (const { target, policy } of placement?.attachments ?? []) {
@@ -60,7 +60,7 @@ export function sqlEntries({ placement }: Cluster): Map<string, string> {
   return result;
 }
 
-/** The rules that a cluster's own files give PD: without dumps, policies and TiFlash. */
+/** Returns the placement rules that a cluster's own files define, without dumps, policies and TiFlash. */
 export function writtenRules(cluster: Cluster): RuleSet | undefined {
   const written = cluster.running?.written ?? cluster;
   const ruleFiles = cluster.placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
@@ -71,14 +71,14 @@ export function writtenRules(cluster: Cluster): RuleSet | undefined {
   ).set;
 }
 
-/** Each rule as text, by its name. */
+/** Returns each rule as comparable text, by the rule's name. */
 export function ruleTexts(set: RuleSet | undefined): Map<string, string> {
   return new Map(
     set?.rules.map((rule) => [ruleKey(rule), JSON.stringify([ruleJson(rule), groupIn(set, rule.groupId)])]),
   );
 }
 
-/** As written, on one line and without comments. */
+/** Returns a policy's options as written, on one line and without comments. */
 export function optionsOf({ at, end }: PlacementPolicy): string {
   const written = at.block.text.slice(at.to, end.to).replace(/^`/, '');
   return written

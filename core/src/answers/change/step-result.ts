@@ -1,4 +1,4 @@
-/** A step with what the simulator made of it. */
+/** Builds the result of a step from its draft and from the simulation. */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -31,10 +31,13 @@ const templates = {
   fill: tr('The fullest TiKV disk ends at {share}.'),
 };
 
-/** A real cluster against the play, and real hands against `StepKind.minutes`. Our assumptions: limits cap the speed, and load lowers it. */
+/**
+ * The ratios of real time to simulated time and to `StepKind.minutes`. We assume that limits cap the speed and that
+ * load lowers it.
+ */
 const spread = { played: { low: 0.9, mid: 1, high: 1.5 }, commands: { low: 0.5, mid: 1, high: 3 } } as const;
 
-/** `ending` is undefined where no step has anything to play. */
+/** Returns the result of a step. `ending` is undefined if no step has anything to simulate. */
 export function stepResult(
   draft: WrittenStep,
   ending: Ending | undefined,
@@ -91,7 +94,7 @@ function effectOf(
   const { regions = [] } = ending?.stage.world ?? {};
   const bytesMoved = sum(({ moves }) => ending?.stage.world.bytesOf(moves) ?? 0);
   const figures = {
-    // Elections for a store that died before are not the step's doing.
+    // Without a restart, elections come from a store that died earlier, so they do not count against the step.
     unavailable: !played.some(({ operation }) => operation.what === 'restart')
       ? Math.max(0, ...periods.map(({ noQuorum }) => noQuorum))
       : Math.max(shareAt(curve, fromMs), ...during(curve).map(({ share }) => share)),
@@ -122,7 +125,7 @@ function effectOf(
   return { ...figures, stopsService: stops || kind.stopsCluster === true, sentence: paragraph(messages) };
 }
 
-/** Without the control characters that names from files may have. */
+/** Returns the command lines without the control characters that names from files may contain. */
 export function printedCommands(commands: readonly Command[], access: Access): string[] {
   return commandLines(commands, access).map((command) => command.split('\n').map(sanitizeLine).join('\n'));
 }

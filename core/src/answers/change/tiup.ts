@@ -1,4 +1,4 @@
-/** The actions of a change on TiUP. */
+/** Implements `Deployer` with the commands of TiUP. */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
@@ -21,14 +21,14 @@ import type { Deployer, Edits } from './deployer';
 import type { Difference } from './difference/difference';
 import { deployedAs, type FieldChange } from './difference/tiup-fields';
 
-/** `state`: after the steps so far. */
+/** Returns the deployer for TiUP. `state` returns the state after the steps written so far. */
 export function tiupDeployer(
   subject: Access,
   { after, kept, inherited, fields }: Difference,
   state: () => ClusterState,
 ): Deployer {
   const wanted = storedTopologyOf(after).maps;
-  /** Each key is written wherever the stored topology and the wanted one differ in it. */
+  /** Returns an edit for each map in which the stored and the wanted topology differ on a changed key. */
   const editsOf = ({ settings = [], fields = [], relabelled = [] }: Edits): TopologyEdit[] => {
     const places = [
       ...settings.flatMap(({ section, key, role }) => {
@@ -92,7 +92,7 @@ export function tiupDeployer(
   };
 }
 
-/** A server on the machine of a dead node. TiUP removes it only by force if that machine does not answer. */
+/** Returns true for a server on the machine of a dead node. TiUP needs `--force` if that machine does not answer. */
 export function needsForce({ topology, dead }: ClusterState, { role, host }: Instance): boolean {
   return (
     !drainedRoles.includes(role) &&
@@ -101,12 +101,12 @@ export function needsForce({ topology, dead }: ClusterState, { role, host }: Ins
   );
 }
 
-/** A new value in `component_versions` that `upgrade` or a first `scale-out` can set. */
+/** Returns true for a new value in `component_versions` that `upgrade` or a first `scale-out` can set. */
 export function isPin({ owner, name, written }: FieldChange): boolean {
   return owner === 'component_versions' && written !== undefined && name in versionFlags;
 }
 
-/** The key of `component_versions` for an instance. */
+/** Returns the key of `component_versions` for an instance. */
 export function versionKeyOf({ section = '' }: Instance): string {
   return section.replace(/_servers$/, '');
 }

@@ -21,8 +21,8 @@ const messages = {
 };
 
 /**
- * Says whether a setting changes as a part of the switch. For that, all stores that stay must get the other version. A cluster without
- * TiDB cannot switch, because its data is of other clients.
+ * Returns true if a setting changes as part of the switch, which requires that all kept stores change their version.
+ * A cluster without TiDB cannot switch, because other clients wrote its data.
  */
 export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, settings }: Difference): boolean {
   if (role !== 'tikv' || (key !== 'storage.api-version' && key !== 'storage.enable-ttl')) return false;
@@ -32,22 +32,25 @@ export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, sett
   return hasTiDB && stores.length > 0 && stores.every((store) => switched.has(store));
 }
 
-/** Returns what must hold before the step that restarts stores with these settings. */
+/** Returns the preconditions of the step that restarts stores with these settings. */
 export function apiConditions(settings: readonly SettingChange[]): Message[] {
   return settings.some(isApiVersion) ? [message(messages.before)] : [];
 }
 
-/** Returns how that step is taken back, if it switches the version. */
+/** Returns the rollback text for a step with these settings, or undefined if the step does not switch the API version. */
 export function apiUndo(settings: readonly SettingChange[]): Template | undefined {
   return settings.some(isApiVersion) ? messages.undo : undefined;
 }
 
-/** Returns the same condition for the verdict. No file or dump shows it. */
+/** Returns the precondition of the switch as an assumption of the verdict, because no file or dump shows it. */
 export function apiAssumptions({ settings }: Difference): Assumption[] {
   return settings.some(isApiVersion) ? [{ sources: [], clause: message(messages.assumed) }] : [];
 }
 
-/** Without a known version, a default that is written out counts as a change. It switches nothing. */
+/**
+ * Returns true if the API version really changes. If TiKV's version is unknown, an explicit default is listed as
+ * changed.
+ */
 function isApiVersion({ role, key, before = '1', after = '1' }: SettingChange): boolean {
   return role === 'tikv' && key === 'storage.api-version' && before !== after;
 }

@@ -1,4 +1,7 @@
-/** Certificates in the configurations are no way to switch TLS: a rolling restart would cut the nodes off from one another. */
+/**
+ * Refuses to switch TLS through certificates in the configurations, because a rolling restart would cut the nodes off
+ * from one another.
+ */
 
 import { tr } from '../../../base/messages/message';
 import { sharedConfig } from '../../../input/config/component-maps';
@@ -30,7 +33,7 @@ const refusals = {
 
 const usualKeys = ['security.ca-path', 'security.cert-path', 'security.key-path'];
 
-/** By the map below `server_configs`. Source: pingcap/tiup, `setTLSConfig` of each component. */
+/** The certificate keys of each map below `server_configs`. Source: pingcap/tiup, `setTLSConfig` of each component. */
 const certificateKeys: Readonly<Record<string, readonly string[]>> = {
   pd: ['security.cacert-path', 'security.cert-path', 'security.key-path'],
   tidb: ['security.cluster-ssl-ca', 'security.cluster-ssl-cert', 'security.cluster-ssl-key'],
@@ -39,7 +42,7 @@ const certificateKeys: Readonly<Record<string, readonly string[]>> = {
   'tiflash-learner': usualKeys,
 };
 
-/** Refuses certificates that come or go in the configurations. While the deployer has TLS on, it overrides them. */
+/** Refuses certificates that are added to or removed from configurations. With TLS on, the deployer overrides them. */
 export const certificatesByHand: Phase = (book) => {
   const { before, settings, inherited } = book.difference;
   const [had, has] = [book.sides.today, book.sides.wanted].map(({ description }) => description.hasTls);

@@ -1,6 +1,6 @@
 /**
- * What must hold before encryption at rest changes. The restart itself refuses a key that does not open the data.
- * Sources: docs.pingcap.com, encryption-at-rest; tikv/pd, pkg/encryption/key_manager.go.
+ * Lists the preconditions for changing encryption at rest. The restart action itself refuses a key that cannot open
+ * the data. Sources: docs.pingcap.com, encryption-at-rest; tikv/pd, pkg/encryption/key_manager.go.
  */
 
 import { roleName } from '../../../base/facts/roles';
@@ -36,7 +36,7 @@ const undoing = {
   ),
 };
 
-/** How a restart with these settings is taken back, where the old values are not enough. */
+/** Returns the rollback text for a restart with these settings, or undefined if restoring the old values is enough. */
 export function encryptionUndo(settings: readonly SettingChange[]): Template | undefined {
   const keys = settings.filter(
     ({ role, key }) => role !== 'pd' && key.startsWith(`${encryptionPrefix}master-key.`),
@@ -51,7 +51,7 @@ export function encryptionUndo(settings: readonly SettingChange[]): Template | u
     : undefined;
 }
 
-/** For the step that restarts one role with these settings. */
+/** Returns the preconditions of the step that restarts one role with these settings. */
 export function encryptionConditions(settings: readonly SettingChange[]): Message[] {
   const changesOf = (name: string) => settings.filter(({ key }) => key.startsWith(encryptionPrefix + name));
   const [keys, methods] = [changesOf('master-key.'), changesOf(methodKey)];

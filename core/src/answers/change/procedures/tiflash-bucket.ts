@@ -1,6 +1,7 @@
 /**
- * TiFlash moves to another place in S3. A restart moves no object, and TiDB documents no way to copy them. So the replicas
- * are built anew from TiKV, by the steps for a change of architecture. Source: docs.pingcap.com, tiflash-disaggregated-and-s3.
+ * Handles a move of TiFlash to another S3 location. A restart moves no object, and TiDB documents no way to copy the
+ * objects. So the replicas are rebuilt from TiKV, with the same steps as for a change of architecture. Source:
+ * docs.pingcap.com, tiflash-disaggregated-and-s3.
  */
 
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -29,13 +30,13 @@ const unknownPlace: RefusalKind = {
   instead: tr('Write the endpoint, the bucket and the root into both files.'),
 };
 
-/** What must hold before the replicas are dropped. */
+/** Returns the preconditions for dropping the replicas. */
 export function bucketConditions({ difference: { before, after } }: Runbook): Message[] {
   const move = movedPlace(before, after);
   return move === undefined ? [] : [message(messages.ready, move)];
 }
 
-/** Names what a move costs, and refuses a restart with a place that cannot be compared. */
+/** Adds the risks of a move, and refuses a restart if the old and new S3 locations cannot be compared. */
 export const bucketMove: Phase = (book) => {
   const { before, after, settings } = book.difference;
   const move = movedPlace(before, after);

@@ -1,16 +1,16 @@
-/** What differs between two states of one plan, in all that commands change. */
+/** Compares two states of one plan in everything that commands can change. */
 
 import { objectChanges } from '../../../input/formats/operator/update/stored-object';
 import type { ClusterState } from '../../actions/action';
 import { labelsKey, type Values } from '../../actions/stored-topology';
 import { ruleTexts } from '../state';
 
-/** These have no entry before a statement sets them, so the old value is in the rollback's statement alone. */
+/** Matches the entries that exist only once a statement sets them. Only the rollback's statement has their old value. */
 const setInSql = /^(?:CONFIG|GLOBAL|TIFLASH REPLICA)\b/;
 
 const none: Values = new Map();
 
-/** The names of the nodes, settings, rules and fields that `reached` has otherwise than `old`. */
+/** Returns the names of the nodes, settings, rules and fields in which `reached` differs from `old`. */
 export function leftOver(reached: ClusterState, old: ClusterState): string[] {
   const both = (values: (state: ClusterState) => Values) => differing(values(reached), values(old));
   return [
@@ -44,7 +44,7 @@ function labelsOf({ cluster, topology }: ClusterState): Values {
   );
 }
 
-/** A server that has left keeps its maps, and they count no more. */
+/** Returns the topology keys that differ. The maps of a server that has left still exist, and are ignored. */
 function settingsLeft({ topology: reached }: ClusterState, { topology: old }: ClusterState): string[] {
   const isThere = (owner: string) => !owner.includes(':') || old.servers.has(owner.split(' ')[0] ?? '');
   return [...reached.maps]

@@ -1,4 +1,4 @@
-/** Taking a step back is a change too. It is asked the refusals of a change, and its state goes to the same judge. */
+/** Judges the rollback of a step as a change of its own, with the same refusals and the same judge of states. */
 
 import { remembered } from '../../../base/collections/remembered';
 import type { Message } from '../../../base/messages/message';
@@ -13,7 +13,7 @@ import { stateJudge } from '../judge/state';
 import { type Refusal, Runbook, type WrittenStep } from '../runbook';
 import { obstacleTo } from '../running/obstacles';
 
-/** One step of a rollback. `to` is `old`, the state before the step, unless the rollback keeps something. */
+/** One step of a rollback. `to` equals `old`, the state before the step, unless the rollback cannot restore something. */
 export interface StepBack {
   readonly step: WrittenStep;
   readonly from: ClusterState;
@@ -21,7 +21,7 @@ export interface StepBack {
   readonly old: ClusterState;
 }
 
-/** Gives the reason why a step of the rollback would fail or do harm. */
+/** Returns a function that gives the reason why a step of the rollback would fail or do harm. */
 export function rollbackJudge(book: Runbook, checker: Checker): (back: StepBack) => Message | undefined {
   const read = remembered((state: ClusterState) => checker.read(storedText(state), state.cluster.version));
   const newFlaw = ({ to, old }: StepBack) => {
@@ -30,12 +30,12 @@ export function rollbackJudge(book: Runbook, checker: Checker): (back: StepBack)
   };
   return (back) => {
     const [refusal] = refusalsOf(book, back, read);
-    // The states of the plan have been judged, and their flaws are its risks.
+    // The plan's own states have been judged already, and their flaws are among its risks.
     return refusal?.reason ?? (back.to === back.old ? undefined : newFlaw(back)?.why);
   };
 }
 
-/** Of a change of one step, in which the nodes that joined leave. */
+/** Returns the refusals of a one-step change that reverses `step`, in which the nodes that joined leave again. */
 function refusalsOf(
   book: Runbook,
   { step, from, to }: StepBack,
@@ -45,7 +45,7 @@ function refusalsOf(
   const at = steps.indexOf(step);
   const [now, then] = [membersAfter(book, at + 1), membersAfter(book, at)];
   const operations = (step.operations ?? []).map((one) => ({ ...one, joins: one.leaves, leaves: one.joins }));
-  // What a step writes besides a scale-out is for the new nodes alone, and they leave first.
+  // The edits in a scale-out step apply only to the new nodes, which leave first, so such a step counts as no edit.
   const isEdit =
     operations.every(({ joins, leaves }) => joins.length + leaves.length === 0) &&
     (from.topology.maps !== to.topology.maps || from.objects !== to.objects);
@@ -67,7 +67,7 @@ function refusalsOf(
   return reversed.refusals;
 }
 
-/** The ids of the nodes after so many steps. */
+/** Returns the ids of the nodes in the cluster after `count` steps. */
 function membersAfter({ sides, steps }: Runbook, count: number): Set<string> {
   const ids = new Set(sides.today.description.nodes.map(({ id }) => id));
   for (const { joins, leaves } of steps.slice(0, count).flatMap(({ operations = [] }) => operations)) {
@@ -84,7 +84,7 @@ function withOnly(cluster: Description, ids: ReadonlySet<string>): Description {
   );
 }
 
-/** No file is read for a step that edits none. */
+/** Returns a difference with only added and removed nodes, so that a step without edits needs no file to be read. */
 function nodesOnly(whole: Difference, now: ReadonlySet<string>, then: ReadonlySet<string>): Difference {
   const all = [
     ...new Map([...whole.before.instances, ...whole.after.instances].map((one) => [one.id, one])).values(),

@@ -1,4 +1,4 @@
-/** What the answer says of the rollback. */
+/** Builds the parts of the answer that describe the rollback. */
 
 import { message, tr, verbatim, withoutRepeats } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
@@ -17,7 +17,7 @@ const messages = {
   ends: tr('Once step {n} has ended, no rollback leads to the old cluster.'),
 };
 
-/** The step with what the plan of its rollback has shown. */
+/** Returns the step with the results of planning its rollback. */
 export function withRollback(
   step: Unrendered<ChangeStep>,
   { steps, rollback }: Runbook,
@@ -33,7 +33,7 @@ export function withRollback(
   return { ...step, undo: paragraph(sentences), isFinal };
 }
 
-/** Both lists have the last step first. */
+/** Returns the rollback commands and the reasons why a rollback is impossible. Both lists have the last step first. */
 export function rollbackResult({
   steps,
   rollback,

@@ -1,4 +1,4 @@
-/** The rollback as a plan: each step is taken back in every state that a rollback can come from. */
+/** Plans the rollback. Each step is undone in every state from which a rollback can reach it. */
 
 import { type Message, message } from '../../../base/messages/message';
 import type { Applied, ClusterState } from '../../actions/action';
@@ -8,8 +8,9 @@ import { leftOver } from './left-over';
 import { rollbackJudge, type StepBack } from './refusals';
 
 /**
- * One for each step. A rollback that arrives in a state of the plan goes on as the rollback from there, so most steps are
- * taken back once. One that keeps something arrives in a new state, and the earlier steps are taken back from that too.
+ * Returns one rollback for each step. A rollback that reaches a state of the plan continues like the rollback from
+ * that state, so most steps are undone once. A rollback that cannot restore something reaches a new state, and the
+ * earlier steps are undone from that state too.
  */
 export function planRollback(book: Runbook, checker: Checker): StepRollback[] {
   const { start, states, steps } = book;
@@ -22,7 +23,7 @@ export function planRollback(book: Runbook, checker: Checker): StepRollback[] {
     const [refusal] = tried.flatMap((one) => ('refusal' in one ? [one.refusal] : []));
     const reached = tried.flatMap((one) => ('state' in one ? [one] : []));
     const ends = refusal === undefined ? endsOf(step) : [refusal];
-    // What the user brings back from a note is in no action.
+    // No action restores a value that the user sets back from a note, so that value is not listed as kept.
     const isByHand = step.destroys.length > 0;
     newStates =
       ends.length > 0 ? [] : reached.filter(({ left }) => left.length > 0).map(({ state }) => state);

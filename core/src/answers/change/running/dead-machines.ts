@@ -1,4 +1,7 @@
-/** Which nodes do not answer. A dump shows only stores or only PD members, so their neighbours are judged by their machine. */
+/**
+ * Finds the nodes that do not answer. A dump shows only stores or only PD members, so the state of the other nodes is
+ * inferred from their machine.
+ */
 
 import { groupBy } from '../../../base/collections/maps';
 import { spareMembers } from '../../../base/facts/majority';
@@ -9,11 +12,11 @@ import type { Difference } from '../difference/difference';
 import type { Side } from '../sides';
 
 export interface DeadNodes {
-  /** A dump or a comment shows that they do not answer. */
+  /** The nodes that a dump or a comment shows as not answering. */
   readonly shown: readonly Node[];
-  /** Nothing on their machine is known to answer, and the change gives them up. They count as down. */
+  /** The nodes that the change removes, on machines with a dead node and no known live node. They count as down. */
   readonly presumed: readonly Node[];
-  /** Nothing on their machine is known to answer, and the change counts on them. */
+  /** The other nodes on machines with a dead node and no known live node. The change relies on them. */
   readonly doubtful: readonly Node[];
 }
 
@@ -30,7 +33,7 @@ export function deadNodesOf({ cluster, description }: Side, { removed }: Differe
   });
   const givenUp = unseen.filter(({ id }) => removed.some((one) => one.id === id));
   const members = (some: readonly Node[]) => some.filter(({ role }) => role === 'pd').length;
-  // PD has answered for the dump, so a majority of its members lives.
+  // PD answered the request for the dump, so a majority of its members is alive.
   const mayBeDead = members([...shown, ...givenUp]) <= spareMembers(members(nodes));
   const presumed = givenUp.filter(({ role }) => role !== 'pd' || mayBeDead);
   return { shown, presumed, doubtful: unseen.filter((node) => !presumed.includes(node)) };

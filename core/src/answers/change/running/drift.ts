@@ -1,4 +1,4 @@
-/** Nodes on which the dumps contradict both files. No line of the change is about them, so they stay as they are. */
+/** Handles drift: nodes on which the dumps contradict both files. The change does not mention them, so they stay. */
 
 import { message, tr } from '../../../base/messages/message';
 import { asRunning, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
@@ -27,7 +27,7 @@ const morePods: RefusalKind = {
   ),
 };
 
-/** The stores and PD members that the file lacks. */
+/** Returns the stores and PD members that the dumps have and the file lacks. */
 function onlyInDumps(today: Cluster): Instance[] {
   const listed = new Set(today.instances);
   return withDumpedMembers(asRunning(today)).instances.filter(
@@ -39,12 +39,12 @@ function isIn({ instances }: Cluster, { id }: Instance): boolean {
   return instances.some((one) => one.id.toLowerCase() === id.toLowerCase());
 }
 
-/** What will run after the change: the wanted nodes with those that only a dump has, and without those that are Tombstone. */
+/** Returns the cluster after the change: the wanted nodes, plus nodes that only a dump has, minus Tombstone stores. */
 export function withDriftedNodes(wanted: Cluster, today: Cluster): Cluster {
   const gone = new Set(today.instances.flatMap((one) => (isTombstone(today, one) ? one.id : [])));
   const staying = onlyInDumps(today).filter((one) => !isIn(wanted, one));
   if (gone.size + staying.length === 0) return wanted;
-  // The wanted files have no measured disks, and a measured one does not compare with theirs.
+  // Use the resources of a wanted node, because a measured disk is not comparable with the disks in the wanted files.
   const likeOthers = (one: Instance): Instance => ({
     ...one,
     resources: wanted.instances.find(({ role }) => role === one.role)?.resources ?? {},
@@ -55,7 +55,7 @@ export function withDriftedNodes(wanted: Cluster, today: Cluster): Cluster {
   };
 }
 
-/** For a cluster of which only dumps are known. Its file is the wanted one, so each difference between them is asked for. */
+/** Returns a cluster known only from dumps as it runs. Its file is the wanted file, so every difference is requested. */
 export function withoutDrift(today: Cluster): Cluster {
   const { running } = today;
   return running === undefined
@@ -63,7 +63,7 @@ export function withoutDrift(today: Cluster): Cluster {
     : { ...asRunning(today), running: { ...running, unlisted: new Set() } };
 }
 
-/** Names the nodes that have drifted, and refuses to scale Pods whose number is not the manifest's. */
+/** Adds risks for drifted nodes, and refuses to scale Pods if the dumps have more of them than the manifest. */
 export const driftedNodes: Phase = (book) => {
   const today = book.sides.today.cluster;
   const { after, manifests } = book.difference;

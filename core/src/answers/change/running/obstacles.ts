@@ -1,4 +1,4 @@
-/** Why the running cluster cannot take a step now. The same step may be safe later, once a dead node has left. */
+/** Finds why the running cluster cannot take a step now. The same step may be safe later, once a dead node has left. */
 
 import type { Role } from '../../../base/facts/roles';
 import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
@@ -64,7 +64,7 @@ export interface Obstacle {
   readonly args: Arguments;
 }
 
-/** The plan so far. */
+/** The plan as written so far. */
 interface Progress {
   readonly sides: Sides;
   readonly difference: Difference;
@@ -79,7 +79,7 @@ interface Step {
   readonly at?: readonly (Place | undefined)[];
 }
 
-/** The first obstacle to a step whose actions have led from `before` to `book.state`. `members`: the nodes before it. */
+/** Returns the first obstacle to a step that led from `before` to `book.state`. `members` are the nodes before the step. */
 export function obstacleTo(
   book: Progress,
   { operations = [], at }: Step,
@@ -101,7 +101,7 @@ export function obstacleTo(
   const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
   const takesCopies =
     has('tikv', [...restarts, ...leaves]) || maxReplicas < before.cluster.view.config.replication.maxReplicas;
-  // etcd takes no new member while one is down ("unhealthy cluster"). A dead member may always leave.
+  // etcd accepts no new member while a member is down ("unhealthy cluster"). A dead member may always leave.
   const needsMembers = has('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);
   const growsVolumes = difference.manifests.some((one) => one.what === 'volumes' && at?.includes(one.at));
   const rows: readonly (readonly [RefusalKind, boolean, () => readonly Node[], Arguments?])[] = [
@@ -116,14 +116,14 @@ export function obstacleTo(
     const nodes = applies ? nodesOf() : [];
     if (nodes.length > 0) return { kind, subject: book.names(nodes), args };
   }
-  // TiUP copies the new programs to all machines before its first restart. The operator rolls them out by itself.
+  // TiUP copies the new binaries to all machines before its first restart. The operator rolls them out by itself.
   const isUpgraded = cluster.isKubernetes
     ? difference.manifests.some(({ what }) => what === 'version')
     : cluster.version !== book.start.cluster.version;
   const ahead = restarts.length > 0 && !isUpgraded ? storeAhead(sides.today.cluster) : undefined;
   if (ahead !== undefined)
     return { kind: refusals.ahead, subject: ahead.id, args: { found: ahead.found, stated: ahead.stated } };
-  // A Pod gets its labels from its Node.
+  // Pods are not checked, because a Pod gets its labels from its Node.
   const checked = strictlyMatchLabel && !cluster.isKubernetes ? joins.filter(holdsRegions) : [];
   for (const { node, store } of cluster.stores) {
     const keys = checked.includes(node)

@@ -1,6 +1,6 @@
 /**
- * The versions that the stores report. TiUP compares an upgrade only with its own record, and writes that record last,
- * so it does not notice one that broke off. Source: pingcap/tiup, Manager.Upgrade.
+ * Compares the versions that the stores report with the files. TiUP compares an upgrade only with its own record,
+ * which it writes last, so it does not notice an interrupted upgrade. Source: pingcap/tiup, Manager.Upgrade.
  */
 
 import { atLeast, isSameLine, parseVersion } from '../../../base/facts/versions';
@@ -14,12 +14,12 @@ interface Reported {
   readonly id: string;
   readonly instance: Instance;
   readonly store: RunningStore;
-  /** The store's version, and the one that today's files give it. */
+  /** The version that the store reports, and the version that today's files state for it. */
   readonly found: string;
   readonly stated: string;
 }
 
-/** A component or a group may have a version of its own. Undefined for a Pod that the manifests lack. */
+/** Returns an instance's version in the files, which a component or group may override. Undefined for an unlisted Pod. */
 export function statedVersion(cluster: Cluster, instance: Instance): string | undefined {
   if (cluster.kubernetes === undefined)
     return textAt(mapAt(asMap(cluster.root), 'component_versions'), instance.role) || cluster.version.value;
@@ -29,7 +29,7 @@ export function statedVersion(cluster: Cluster, instance: Instance): string | un
   return textAt(pods.set.pods, 'version') || tag || textAt(pods.set.spec, 'version') || cluster.version.value;
 }
 
-/** The stores whose versions compare with the files', the oldest first. */
+/** Returns the stores whose versions can be compared with the files, oldest version first. */
 export function reported(today: Cluster): Reported[] {
   return [...(today.running?.storeOf ?? [])]
     .flatMap(([instance, store]) => {
@@ -41,7 +41,7 @@ export function reported(today: Cluster): Reported[] {
     .sort((a, b) => Number(atLeast(a.found, b.found)) - Number(atLeast(b.found, a.found)));
 }
 
-/** A TiUP cluster that is halfway to the version of its file still has the old one, so that a plan finishes the upgrade. */
+/** Returns a half-upgraded TiUP cluster with its old version, so that the plan finishes the upgrade. */
 export function withUnfinishedUpgrade(today: Cluster): Cluster {
   if (today.kubernetes !== undefined) return today;
   const stores = reported(today).filter(
@@ -54,7 +54,7 @@ export function withUnfinishedUpgrade(today: Cluster): Cluster {
     : { ...today, version: { value: oldest.found, origin: 'state', at: oldest.store.at } };
 }
 
-/** The newest store that runs a later line of releases than today's files say. A later patch alone may be a hotfix. */
+/** Returns the newest store on a later release line than today's files state. A later patch alone may be a hotfix. */
 export function storeAhead(today: Cluster): Reported | undefined {
   return reported(today).findLast(
     ({ found, stated }) => !atLeast(stated, found) && !isSameLine(found, stated),

@@ -1,4 +1,4 @@
-/** What the running cluster means for the change as a whole, whatever the order of its steps. */
+/** Finds the refusals and risks that the running cluster causes for the whole change, whatever the order of its steps. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { atLeast } from '../../../base/facts/versions';
@@ -27,14 +27,14 @@ const risks = {
   ),
 };
 
-/** Refuses a version that is older than a store's. Names the stores that keep another version than their file's. */
+/** Refuses a version that is older than a store's. Adds a risk for stores that keep a version other than their file's. */
 const storeVersions: Phase = (book) => {
   const { after } = book.difference;
   const stores = reported(book.sides.today.cluster).map((one) => ({
     ...one,
     to: statedVersion(after, one.instance) ?? one.stated,
   }));
-  // A downgrade from file to file has a refusal of its own.
+  // A downgrade between the two files is refused elsewhere.
   const newer = stores.filter(({ found, stated, to }) => !atLeast(stated, to) && !atLeast(to, found));
   const newest = newer.at(-1);
   if (newest !== undefined) {
@@ -49,7 +49,7 @@ const storeVersions: Phase = (book) => {
     book.risks.push(message(otherVersion, { found, names: book.names(own), stated: own[0].stated }));
 };
 
-/** Says what the plan assumes of the nodes on dead machines. */
+/** Adds risks that state what the plan assumes about the nodes on dead machines. */
 const deadMachines: Phase = (book) => {
   const { presumed, doubtful } = book.deadNodes;
   if (book.steps.length === 0) return;
