@@ -1,4 +1,4 @@
-/** What the conditions of a verdict take for granted where no file gives a fact. */
+/** Lists the assumptions that the conditions of a verdict rest on if no file gives a fact. */
 
 import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
@@ -24,10 +24,10 @@ const messages = {
   load: tr('the remaining {scopes} can carry the load'),
 };
 
-/** Gives the states of Pods and their Nodes. */
+/** The command that shows the states of Pods and their Nodes. */
 const podsSource = 'kubectl get pods -o wide';
 
-/** The usual value of each fact that a running cluster may hide. */
+/** The value that is assumed for each fact that a running cluster may not reveal. */
 const usualValues: Partial<Record<Fact, Template>> = {
   replicas: tr('PD keeps 3 replicas'),
   policies: tr('the tables’ placement policies keep the default rules'),
@@ -36,7 +36,7 @@ const usualValues: Partial<Record<Fact, Template>> = {
   storeLabels: tr('no two machines fail together'),
 };
 
-/** Those of the facts that are neither measured nor stated. An unknown one stays in view. */
+/** Returns an assumption for each fact that is neither measured nor stated. An unknown fact gets a visible clause. */
 export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assumption[] {
   return facts.flatMap((fact): Assumption[] => {
     const [source, usual] = [factSources[fact], usualValues[fact]];
@@ -46,7 +46,7 @@ export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assu
   });
 }
 
-/** Where the copies are, and which of them are there. */
+/** Returns the assumptions about where the copies are and which of them are available. */
 export function quorumAssumptions(cluster: Description): Assumption[] {
   return [
     ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
@@ -58,7 +58,7 @@ export function pdAssumptions(cluster: Description): Assumption[] {
   return [...assumedFacts(cluster, 'memberStates'), ...nodeAssumptions(cluster, 'pd')];
 }
 
-/** A cluster that needs TiDB and lists none is taken to have one that stays up. */
+/** Returns the assumptions about TiDB. A cluster that needs TiDB but lists none is assumed to have one that stays up. */
 export function tidbAssumptions(cluster: Description): Assumption[] {
   if (cluster.demand.subject.isTikvAlone) return [];
   const isListed = cluster.nodes.some(({ role }) => role === 'tidb');
@@ -69,7 +69,7 @@ export function tidbAssumptions(cluster: Description): Assumption[] {
   return [...states.map((one) => ({ ...one, sources: [source] })), ...nodeAssumptions(cluster, 'tidb')];
 }
 
-/** Pods whose Node no file names count as machines of their own. */
+/** Returns the assumption that each Pod has its own Node, if no file names the Node of a Pod. */
 function nodeAssumptions(cluster: Description, role: Role): Assumption[] {
   return cluster.nodes.some((node) => node.role === role && node.machine === `pod ${node.id}`) &&
     !mustPodsBeApart(cluster, role)
@@ -83,8 +83,9 @@ function nodeAssumptions(cluster: Description, role: Role): Assumption[] {
 }
 
 /**
- * A scale-in takes the Pods with the highest numbers, wherever they run, and a spread constraint does not restore the balance. Only
- * with `schedulePolicies` does TiDB Operator v2 choose the Pods by their zones.
+ * Returns the assumption that the Pods are spread over the zones in turn. A scale-in removes the Pods with the
+ * highest numbers, wherever they run, and a spread constraint does not restore the balance. TiDB Operator v2 chooses
+ * Pods by zone only with `schedulePolicies`.
  */
 export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[]): Assumption[] {
   const sets = (cluster.kubernetes?.podSets ?? []).filter(
@@ -96,7 +97,7 @@ export function scaleInAssumptions(cluster: Cluster, removed: readonly Instance[
   return isOpen ? [{ sources: ['hosts'], clause }] : [];
 }
 
-/** The key of the plan that says where nodes stand. */
+/** Returns the assumption about the locations of nodes, with the plan key that would state them. */
 export function locationAssumption({ isKubernetes, nodes }: Description): Assumption {
   const clause = message(messages.withSource, { clause: message(messages.bySubnet), source: 'hosts' });
   return {
@@ -106,8 +107,8 @@ export function locationAssumption({ isKubernetes, nodes }: Description): Assump
 }
 
 /**
- * The components whose CPU use is neither measured nor modelled are taken to have room, unless they are only ever lost as a
- * whole. `services` are those after each loss.
+ * Returns the assumption that components without a measured or modelled CPU use can carry the load. A component that
+ * is only ever lost as a whole is left out. `services` has the service after each loss.
  */
 export function loadAssumption(cluster: Description, services: readonly Service[]): Assumption[] {
   const roles = cpuUnchecked(cluster).filter((role) => {
@@ -125,7 +126,7 @@ export function loadAssumption(cluster: Description, services: readonly Service[
   return [{ sources: [source, ...roles.map((role) => `observed.${role}Cpu`)], clause }];
 }
 
-/** Without the amount of data or the size of the disks, rebuilt copies are taken to fit. */
+/** Returns the assumption that rebuilt copies fit, if the amount of data or the size of the disks is unknown. */
 export function roomAssumptions({ data, stores }: Description): Assumption[] {
   const lacksDisk = stores.some(({ node, store }) => node.role === 'tikv' && store.capacityBytes === 0);
   const sources = [

@@ -1,4 +1,4 @@
-/** What a loss breaks, and how badly. This is the only place that gives a loss its marks. */
+/** Decides which conditions a loss breaks, and how badly. This is the only place that assigns marks to a loss. */
 
 import { type Role, roleName } from '../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -13,37 +13,37 @@ import type { Service } from '../../model/results/service';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
 
-/** The conditions that a loss decides. Of equally bad ones, the first makes the headline. */
+/** The conditions that a loss decides. Among equally bad conditions, the first provides the headline. */
 export const lossConditions = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash', 'load', 'repair'] as const;
 
 export type LossCondition = (typeof lossConditions)[number];
 
-/** The state of a cluster after one loss. The formulas fill it in, and so does a simulation. */
+/** The state of a cluster after one loss, as computed by the formulas or by a simulation. */
 export interface AfterLoss {
   readonly quorums: Quorums;
   readonly service: Service;
-  /** `if-apart`: it serves only by the labels that its replicas are assumed to have. */
+  /** Whether TiFlash answers queries. `if-apart`: only if its replicas have the assumed location labels. */
   readonly tiflash: 'serves' | 'if-apart' | 'fails' | 'unknown';
   readonly load: LoadAfter;
-  /** What keeps PD from rebuilding copies for which the rules have a place. */
+  /** The reason why PD cannot rebuild copies that the rules would allow. Undefined if it can. */
   readonly repair: RepairObstacle | undefined;
-  /** Returns the states after this loss and its equivalents if the zones follow the subnets. Absent where nothing is guessed. */
+  /** Returns the states after this loss and equivalent losses if zones follow the subnets. Absent if no zone is guessed. */
   readonly likely?: () => readonly { readonly after: AfterLoss; readonly paths: readonly string[] }[];
 }
 
-/** Shares of the Regions, 0..1. */
+/** The state of the quorums, as fractions of all Regions, 0..1. */
 export interface Quorums {
-  /** These have no quorum, wherever the nodes of unknown location stand. */
+  /** The Regions without a quorum, wherever the nodes of unknown location are. */
   readonly offline: number;
-  /** These have no copy left, for certain. */
+  /** The Regions that certainly have no copy left. */
   readonly lost: number;
-  /** These have a quorum, but too many of their voters are on disks that refuse writes. */
+  /** The Regions that have a quorum, but too many voters on disks that refuse writes. */
   readonly unwritable: number;
-  /** Up to so many can be offline. */
+  /** The upper bound of the Regions that can be offline. */
   readonly mostOffline: number;
   /** What must be true for the Regions to keep their quorum, as a clause that follows "if". */
   readonly onlyIf?: Message | undefined;
-  /** The policies or rules whose data this is about. Empty for the cluster's own. */
+  /** The names of the policies or rules whose data these figures describe. Empty for the cluster's default rules. */
   readonly under?: readonly string[];
 }
 
@@ -54,14 +54,14 @@ export interface RepairObstacle {
   readonly setting?: string;
 }
 
-/** One condition that does not simply hold. With the status `unknown`, the cause is what may happen. */
+/** A condition that fails, warns or is unknown. With the status `unknown`, `cause` is what may happen. */
 export interface Breach {
   readonly what: LossCondition;
   readonly status: Trouble['status'];
   readonly cause: Cause;
-  /** Orders the breaches of one condition and status, the worst highest. */
+  /** The severity among breaches of the same condition and status. Higher is worse. */
   readonly amount: number;
-  /** A clause without a full stop: `PD has no majority`. */
+  /** The reason, as a clause without a full stop: `PD has no majority`. */
   readonly why: Message;
 }
 
@@ -85,8 +85,8 @@ const messages = {
 };
 
 /**
- * Returns at most one breach for each condition. A loss fails where service stops or data is lost, and it warns where
- * service goes on without repair or reserve. Copies that wait for their zone or machine by design break nothing.
+ * Returns at most one breach for each condition. A loss fails if service stops or data is lost. It warns if service
+ * continues without repair or reserve. Copies that wait for their zone or machine by design are no breach.
  */
 export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
   const breaches = {
@@ -101,12 +101,12 @@ export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
   });
 }
 
-/** Returns whether the breach stops the service or a part of it. An overload only slows it down. */
+/** Returns true if the breach stops all or part of the service. An overload only slows the service down. */
 export function isOutage({ what, status }: Breach): boolean {
   return status === 'failed' && what !== 'load';
 }
 
-/** Sorts breaches, the worst first. */
+/** Compares two breaches so that the worst sorts first. */
 export function worstBreachFirst(a: Breach, b: Breach): number {
   return (
     Number(isWorse(b.status, a.status)) - Number(isWorse(a.status, b.status)) ||

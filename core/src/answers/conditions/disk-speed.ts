@@ -1,4 +1,4 @@
-/** What an answer says of TiKV's disks where their speed is unknown. */
+/** Builds the condition and the notes for TiKV disks of unknown speed. */
 
 import { slowestSsd } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -16,7 +16,10 @@ const messages = {
   note: tr('Each TiKV disk needs {speed}. Give `{keys}` of the disks in the plan to have it checked.'),
 };
 
-/** Unknown only where an ordinary SSD would be used up. Undefined where both speeds are given, or no load is. */
+/**
+ * Returns the condition `disk-speed`, which is unknown only if an ordinary SSD would be too slow. Returns undefined
+ * if the plan gives both speeds, or gives no load.
+ */
 export function unknownSpeedCheck(cluster: Description, months: number): Check | undefined {
   const needs = speedNeedsOf(cluster, months);
   if (needs.length === 0) return undefined;
@@ -29,7 +32,7 @@ export function unknownSpeedCheck(cluster: Description, months: number): Check |
   };
 }
 
-/** The speed to buy. Nothing where any SSD has it. */
+/** Returns a note with the disk speed to buy, or no note if any SSD is fast enough. */
 export function speedNotes(cluster: Description, months: number): Message[] {
   const needs = speedNeedsOf(cluster, months);
   if (needs.every(({ key, needed }) => needed <= slowestSsd[key])) return [];

@@ -1,4 +1,4 @@
-/** The condition `hot-region`: the last Region of each table whose keys rise takes its inserts. */
+/** Judges the condition `hot-region`. In a table with increasing keys, all inserts go to the last Region. */
 
 import { fewest } from '../../base/collections/fewest';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -27,8 +27,9 @@ const messages = {
 };
 
 /**
- * Returns undefined where no table with rising keys is written. The condition is unknown between the middle and the upper end
- * of the ceiling. It is also unknown where it holds only if some writes are updates, and the plan does not say that they are.
+ * Returns the condition, or undefined if no table with increasing keys is written. The status is unknown if the
+ * insert rate lies between the middle and the upper estimate of a Region's capacity. It is also unknown if the
+ * condition holds only when some writes are updates, and the plan does not say that they are.
  */
 export function hotRegionCheck({ demand }: Description, months: number): Check | undefined {
   const [today, last] = [hotRegionOf(demand, 0), hotRegionOf(demand, months)];
@@ -43,7 +44,7 @@ export function hotRegionCheck({ demand }: Description, months: number): Check |
     ...templates: Template[]
   ): Check => {
     const headlines = [...templates, messages.brief].map((template) => hotMessage(template, hot, { month }));
-    // More nodes do not help, so it comes before an order.
+    // More nodes do not help, so this headline outweighs an order for nodes.
     return { what, trouble: { status, headlines, weight: status === 'unknown' ? 0 : 1 }, rests };
   };
   if (isBeyond(today.rows / today.ceilingMost, 1))
@@ -71,7 +72,7 @@ function isOver(hot: HotRegion | undefined): boolean {
   return hot !== undefined && isBeyond(hot.rows / hot.ceiling, 1);
 }
 
-/** Source of the cures: TiDB documentation, troubleshoot-hot-spot-issues. */
+/** Returns a message about a hot Region with its remedy. Source: TiDB documentation, troubleshoot-hot-spot-issues. */
 function hotMessage(
   template: Template,
   { table: { name, table }, rows, ceiling }: HotRegion,

@@ -1,4 +1,4 @@
-/** The likely answer where a loss is undecided only because zones are guessed from the subnets. It never changes a mark. */
+/** Gives the likely answer for a loss that is undecided only because zones are guessed from subnets. Marks never change. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
@@ -15,11 +15,11 @@ const messages = {
   bySubnet: { ...tr('{headline}, if the zones follow the subnets'), short: tr('{headline} (assumed)') },
 };
 
-/** What some losses do if every machine is in the zone of its subnet. */
+/** The outcome of some losses if every machine is in the zone of its subnet. */
 export interface Likely {
-  /** The worst that happens. Undefined where all conditions hold. */
+  /** The worst breach. Undefined if all conditions hold. */
   readonly breach: Breach | undefined;
-  /** The domains whose loss does that. */
+  /** The paths of the failure domains whose loss causes this outcome. */
   readonly paths: readonly string[];
 }
 
@@ -38,12 +38,12 @@ export function likelyOf(cluster: Description, losses: readonly AfterLoss[]): Li
   return worst ?? { breach: undefined, paths: states[0].paths };
 }
 
-/** Returns whether service probably goes on. */
+/** Returns true if the service probably continues. */
 export function probablyHolds({ breach }: Likely): boolean {
   return breach?.status !== 'failed';
 }
 
-/** Returns the headlines of a likely outcome, the fullest first. With a `level`, they are about any one of its domains. */
+/** Returns the headlines of a likely outcome, longest first. With `level`, they refer to any one domain of that level. */
 export function likelyHeadlines({ breach, paths }: Likely, level?: string): Message[] {
   const failure = listOf([
     ...new Set(paths.map((path) => partName(path, { withLevel: paths.length === 1 }))),

@@ -1,4 +1,4 @@
-/** The limits of a cluster under the plan's load. They are the same conditions in `size`, `design` and `simulate --writes`. */
+/** Judges a cluster's limits under the plan's load. `size`, `design` and `simulate --writes` share these conditions. */
 
 import { fewest } from '../../base/collections/fewest';
 import { type NodeShape, testShapes } from '../../base/facts/hardware';
@@ -31,7 +31,7 @@ const messages = {
 
 type Limit = (work: Pick<Work, 'component' | 'resource'>) => boolean;
 
-/** The limits that the judge of capacity counts, by the name of their condition. */
+/** The limits that the capacity model computes, by the name of their condition. */
 const limits = {
   'disk-speed': ({ component, resource }) =>
     component === 'tikv' && (resource === 'iops' || resource === 'disk-bandwidth'),
@@ -42,8 +42,9 @@ const limits = {
 } satisfies Record<string, Limit>;
 
 /**
- * One condition for each limit that the plan puts a load on, with all nodes up, over so many `months`. A limit fails
- * where it is used up today, and warns where its reserve is used. `speedMonths`: for how long today's stores are all.
+ * Returns one condition for each limit that the plan puts a load on, with all nodes up, over `months`. A limit fails
+ * if it is exceeded today, and warns if its reserve is used. `speedMonths` is the number of months until stores are
+ * added.
  */
 export function limitChecks(cluster: Description, months: number, speedMonths = months): Check[] {
   if (cluster.demand.subject.plan === undefined) return [];
@@ -58,7 +59,7 @@ export function limitChecks(cluster: Description, months: number, speedMonths = 
   ].filter((check) => check !== undefined);
 }
 
-/** A plan may give one of the two speeds of a disk. */
+/** Merges the conditions for known and unknown disk speeds, because a plan may give only one of a disk's two speeds. */
 function worseOf(known: Check | undefined, unknown: Check | undefined): Check | undefined {
   if (known === undefined || unknown === undefined) return known ?? unknown;
   return {
@@ -70,7 +71,8 @@ function worseOf(known: Check | undefined, unknown: Check | undefined): Check | 
 function countedCheck(cluster: Description, what: string, isOwn: Limit, months: number): Check | undefined {
   const { demand } = cluster;
   if (!demand.works.some(isOwn)) return undefined;
-  // Neighbours on a machine take of the same resource, and the copies go where the disks have room.
+  // Keep the other components' use of these resources, since they share machines, and disk space, which places
+  // copies.
   const resources = new Set(['disk-space', ...demand.works.filter(isOwn).map(({ resource }) => resource)]);
   const own = { ...demand, works: demand.works.filter(({ resource }) => resources.has(resource)) };
   const beyondIn = (month: number) =>
@@ -87,7 +89,7 @@ function countedCheck(cluster: Description, what: string, isOwn: Limit, months: 
   return { what, trouble: { ...found, status: 'unknown' }, rests };
 }
 
-/** Of equally bad conditions another makes the headline: an order says what to do about the limit. */
+/** Returns the trouble for an exceeded limit. Its weight is low, since an order for nodes makes a more useful headline. */
 function troubleOf({ component, resource, use }: Usage, month: number): Trouble {
   const args = {
     name: componentNames[component],
@@ -103,7 +105,7 @@ function troubleOf({ component, resource, use }: Usage, month: number): Trouble 
   };
 }
 
-/** A plan that asks to survive nothing is that of a test, which may be as small as it likes. */
+/** Warns about machines below the documented minimum. A plan that must survive nothing is a test, and is exempt. */
 function machinesCheck({ demand: { subject } }: Description): Check | undefined {
   const { cluster, shapes, plan } = subject;
   const isKnown = [shapes.tikv, shapes.tiflash].some(

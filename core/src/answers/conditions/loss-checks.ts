@@ -1,4 +1,4 @@
-/** The breaches of some losses as the conditions of a verdict. A command chooses the losses and their names. */
+/** Turns the breaches of some losses into the conditions of a verdict. The command chooses the losses and their names. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { overfullDisks } from '../../model/capacity/serving-load';
@@ -39,7 +39,7 @@ const messages = {
   overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
 };
 
-/** The warnings in a few words, for a lens. */
+/** The short forms of the warnings, for a lens. */
 const shortWarnings: Partial<Record<Cause, Template>> = {
   'no-tiproxy': tr('Survives, but not TiProxy'),
   'no-tiflash': tr('Survives, but not TiFlash'),
@@ -49,20 +49,20 @@ const shortWarnings: Partial<Record<Cause, Template>> = {
   'fills-disk': tr('Survives, repair fills a disk'),
 };
 
-/** One loss with the words of the command that asks about it. Each list of headlines has the fullest wording first. */
+/** One loss with the wording of the command that asks about it. Each list of headlines has the longest wording first. */
 export interface WordedLoss {
   readonly after: AfterLoss;
-  /** The headlines where the loss breaks nothing: `Survives the loss of zone z1`. */
+  /** The headlines if the loss breaks nothing: `Survives the loss of zone z1`. */
   readonly survives: readonly Message[];
   /** Returns the headlines of a breach that failed or is unknown. */
   readonly breaks: (breach: Breach) => readonly Message[];
-  /** Among losses that fail, the heaviest makes the headline. */
+  /** Among the losses that fail, the loss with the highest weight provides the headline. */
   readonly weight?: number;
-  /** The word for its level, where the loss stands for that of any one domain. */
+  /** The name of the level, if the loss represents the loss of any one domain of that level. */
   readonly level?: string;
 }
 
-/** Returns one condition for each part of the cluster that a loss can break. The worst loss decides each. */
+/** Returns one condition for each part of the cluster that a loss can break. The worst loss decides each condition. */
 export function lossChecks(cluster: Description, losses: readonly WordedLoss[]): Check[] {
   const weightOf = ({ status }: Breach, { weight = 0 }: WordedLoss) => (status === 'failed' ? weight : 0);
   const found = losses
@@ -104,7 +104,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       };
     }
     const headlines = headlinesOf(breach, loss);
-    // An outage says more than an overload, and a blocked repair more than a busy node.
+    // For the headline, an outage outweighs an overload, and a blocked repair outweighs a busy node.
     return {
       what,
       rests,

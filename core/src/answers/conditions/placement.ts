@@ -1,4 +1,4 @@
-/** Whether the quorums after a failure depend on labels or settings that were not seen. */
+/** Decides whether the quorums after a failure depend on labels or settings that are unknown. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
@@ -11,8 +11,8 @@ const messages = {
 };
 
 /**
- * What must be true for a domain with so many TiKV stores to hold only one copy of each Region, as a clause that follows "if".
- * Undefined where it is known. A single store never holds two copies.
+ * Returns what must be true for a domain with `stores` TiKV stores to hold only one copy of each Region, as a clause
+ * that follows "if". Returns undefined if the placement is known. A single store never holds two copies.
  */
 export function placementDoubt(
   { standings }: Description,
@@ -26,8 +26,8 @@ export function placementDoubt(
 }
 
 /**
- * Whether labels that were not seen could keep every quorum through the loss of any one machine. That takes three replicas
- * on three machines, and no store that is down already.
+ * Returns true if unknown labels could preserve every quorum through the loss of any one machine. That requires three
+ * replicas on three machines, and no store that is already down.
  */
 export function labelsMayPreventOutage({ standings, nodes, view }: Description): boolean {
   const stores = nodes.filter(({ role }) => role === 'tikv');

@@ -1,4 +1,4 @@
-/** Whether TiFlash still answers queries after a loss. */
+/** Decides whether TiFlash still answers queries after a loss. */
 
 import { message, tr } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -18,7 +18,10 @@ type Replicas = Pick<Rule, 'count' | 'locationLabels'>;
 
 const keptApart = tr('the TiFlash replicas are set with LOCATION LABELS');
 
-/** `nodes` are all TiFlash nodes at that moment. Those in `perhaps` have no known location, and may be lost too. */
+/**
+ * Returns TiFlash's state after a loss. `nodes` are all TiFlash nodes. The nodes in `perhaps` have no known location
+ * and may be lost too.
+ */
 export function tiflashAfter(
   cluster: Description,
   nodes: readonly Node[],
@@ -27,7 +30,7 @@ export function tiflashAfter(
   failed: readonly { readonly path: string }[],
 ): AfterLoss['tiflash'] {
   if (nodes.length === 0) return 'serves';
-  // A query fails at the first file that is not cached, and no file says what the caches hold.
+  // Without the S3 bucket a query fails at the first uncached file, and the contents of the caches are unknown.
   if (failed.some(isBucket)) return 'fails';
   const certain = nodes.filter((node) => lost.has(node));
   const worst = nodes.filter((node) => lost.has(node) || perhaps.has(node));
@@ -40,7 +43,7 @@ export function tiflashAfter(
     : 'serves';
 }
 
-/** Returns the facts that `tiflashAfter` takes for granted. `states` are its results for the losses. */
+/** Returns the assumptions of `tiflashAfter`. `states` are its results for the losses. */
 export function tiflashAssumptions(
   cluster: Description,
   states: readonly AfterLoss['tiflash'][],
@@ -54,7 +57,7 @@ export function tiflashAssumptions(
   ];
 }
 
-/** Returns those of PD's rules, else those of the plan's tables. Undefined where neither has any. */
+/** Returns the TiFlash replicas from PD's rules, or else from the plan's tables. Undefined if neither has any. */
 function knownReplicas({ classes, demand, levels }: Description): readonly Replicas[] | undefined {
   const ruled = classes.flatMap(({ rules }) => rules.filter(isForTiflash));
   if (ruled.length > 0) return ruled;
@@ -62,7 +65,7 @@ function knownReplicas({ classes, demand, levels }: Description): readonly Repli
   return counts.size === 0 ? undefined : [...counts].map((count) => ({ count, locationLabels: levels }));
 }
 
-/** A query needs one replica of each of its Regions, and a Compute Node where the data is in S3. */
+/** Returns true if queries fail. A query needs a replica of each of its Regions, and a Compute Node for data in S3. */
 function stopsQueries(nodes: readonly Node[], failed: readonly Node[], replicas: Replicas): boolean {
   const compute = nodes.filter((node) => !holdsRegions(node));
   if (compute.length > 0 && compute.every((node) => failed.includes(node))) return true;
@@ -73,8 +76,9 @@ function stopsQueries(nodes: readonly Node[], failed: readonly Node[], replicas:
 }
 
 /**
- * PD spreads replicas over as many places as it can, by the rule's labels from the first to the last, and by the stores' own
- * values. So a replica is left if the lost stores cover fewer places of some level than the replicas do.
+ * Returns true if a replica is left outside the lost stores. PD spreads replicas over as many locations as it can, by
+ * the rule's labels in order and by the stores' own label values. So a replica is left if, on some level, the lost
+ * stores cover fewer locations than the replicas do.
  */
 function keepsReplicaOutside(
   stores: readonly Node[],
