@@ -1,4 +1,4 @@
-/** Why a scheduler that evens out has nothing to do, by the figures that it looks at. */
+/** Explains why a balancing scheduler is idle, using the scores that the scheduler compares. */
 
 import { type Message, message, tr, trAs } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -48,7 +48,7 @@ const messages = {
 
 export interface Evening {
   readonly balance: Balance;
-  /** What keeps a Region from being moved, in PD's order. */
+  /** The filters that keep a Region from being moved, in PD's order. */
   readonly regionFilters: readonly RegionFilter[];
 }
 
@@ -57,12 +57,12 @@ export interface Evened {
   readonly sentence: Message;
 }
 
-/** Counts that differ by so much are asked about. */
+/** The relative difference between Region counts above which the answer explains the difference. */
 const notableSkew = 0.2;
 
 /**
- * From the stores' scores, and where the Regions are known from what holds those of the fullest store. Else `regions`
- * tells whether any could be moved where PD's rules have placed them.
+ * Explains a scheduler's state from the stores' scores. If `regions` is an index, the answer also says what blocks
+ * the Regions of the fullest store. Otherwise `regions` returns whether any Region placed by PD's rules could move.
  */
 export function evened(
   explainer: Explainer,
@@ -72,7 +72,7 @@ export function evened(
   const { view, storeById } = explainer.cluster;
   const use = balance.resource === 'leader' ? { transferLeader: true } : { moveRegion: true };
   const filters = [storeStateFilter(use), specialUseFilter()];
-  // No copy goes from TiKV to TiFlash or back: their scores are not to be compared.
+  // Copies never move between TiKV and TiFlash, so their scores are not compared.
   const holding = view.stores.filter(
     ({ id, nodeState }) => nodeState !== 'Removed' && storeById.get(id)?.node.role !== 'tiflash',
   );
@@ -128,7 +128,7 @@ export function evened(
   return { isIdle: true, sentence: message(messages.stuck, { ...args, ...held }) };
 }
 
-/** A leader goes where the Region has a follower already, and where a rule lets one lead. */
+/** Returns a test for stores that can take a leader: the store has a follower, and a rule lets it lead. */
 function canLeadMore({ cluster: { rules } }: Explainer): (store: Store) => boolean {
   return (store) => store.regionCount > store.leaderCount && mayLead(rules, store);
 }
@@ -140,7 +140,7 @@ function withCounts(sentence: Message, stores: readonly Store[], { resource }: B
   return isNotable ? message(messages.bySize, { text: sentence, least, most }) : sentence;
 }
 
-/** What most of a store's Regions, or of its leaders, are refused for. */
+/** Returns the most common reason why a store's Regions, or its leaders, cannot be moved. */
 function holdUp(
   explainer: Explainer,
   index: RegionIndex,

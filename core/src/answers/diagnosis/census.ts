@@ -1,4 +1,4 @@
-/** Regions by what they want of PD: those that wait in vain in groups, each with its reason. */
+/** A Region together with what it needs from PD. */
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import { isLearner, type Region } from '../../engines/placement/model/region';
 import type { RegionCounts } from '../../model/results/why-result';
@@ -10,7 +10,7 @@ export interface Judged {
   readonly want: Want;
 }
 
-/** Regions that wait in vain for one reason. */
+/** A group of Regions that are blocked for the same reason. */
 export interface Stuck {
   readonly want: Blocked;
   readonly example: Region;
@@ -19,16 +19,16 @@ export interface Stuck {
 
 export interface Census {
   readonly counts: Omit<RegionCounts, 'source'>;
-  /** The most frequent reason first. */
+  /** The groups of blocked Regions, the most frequent reason first. */
   readonly stuck: readonly Stuck[];
-  /** Regions of which no voter is left. */
+  /** The number of Regions without any voter left. */
   readonly lost: number;
 }
 
-/** Looks that are remembered: in a large cluster nearly every Region of a dump has its own. */
+/** The maximum size of the cache of Region signatures. In a large cluster nearly every Region has its own signature. */
 const looksMost = 100_000;
 
-/** Regions that look the same to PD are mostly asked about once. */
+/** Yields each Region with what it needs from PD. The result is cached for Regions that look the same to PD. */
 export function* judged(
   view: ClusterView,
   regions: Iterable<Region>,
@@ -44,7 +44,7 @@ export function* judged(
   }
 }
 
-/** `weight`: Regions of the cluster that each stands for. */
+/** Counts the Regions by their needs. `weight` is the number of real Regions that each given Region represents. */
 export function censusOf(regions: Iterable<Judged>, weight = 1): Census {
   const groups = new Map<string, { readonly want: Blocked; readonly example: Region; regions: number }>();
   const counts = { count: 0, well: 0, helped: 0, stuck: 0, lost: 0 };
@@ -62,7 +62,7 @@ export function censusOf(regions: Iterable<Judged>, weight = 1): Census {
     else group.regions++;
   }
   const scaled = (played: number) => Math.round(played * weight);
-  // Rounded one after the other, so that the parts add up.
+  // Round the running totals, so that the parts add up.
   const [count, helped] = [scaled(counts.count), scaled(counts.helped)];
   const wanting = scaled(counts.helped + counts.stuck);
   return {

@@ -1,4 +1,4 @@
-/** Why a store is, or is not, where a Region's next copy goes. */
+/** Explains why PD does or does not choose a store for a Region's next copy. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -84,7 +84,7 @@ function beaten(
   return message(isLess ? messages.lessApart : messages.fuller, { ...args, ...figures });
 }
 
-/** Where the operator puts a peer that was not there. */
+/** Returns the ids of the stores to which the operator adds a peer. */
 function newStores({ steps }: Operator): readonly number[] {
   return steps.flatMap((step) =>
     step.type === 'AddPeer' || step.type === 'AddLearner' ? [step.toStore] : [],

@@ -12,7 +12,7 @@ import { refusalMessage } from './messages/refusals';
 export class Explainer {
   constructor(readonly cluster: Description) {}
 
-  /** `10.0.1.1:20160`; an id that no store has stays an id. */
+  /** Returns a store's name, such as `10.0.1.1:20160`, or `store ID` for an unknown id. */
   readonly nameOf = (storeId: number): string =>
     this.cluster.storeById.get(storeId)?.node.id ?? `store ${storeId}`;
 
@@ -30,7 +30,10 @@ export class Explainer {
     return { regionId, description, priority, steps: texts };
   }
 
-  /** What was described or made has no id: its stores are its name, the leader's with a star. */
+  /**
+   * Returns a Region's id. A described or generated Region has no id, so it is named by its stores, with `*` at the
+   * leader.
+   */
   region({ id, peers, leader }: Region): string {
     if (id > 0) return String(id);
     return peers

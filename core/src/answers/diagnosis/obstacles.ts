@@ -1,4 +1,4 @@
-/** What stands in PD's way by settings, rules and stores, whether a Region feels it yet or not. */
+/** Finds the settings, rules and stores that obstruct PD, whether or not a Region is affected yet. */
 
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -128,7 +128,7 @@ function fewOf(found: number, all: number): Template {
   return found === all ? messages.fewStores : messages.tooFew;
 }
 
-/** Stores that an exclusive label alone keeps out. */
+/** Extends `sentence` with the stores that an exclusive label keeps out of the rule. */
 function withExclusive(explainer: Explainer, rule: Rule, sentence: Message): Message {
   const kept = explainer.cluster.view.stores.flatMap((store) => {
     const mismatch = mismatchOf(store, rule.labelConstraints);
@@ -188,7 +188,7 @@ function storeObstacles(
   }
 }
 
-/** Below the reserve TiKV refuses what applications write; PD has placed nothing there for long. */
+/** Returns an obstacle if a disk has less free space than its reserve. TiKV then refuses the applications' writes. */
 function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<Obstacle>[] {
   const { diskReserve, storeById } = explainer.cluster;
   const full = storeById.get(store.id)?.node.role === 'tikv' ? diskReserve(store) : undefined;
@@ -202,7 +202,7 @@ function fullObstacle(explainer: Explainer, store: Store): readonly Unrendered<O
   return [{ code: full.isForAll ? 'disk-full-for-all' : 'disk-full', store: name, sentence }];
 }
 
-/** What keeps PD from merging small or empty Regions. */
+/** Returns the obstacles that keep PD from merging small or empty Regions. */
 function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   const { view } = explainer.cluster;
   const { mergeScheduleLimit, maxMergeRegionSizeMib, enableCrossTableMerge } = view.config.schedule;
@@ -215,7 +215,7 @@ function mergeObstacles(explainer: Explainer): readonly Unrendered<Obstacle>[] {
   return isApart ? [{ code: 'merge-within-tables', sentence: message(messages.tablesApart) }] : [];
 }
 
-/** Whether the mean Region is small enough to merge. Otherwise few Regions wait for a merge. */
+/** Returns true if the average Region is small enough to merge. Otherwise few Regions wait for a merge. */
 function areMostlySmall({ stores, config }: ClusterView): boolean {
   return (
     stores.some(({ regionCount }) => regionCount > 0) &&

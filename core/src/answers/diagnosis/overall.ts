@@ -1,4 +1,4 @@
-/** Why PD makes operators for a cluster, or none: its Regions by what they want, and what stands in the way. */
+/** Explains why PD does or does not create operators for a cluster, from its Regions' needs and the obstacles. */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -28,7 +28,7 @@ const messages = {
   though: tr('{text} But: {obstacle}'),
 };
 
-/** Where the Regions are from: all of a dump, the few that one lists, or none. */
+/** The source of the Regions: a complete dump, a dump that lists only some, or generated because there is no dump. */
 export type Origin = 'whole' | 'listed' | 'made';
 
 export interface OverallAnswer {
@@ -39,7 +39,7 @@ export interface OverallAnswer {
 
 export interface OverallQuestion {
   readonly explainer: Explainer;
-  /** Of the moment at which the Regions were looked at. */
+  /** The explainer for the moment at which the Regions were examined. */
   readonly later: Explainer;
   readonly census: Census;
   readonly origin: Origin;
@@ -53,7 +53,7 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
   const blockedBy = stuck.map((group) => blockedOf(later, group));
   const found = obstacles(explainer, circumstances);
   const { supposed } = circumstances;
-  // What schedulers make of a failure depends on what was moved meanwhile.
+  // Skip the schedulers after a supposed failure, because their decisions depend on what has moved in the meantime.
   const schedulers = supposed.size > 0 ? [] : schedulersWhy(explainer, circumstances, index);
   const busy = schedulers.filter(({ isIdle }) => !isIdle).map(({ name }) => name);
   const regions = { source: origin === 'made' ? ('made' as const) : ('dump' as const), ...counts };

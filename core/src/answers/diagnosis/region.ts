@@ -1,4 +1,4 @@
-/** One Region: how it stands to its rules, what PD would do, and what it tried where it does nothing. */
+/** Explains one Region: how it fits its rules, what PD would do, and what PD tried if it does nothing. */
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -37,7 +37,7 @@ export interface RegionAnswer {
   readonly want: Want;
 }
 
-/** With a store: why that one is, or is not, where the next copy goes. */
+/** Explains a Region. With `storeId`, it explains why PD does or does not choose that store for the next copy. */
 export function whyRegion(
   explainer: Explainer,
   region: Region,
@@ -70,7 +70,7 @@ export function whyRegion(
   };
 }
 
-/** Of a Region that is split first nothing can be said. */
+/** Returns the peers that no rule needs. A Region that must be split first has no fit, so the list is empty. */
 function orphansOf(fit: RegionExplanation['fit']): readonly Peer[] {
   return fit === undefined || fit.ruleFits.length === 0 ? [] : fit.orphanPeers;
 }

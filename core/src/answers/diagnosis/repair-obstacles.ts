@@ -1,4 +1,4 @@
-/** What keeps PD from making the copies that are missing, by its own filters. */
+/** Uses PD's own filters to find what keeps PD from creating the missing copies. */
 
 import { sum } from '../../base/collections/sum';
 import type { Wording } from '../../base/messages/message';
@@ -15,15 +15,15 @@ import { type Blocked, type Reason, wantOf } from './want';
 
 export interface Obstacle {
   readonly reason: string;
-  /** Regions of the cluster. */
+  /** The number of affected Regions, scaled to the whole cluster. */
   readonly regions: number;
   readonly sentence: Wording;
   readonly want: Blocked;
-  /** The missing copies are TiFlash's. */
+  /** True if the missing copies belong to TiFlash. */
   readonly isOfTiflash: boolean;
 }
 
-/** The names that results gave these reasons first. */
+/** The released names of these reasons, which results must keep using. */
 const earlierNames: Readonly<Partial<Record<Reason, string>>> = {
   isolation: 'isolation-level',
   removing: 'too-few-stores',
@@ -33,8 +33,8 @@ const earlierNames: Readonly<Partial<Record<Reason, string>>> = {
 };
 
 /**
- * `lacking`: Regions that keep their quorum and miss a copy. `most` of them are asked about; the others are like them.
- * TiKV's reasons come before TiFlash's, and of each the most frequent first.
+ * Returns the obstacles for `lacking`, the Regions that have a quorum and miss a copy. At most `most` Regions are
+ * examined as a sample. TiKV's obstacles come before TiFlash's, each with the most frequent first.
  */
 export function obstaclesOf(
   cluster: Description,
@@ -71,7 +71,10 @@ export function obstaclesOf(
     }));
 }
 
-/** For reasons that name no rule, such as halted scheduling. Copies that were lost count before those that never existed. */
+/**
+ * Returns true if only TiFlash copies are missing. Used for reasons that name no rule, such as halted scheduling.
+ * Lost copies take precedence over copies that never existed.
+ */
 function lacksOnlyTiflash(view: ClusterView, region: Region): boolean {
   if (!view.config.replication.enablePlacementRules) return false;
   const { ruleFits } = fitRegion(view, region);

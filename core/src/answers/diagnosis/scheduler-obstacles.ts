@@ -1,4 +1,4 @@
-/** What stands in PD's way by its schedulers: one that was removed, or one that was left behind. */
+/** Finds the obstacles among PD's schedulers: a scheduler that was removed or paused, or that was left running. */
 
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -17,14 +17,14 @@ const messages = {
   grants: tr('{store} keeps its leaders: {name} gathers them there, and no other scheduler takes them away.'),
 };
 
-/** Without them nothing is evened out; other defaults of PD come into play with slow stores only. */
+/** The schedulers without which nothing is balanced. PD's other default schedulers act only on slow stores. */
 const balancers: ReadonlyMap<string, Template> = new Map([
   ['balance-region', messages.noRegions],
   ['balance-leader', messages.noLeaders],
   ['hot-region', messages.noHot],
 ]);
 
-/** Each is for the stores that it was given, until somebody takes them from it: a restart that broke off leaves them. */
+/** The schedulers that act on given stores until somebody removes the stores. An interrupted restart leaves them behind. */
 const holders: ReadonlyMap<string, Template> = new Map([
   ['evict-leader', messages.evicts],
   ['grant-leader', messages.grants],

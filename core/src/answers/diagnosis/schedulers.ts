@@ -1,4 +1,4 @@
-/** What PD's schedulers would do next, or why they have nothing to do. */
+/** Explains what PD's schedulers would do next, or why they are idle. */
 
 import { message, type Template, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -75,7 +75,7 @@ function balancers({ cluster }: Explainer, regions: number): Readonly<Record<str
   };
 }
 
-/** Nothing is said of what no dump tells (hot Regions, buckets), of what waits for a slow store, and of witnesses. */
+/** The schedulers that are not explained: they need data that no dump has, or act only on slow stores or witnesses. */
 const quiet: readonly string[] = [
   'hot-region',
   'evict-slow-store',
@@ -86,7 +86,7 @@ const quiet: readonly string[] = [
   'split-bucket',
 ];
 
-/** `storeId`: only what it would do with that store counts as a move. */
+/** Explains each scheduler. With `storeId`, only the operators that involve that store are listed as moves. */
 export function schedulersWhy(
   explainer: Explainer,
   { isHalted, placed }: Pick<Circumstances, 'isHalted' | 'placed'>,
@@ -126,7 +126,7 @@ function otherWhy(
   return { name, isIdle: false, sentence: message(known[name] ?? messages.other, { stores }), moves: [] };
 }
 
-/** With the size that stores report, and never so small that PD leaves them alone for that. */
+/** Returns the Regions with the mean size that the stores report, but large enough that PD does not skip them as empty. */
 function sized({ stores }: ClusterView, regions: readonly Region[]): readonly Region[] {
   const mean = meanRegionMib(stores);
   const approximateSizeMib = Math.max(emptyRegionSizeMib + 1, Math.round(mean));
@@ -160,7 +160,7 @@ function balancerWhy(
     });
     return { name, isIdle: false, sentence, moves: moves.map((one) => explainer.operator(one)) };
   }
-  // Of Regions that no dump lists some may be movable.
+  // A partial dump cannot prove that nothing can move, because unlisted Regions may be movable.
   const isWhole = explainer.cluster.regions?.isWhole === true;
   const canMove = () =>
     placed === undefined || row.run(roundOf(explainer, new RegionIndex(sized(view, placed())))).length > 0;
@@ -168,7 +168,7 @@ function balancerWhy(
   return { name, isIdle, sentence, moves: [] };
 }
 
-/** One of those that would do is enough for an example. */
+/** Searches for the first Region that produces an operator, which is enough for an example. */
 const searchFirst: Search = (regions, choose, attempt) => {
   for (const region of regions) {
     const operators = attempt(region);
@@ -177,7 +177,7 @@ const searchFirst: Search = (regions, choose, attempt) => {
   return undefined;
 };
 
-/** No operator is running: dumps tell of none. */
+/** Returns a scheduling round without running operators, because dumps show none. */
 function roundOf({ cluster }: Explainer, regions: RegionIndex): Round {
   return {
     view: cluster.view,

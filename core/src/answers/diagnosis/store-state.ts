@@ -1,4 +1,4 @@
-/** The state of a store as `pd-ctl store` prints it, and whether the rules let it lead. */
+/** Derives a store's state as `pd-ctl store` prints it, and whether the rules let the store lead. */
 
 import { sum } from '../../base/collections/sum';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
@@ -9,21 +9,19 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { downTimeMs, isDisconnected, isUp, legacyState } from '../../engines/placement/store/state';
 import type { StoreState } from '../../model/results/simulation/store-result';
 
-/** A store that is up by its record shows its heartbeats. */
+/** Returns a store's state. If its record says Up, the age of its last heartbeat decides. */
 export function stateOf({ nowMs, config }: ClusterView, store: Store): StoreState {
   if (!isUp(store)) return legacyState(store.nodeState);
   if (downTimeMs(store, nowMs) > config.schedule.maxStoreDownMs) return 'Down';
   return isDisconnected(store, nowMs) ? 'Disconnected' : 'Up';
 }
 
-/** Null where the size of the disk is not known. */
+/** Returns the used fraction of the disk, or null if the size of the disk is unknown. */
 export function usedShare({ capacityBytes, availableBytes }: Store): number | null {
   return capacityBytes === 0 ? null : 1 - availableBytes / capacityBytes;
 }
 
-/** Whether any rule lets a store lead. */
-
-/** A rule for the leader keeps those for voters from having it (`ruleLeaderFitFilter` of tikv/pd, filters.go). */
+/** Returns true if a rule lets the store lead. A leader rule overrides voter rules (tikv/pd, `ruleLeaderFitFilter`). */
 export function mayLead(rules: RuleSet | undefined, store: Store): boolean {
   if (rules === undefined) return true;
   return rules.list.some(({ applied }) =>
@@ -36,7 +34,7 @@ function leading(applied: readonly Rule[]): readonly Rule[] {
   return leaders.length > 0 ? leaders : applied.filter(({ role }) => role === 'voter');
 }
 
-/** Returns the mean size of a Region on these stores in MiB, or 0 where they have none. */
+/** Returns the mean size of a Region on these stores in MiB, or 0 if they have no Regions. */
 export function meanRegionMib(stores: readonly Store[]): number {
   const regions = sum(stores.map(({ regionCount }) => regionCount));
   return regions === 0 ? 0 : sum(stores.map(({ regionSizeMib }) => regionSizeMib)) / regions;

@@ -1,4 +1,4 @@
-/** One store: what PD would have it do, and what keeps it from the rest. */
+/** Explains one store: whether PD can give it peers and leaders, and what prevents that. */
 
 import { type Message, message, type Template, tr, type Wording } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -57,7 +57,7 @@ const messages = {
 
 export interface StoreAnswer {
   readonly why: Unrendered<StoreWhy>;
-  /** Of the store itself, and those that keep PD from moving anything there. */
+  /** The store's own obstacles, and the general obstacles that keep PD from moving anything to it. */
   readonly obstacles: readonly Unrendered<Obstacle>[];
   readonly ok: boolean;
   readonly sentence: Wording;
@@ -119,24 +119,24 @@ export function whyStore(
   };
 }
 
-/** No filter of PD refuses such a store: its score alone keeps everything away. */
+/** Returns true if the obstacle is this store's zero weight. No filter refuses such a store; its score keeps data away. */
 function isWeight({ code, store }: Unrendered<Obstacle>, { id }: Store): boolean {
   return store?.id === id && code.endsWith('-weight-zero');
 }
 
-/** No filter refuses a store for it either: grant-leader moves all leaders to another. */
+/** Returns true if grant-leader moves all leaders to another store. No filter reports that for this store. */
 function gathersElsewhere({ scheduler, store }: Unrendered<Obstacle>, { id }: Store): boolean {
   return store?.id !== id && scheduler?.startsWith('grant-leader-') === true;
 }
 
-/** Merges move nothing to a store, leaders are none of TiFlash's business, and TiKV does without rules. */
+/** Returns true if an obstacle affects the store. Merges move no data, TiFlash has no leaders, and TiKV needs no rules. */
 function isFelt({ code, scheduler = '' }: Unrendered<Obstacle>, leads: boolean): boolean {
   if (code.includes('merge-')) return false;
   if (code === 'rules-off') return !leads;
   return leads || !(code.startsWith('leader-') || scheduler.includes('leader'));
 }
 
-/** Without a rule that may use the store none of the filters matters. */
+/** Returns a refusal if no rule lets the store hold peers, or none lets it lead. The filters do not matter then. */
 function missingRules(
   rules: readonly Unrendered<RuleOfStore>[],
   leads: boolean,
@@ -164,7 +164,7 @@ function verdictOf(explainer: Explainer, why: Unrendered<StoreWhy>, leads: boole
   const peers = takes
     ? message(messages.takes, { store })
     : message(messages.refuses, { store, why: list(takesPeers) });
-  // TiFlash is not expected to lead, and where no rule may use the store all is said.
+  // Omit leaders for TiFlash, which never leads, and for a store that no rule may use.
   if (!leads || takesPeers.some(({ code }) => code === 'no-rule'))
     return message(messages.plain, { text: peers });
   if (takesLeaders.length === 0 && explainer.cluster.schedulers.withUnknownStores.includes('evict-leader'))
@@ -176,7 +176,10 @@ function verdictOf(explainer: Explainer, why: Unrendered<StoreWhy>, leads: boole
   return message(takes ? messages.butNoLeader : messages.noLeadersToo, args);
 }
 
-/** Before v9.0 PD pauses both ways for it, though the scheduler itself sends leaders there. */
+/**
+ * Returns true for a refusal caused by grant-leader. Before v9.0 PD pauses leader transfers in both directions for
+ * it, although the scheduler itself sends leaders to the store.
+ */
 function isGathering({ code, figures }: Unrendered<RefusalResult>): boolean {
   return code === 'leader-in-paused' && figures.pausedBy === 'grant-leader-scheduler';
 }
@@ -205,7 +208,7 @@ function mismatchSentence(mismatch: ReturnType<typeof mismatchOf>, { labels }: S
   });
 }
 
-/** Set for each store in `schedule.store-limit`; a store that is drained gives without limit. */
+/** Returns the store's limits from `schedule.store-limit`; null is unlimited. A leaving store has no limit on removals. */
 function limitsOf({ cluster }: Explainer, { id, nodeState }: Store, isTiFlash: boolean): StoreWhy['limits'] {
   const limit = (kind: 'add-peer' | 'remove-peer') => {
     const rate = cluster.storeLimits(id, kind) ?? defaultPeersPerMinute[isTiFlash ? 'tiflash' : 'tikv'];

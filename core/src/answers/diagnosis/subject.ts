@@ -1,4 +1,4 @@
-/** Which store or Region is asked about, as the user names it. */
+/** Finds the store or Region that the user asks about. */
 
 import { majority } from '../../base/facts/majority';
 import { nearest } from '../../base/findings/nearest';
@@ -25,10 +25,10 @@ const messages = {
   noRange: tr('No range has rules of the group “{group}”. Available: {known}.'),
 };
 
-/** Names that are listed; more are no help. */
+/** The maximum number of store names in an error message. */
 const listedMost = 12;
 
-/** `10.0.1.1:20160`, or PD's id. */
+/** Finds a store by its address, such as `10.0.1.1:20160`, or by PD's id. */
 export function findStore({ stores }: Description, name: string): Result<DescribedStore> {
   const value = stores.find(({ node, store }) => node.id === name || String(store.id) === name);
   if (value !== undefined) return { ok: true, result: value };
@@ -40,7 +40,7 @@ export function findStore({ stores }: Description, name: string): Result<Describ
   return { ok: false, problem: message(messages.noStore, { name, near: hint, known }) };
 }
 
-/** A Region of the dump by its id, or described: `1*,2,3`, `peers 10.0.1.1:20160*,2+down,3+learner`, `1*,2@pd`. */
+/** Finds a Region of the dump by id, or builds one from a text like `1*,2,3`, `1*,2+down,3+learner` or `1*,2@pd`. */
 export function findRegion(cluster: Description, text: string): Result<Region> {
   const trimmed = text.trim();
   if (!/^\d+$/.test(trimmed)) return describedRegion(cluster, trimmed);
@@ -82,11 +82,11 @@ function describedRegion(cluster: Description, text: string): Result<Region> {
 
 interface DescribedPeer {
   readonly peer: Peer;
-  /** `*` for the leader, and what stands behind a plus. */
+  /** The peer's marks: `*` for the leader, and each word that follows a plus sign. */
   readonly marks: readonly string[];
 }
 
-/** `ADDR:PORT`, an id, each perhaps with `store=` before, a star and words behind. */
+/** Parses one peer: an optional `store=`, then `ADDR:PORT` or an id, an optional star, and words such as `+down`. */
 function describedPeer(cluster: Description, item: string, id: number): Result<DescribedPeer> | undefined {
   const [, name, star = '', words = ''] =
     /^(?:store=)?([^\s*+]+)(\*?)((?:\+(?:down|pending|learner|witness))*)$/.exec(item) ?? [];
@@ -99,19 +99,19 @@ function describedPeer(cluster: Description, item: string, id: number): Result<D
   return { ok: true, result: { peer, marks } };
 }
 
-/** Where no star says who leads, the first voter that is up, with a majority of such; without one nobody leads. */
+/** Returns the default leader: the first voter that is up, or null if no majority of the voters is up. */
 function likelyLeader(described: readonly DescribedPeer[]): Peer | null {
   const voters = described.filter(({ peer }) => peer.role === 'voter');
   const up = voters.filter(({ marks }) => !marks.includes('down'));
   return up.length >= majority(voters.length) ? (up[0]?.peer ?? null) : null;
 }
 
-/** A peer that is said to be down has been so for as long as PD waits. */
+/** Returns the downtime in seconds of a peer that is described as down, which is `max-store-down-time`. */
 function downSecondsOf({ view }: Description): number {
   return view.config.schedule.maxStoreDownMs / 1000;
 }
 
-/** Without a group the first range: that of the rules which most Regions have. */
+/** Returns the key range of a rule group. The default is the first range, whose rules apply to most Regions. */
 function rangeOf({ rules }: Description, group: string | undefined): Result<KeyRange> {
   const ranges = ruleRanges(rules);
   const groupsOf = ({ startKey }: KeyRange) =>
@@ -122,7 +122,7 @@ function rangeOf({ rules }: Description, group: string | undefined): Result<KeyR
   return refused(messages.noRange, { group: group ?? '', known });
 }
 
-/** The first stores of TiKV, as many as copies are wanted. */
+/** Returns an example Region description with the first `max-replicas` TiKV stores. */
 function exampleOf({ stores, view }: Description): string {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   return tikv
@@ -131,7 +131,7 @@ function exampleOf({ stores, view }: Description): string {
     .join(',');
 }
 
-/** The key ranges whose placement rules differ; the whole key space if rules are off. */
+/** Returns one key range for each distinct set of placement rules, or the whole key space if rules are off. */
 function ruleRanges(rules: RuleSet | undefined): readonly KeyRange[] {
   if (rules === undefined) return [{ startKey: '', endKey: '' }];
   const { list } = rules;

@@ -1,4 +1,4 @@
-/** The trace of the checkers as a tree: what was tried, and what came of it. */
+/** Turns the trace of PD's checkers into a tree of what was tried and what resulted. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
@@ -45,7 +45,7 @@ const passes: Readonly<Record<string, Template>> = {
   'needs-split': messages.needsSplit,
 };
 
-/** Entries of one scope in a row are one step; of scores only the outcome is told. */
+/** Groups consecutive entries of one scope into a step. Scores are omitted, and only the resulting choice is shown. */
 export function triedSteps(
   trace: readonly TraceEntry[],
   explainer: Explainer,

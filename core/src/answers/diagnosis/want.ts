@@ -1,4 +1,4 @@
-/** What a Region wants of PD, whether PD gives it, and what is in the way where it does not. */
+/** The reason why PD cannot make the repair that a Region needs. */
 import type { TargetVerdict } from '../../engines/placement/checker/strategy';
 import { takeFirst } from '../../engines/placement/choice';
 import {
@@ -32,23 +32,23 @@ export interface Blocked {
   readonly reason: Reason;
   readonly isTemporary: boolean;
   readonly rule: Rule | undefined;
-  /** The stores that would have to take the peer but for this one reason, the best place first. */
+  /** The stores that would take the peer except for this one reason, the best location first. */
   readonly stores: readonly TargetVerdict[];
 }
 
 export type Want = { readonly what: 'well' } | { readonly what: 'helped' } | Blocked;
 
-/** What is known beyond the view. */
+/** The facts about the cluster that `ClusterView` does not hold. */
 export interface Circumstances {
-  /** `schedule.halt-scheduling`: PD makes no operator for any Region. */
+  /** True if `schedule.halt-scheduling` is on, so that PD creates no operator for any Region. */
   readonly isHalted: boolean;
-  /** PD has no majority of its members, and makes no operator either. */
+  /** True if PD has lost the majority of its members, so that it creates no operator. */
   readonly isPdLost?: boolean;
-  /** Some Regions have no quorum now, so PD cannot replace all peers of a silent store. */
+  /** True if some Regions have no quorum now, so that PD cannot replace all peers of an unreachable store. */
   readonly lacksQuorums?: boolean;
-  /** The Regions as PD's rules and balancing leave them, for what a dump of a few cannot tell. */
+  /** Returns Regions as PD's rules and balancing would place them, for questions that a partial dump cannot answer. */
   readonly placed?: () => readonly Region[];
-  /** Stores that are only supposed to be gone: nobody has to be told of them. */
+  /** The ids of the stores whose failure is only supposed. They are not reported as obstacles. */
   readonly supposed: ReadonlySet<number>;
 }
 
@@ -66,19 +66,22 @@ export function wantOf(view: ClusterView, region: Region, { isHalted, isPdLost }
   return waiting === 'replica-limit' ? blocked('replica-limit-zero') : whatBlocks(view, region);
 }
 
-/** For a reason that no store has. */
+/** Returns a `Blocked` for a reason that concerns no particular store. */
 export function blocked(reason: Reason): Blocked {
   return { what: 'blocked', reason, isTemporary: false, rule: undefined, stores: [] };
 }
 
-/** As the rules want it, and on stores that stay. */
+/** Returns true if the Region satisfies its rules and all its peers are on stores that stay. */
 function isWell(view: ClusterView, region: Region, fit: RegionFit | undefined): boolean {
   if (region.peers.some(({ storeId }) => hasToGo(view, region, storeId))) return false;
   if (fit !== undefined) return isRegionSatisfied(fit);
   return region.peers.length === view.config.replication.maxReplicas;
 }
 
-/** The first rule that failed, with its own reason: PD tries them in order. One whose peer has to go comes before the others. */
+/**
+ * Returns the reason of the first rule that failed, since PD tries rules in order. A rule with a peer that must be
+ * replaced takes precedence.
+ */
 function whatBlocks(view: ClusterView, region: Region): Blocked {
   const { fit, waiting, trace, targets } = explainRegion(view, region);
   const fitOf = (scope: string | undefined) =>
@@ -91,7 +94,7 @@ function whatBlocks(view: ClusterView, region: Region): Blocked {
   const failure = failed?.what === 'failed' ? failed.code : undefined;
   if (failure !== undefined && !isLackOfStores(failure)) return { ...blocked(failure), rule: wanting?.rule };
   const asked = targets.find(({ rule }) => rule === wanting?.rule);
-  // With rules on, a place was sought only where that failed.
+  // With placement rules on, PD searched for a store only if a rule failed.
   if (asked === undefined || (fit !== undefined && failure === undefined)) return blocked('unexplained');
   return { ...placeRefused(asked, waiting === 'temporary'), rule: asked.rule };
 }
@@ -100,7 +103,7 @@ function isLackOfStores(code: FailureCode): code is 'no-store-to-add' | 'no-stor
   return code === 'no-store-to-add' || code === 'no-store-to-replace';
 }
 
-/** What keeps the peer from the stores that come nearest to taking it. */
+/** Returns the reason why the stores that come closest to taking the peer are refused. */
 function placeRefused({ rule, stores }: RuleTargets, isPassing: boolean): Blocked {
   const has = (code: RefusalCode) => (verdict: TargetVerdict) =>
     verdict.refusals.some((one) => one.code === code);
@@ -122,7 +125,7 @@ function placeRefused({ rule, stores }: RuleTargets, isPassing: boolean): Blocke
   const nearest = asked
     .filter(({ refusals }) => refusals.length === fewest)
     .sort((a, b) => b.distinctScore - a.distinctScore || a.storeId - b.storeId);
-  // More room on a store does not help where `isolation-level` forbids it too, or where the store is gone.
+  // More space on a store does not help if `isolation-level` also forbids the store, or if the store is gone.
   const causeOf = (verdict: TargetVerdict) =>
     has('isolation')(verdict)
       ? 'isolation'
@@ -133,7 +136,7 @@ function placeRefused({ rule, stores }: RuleTargets, isPassing: boolean): Blocke
   return { ...blocked(reason), isTemporary: isTemporary(reason), stores: same };
 }
 
-/** Such a store is no place that could be had, and no reason as long as others are there. */
+/** Returns true if the store is down or leaving. That is reported as the reason only if no other store is a candidate. */
 function isGone(code: RefusalCode): boolean {
   return code === 'down' || code === 'removing' || code === 'removed';
 }

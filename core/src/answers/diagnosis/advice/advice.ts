@@ -2,28 +2,28 @@ import type { Message, Wording } from '../../../base/messages/message';
 import type { Action, Command } from '../../actions/action';
 import type { Trouble } from './trouble';
 
-/** A step before its commands are printed. */
+/** One step of advice, before its commands are printed. */
 export interface Advice {
   readonly title: Message;
   readonly commands: readonly Command[];
   readonly unless?: Message;
   readonly isFallback?: true;
-  /** The ids of the nodes, where the step only starts them again. */
+  /** The ids of the nodes, if the step only restarts them. */
   readonly bringsBack?: readonly string[];
 }
 
-/** What every case looks at. */
+/** The input of every `Case`. */
 export interface Situation {
   readonly trouble: Trouble;
 
-  /** Names for a sentence: the first few, and how many more. */
+  /** Returns names for a sentence: the first few, and the count of the rest. */
   readonly names: (addresses: readonly string[]) => Wording;
 }
 
-/** One kind of trouble, and what helps; nothing where it is not there. */
+/** Returns the advice for one kind of trouble, or an empty list if that trouble is absent. */
 export type Case = (situation: Situation) => readonly Advice[];
 
-/** The action for some nodes; none where there are none. */
+/** Returns a list with the action for `nodes`, or an empty list if there are no nodes. */
 export function forAny<One>(nodes: readonly One[], action: (nodes: readonly One[]) => Action): Action[] {
   return nodes.length === 0 ? [] : [action(nodes)];
 }

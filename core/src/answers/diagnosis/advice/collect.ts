@@ -1,4 +1,4 @@
-/** The commands that dump the state of a running cluster. All of them only read. */
+/** A read-only command that dumps part of the state of a running cluster. */
 import { atLeast } from '../../../base/facts/versions';
 import { type Template, tr } from '../../../base/messages/message';
 import { pdCtlOf } from '../../actions/pd-ctl';
@@ -6,12 +6,12 @@ import { shellWord } from '../../actions/shell';
 import type { Subject } from './subject';
 
 export interface DumpCommand {
-  /** Of the folder. */
+  /** The name of the file inside the folder. */
   readonly file: string;
   readonly command: string;
-  /** Fails if the file holds an error: pd-ctl itself exits with 0. */
+  /** A command that fails if the file contains an error. pd-ctl itself exits with 0. */
   readonly check: string;
-  /** What the dump tells. */
+  /** A description of the dump's contents. */
   readonly about: Template;
 }
 
@@ -29,7 +29,7 @@ const about = {
   ),
 };
 
-/** In the order in which PD should be asked: the Regions last, since they take longest. */
+/** Returns the dump commands in the order to run them. The Regions come last, because they take longest. */
 export function dumpCommands(subject: Subject, folder: string): readonly DumpCommand[] {
   const pdCtl = pdCtlOf(subject);
   const dump = (file: string, command: string, template: Template, ...harmless: string[]): DumpCommand => {
@@ -37,7 +37,7 @@ export function dumpCommands(subject: Subject, folder: string): readonly DumpCom
     const expected = shellWord([jsonLine, ...harmless].join('|'));
     return {
       file,
-      // pd-ctl reads a piped input as more arguments, and would swallow the rest of a piped script.
+      // pd-ctl reads piped input as more arguments, and would consume the rest of a piped script.
       command: `${pdCtl(command)} </dev/null > ${path}`,
       check: `head -c 999 ${path} | grep -Eq ${expected} || { cat ${path} >&2; false; }`,
       about: template,
@@ -63,5 +63,5 @@ export function dumpCommands(subject: Subject, folder: string): readonly DumpCom
   ];
 }
 
-/** The first line of a JSON reply. An error such as `[500] …` does not match. */
+/** Matches the first line of a JSON reply. An error such as `[500] …` does not match. */
 const jsonLine = '^[{]|^[[]]?$';

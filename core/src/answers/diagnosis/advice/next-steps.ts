@@ -18,7 +18,7 @@ import type { Trouble, TroubleObstacle } from './trouble';
 import { silentStores } from './trouble';
 import { namedByDomain, withDomainsBack } from './whole-domains';
 
-/** In the order of doing: first what serves, then what makes it safe again. */
+/** The cases in the order to act on them: first restore the service, then restore redundancy. */
 const cases: readonly Case[] = [
   oneByOne,
   plannedWork,
@@ -28,7 +28,7 @@ const cases: readonly Case[] = [
   tidb,
   pdSpare,
   recovery,
-  // A setting takes one command, so it comes before everything that takes a machine.
+  // Changing a setting takes one command, so it comes before everything that needs a machine.
   pdSettings,
   slowStores,
   storesBack,
@@ -40,12 +40,12 @@ const cases: readonly Case[] = [
   replacement,
 ];
 
-/** A step names so many nodes, and counts the rest. */
+/** The maximum number of nodes that a step names. The rest are counted. */
 const namedMost = 3;
 
 const ofDisks: ReadonlySet<string> = new Set(['low-space', 'low-space-ratio', 'disk-full']);
 
-/** What to do now, in order; nothing where nothing is wrong. */
+/** Returns the steps to take now, in order. The list is empty if nothing is wrong. */
 export function adviceFor(trouble: Trouble): readonly Advice[] {
   const situation: Situation = {
     trouble: { ...trouble, obstacles: joinedObstacles(trouble) },
@@ -55,9 +55,9 @@ export function adviceFor(trouble: Trouble): readonly Advice[] {
   return withDomainsBack(advice, trouble);
 }
 
-/** The advice as text and commands. */
+/** Returns the advice as text and commands. */
 export function nextSteps(trouble: Trouble): readonly Unrendered<NextStep>[] {
-  // Without a survivor, commands go to the first member of the new PD.
+  // If no PD member survives, commands are sent to the first member of the new PD.
   const [pdAddress = ''] =
     trouble.pd === 'lost' && survivorOf(trouble) === undefined ? emptyMembers(trouble) : [trouble.pdAddress];
   return withSetup(
@@ -70,7 +70,7 @@ export function nextSteps(trouble: Trouble): readonly Unrendered<NextStep>[] {
   );
 }
 
-/** The commands of a step as text, with all that must be defined for them. */
+/** Returns the commands of a step as text, with the definitions that they need. */
 export function withOwnSetup(
   actions: readonly Command[],
   access: Access,
@@ -79,7 +79,7 @@ export function withOwnSetup(
   return { commands, setup: setupLines({ commands, access }) };
 }
 
-/** Each name is defined once, above the first step that needs it: a later step may never be taken. */
+/** Keeps each definition only above the first step that needs it, because the user may never take a later step. */
 export function withSetup(steps: readonly Unrendered<NextStep>[]): Unrendered<NextStep>[] {
   const asked = new Set<string>();
   return steps.map(({ setup: needed = [], ...step }) => {
@@ -89,9 +89,9 @@ export function withSetup(steps: readonly Unrendered<NextStep>[]): Unrendered<Ne
   });
 }
 
-/** The obstacles, merged into one for each remedy, with all the stores that it concerns. */
+/** Returns the obstacles merged into one for each remedy, with all affected stores. */
 function joinedObstacles(trouble: Trouble): readonly TroubleObstacle[] {
-  // The disk of a store that does not answer is no place, however empty.
+  // The disk space of a store that does not answer is irrelevant, because the store cannot take copies anyway.
   const silent = new Set(silentStores(trouble).map(({ address }) => address));
   const felt = trouble.obstacles.filter(
     ({ reason, stores }) => !ofDisks.has(reason) || stores.some((store) => !silent.has(store)),

@@ -1,4 +1,4 @@
-/** What keeps PD from giving Regions what they want, as something that can be done about it. */
+/** Converts the reasons why PD cannot repair Regions into obstacles that the user can act on. */
 
 import type { Unrendered } from '../../../base/messages/rendered';
 import { defaultConfig } from '../../../engines/placement/model/config';
@@ -10,7 +10,7 @@ import { ruleName } from '../messages/constraints';
 import type { Blocked } from '../want';
 import type { TroubleObstacle } from './trouble';
 
-/** Nothing where it passes by itself, or where a quorum is what is missing. */
+/** Returns the obstacles for a blocked Region. Empty if the block is temporary or the Region lacks a quorum. */
 export function obstacleOf(cluster: Description, want: Blocked): readonly TroubleObstacle[] {
   const { reason, rule, stores } = want;
   switch (reason) {
@@ -27,7 +27,7 @@ export function obstacleOf(cluster: Description, want: Blocked): readonly Troubl
       return [isolationObstacle(cluster, rule)];
     case 'label-constraint':
     case 'fitting-have-one':
-    // Every other store has a peer already, or is gone.
+    // Every other store already has a peer, or is gone.
     case 'every-store-has-one':
     case 'down':
     case 'disconnected':
@@ -43,7 +43,7 @@ function isolationObstacle({ view }: Description, rule: Rule | undefined): Troub
   return { reason: 'isolation-level', stores: [], level };
 }
 
-/** PD's own rule takes any store of TiKV, and that of a table any of TiFlash; others ask for labels. */
+/** Returns the obstacle for a lack of stores. A rule that constrains only `engine` accepts any TiKV or any TiFlash. */
 function fewStores(cluster: Description, rule: Rule | undefined): TroubleObstacle {
   const constraints = rule?.labelConstraints ?? [];
   const isOfTiflash = constraints.some(({ key, op, values }) => {
@@ -56,7 +56,7 @@ function fewStores(cluster: Description, rule: Rule | undefined): TroubleObstacl
     : { reason: 'too-few-stores', stores: [], ...tiflash };
 }
 
-/** TiKV and TiFlash are told apart: another kind of node makes room for each. */
+/** Returns the obstacles for full disks. TiKV and TiFlash get separate obstacles, since each needs its own kind of node. */
 export function lowSpace(cluster: Description, stores: readonly string[]): readonly TroubleObstacle[] {
   const ofTiflash = new Set(cluster.stores.flatMap(({ node }) => (node.role === 'tiflash' ? [node.id] : [])));
   const roomy = new Set(stores.filter((store) => hasUsualRoom(cluster, store)));
@@ -73,19 +73,19 @@ export function lowSpace(cluster: Description, stores: readonly string[]): reado
   return kinds.filter((kind) => kind.stores.length > 0);
 }
 
-/** Only a ratio below PD's default makes such a disk count as full. */
+/** Returns true if a disk counts as full only because `low-space-ratio` is below PD's default. */
 function hasUsualRoom({ stores, view }: Description, address: string): boolean {
   const usual = defaultConfig.schedule.lowSpaceRatio;
   const store = stores.find(({ node }) => node.id === address)?.store;
   return store !== undefined && view.config.schedule.lowSpaceRatio < usual && !isLowSpace(store, usual);
 }
 
-/** Those that are up, and that nobody removes. */
+/** Returns the number of TiFlash stores that are up and not being removed. */
 function tiflashNodes({ stores }: Description): number {
   return stores.filter(({ node, state }) => node.role === 'tiflash' && state === 'Up').length;
 }
 
-/** Returns the same for an obstacle that `why` finds in the settings, the rules or the stores. */
+/** Converts an obstacle that `why` found in the settings, the rules or the stores. */
 export function namedObstacle(
   cluster: Description,
   { code, rule, store, scheduler }: Unrendered<Obstacle>,
@@ -106,7 +106,7 @@ export function namedObstacle(
     const weights = `${found.id} ${found.leaderWeight || 1} ${found.regionWeight || 1}`;
     return [{ reason: 'weight-zero', stores, setting: weights }];
   }
-  // Where not even a DROP goes through, more room is all that helps.
+  // `disk-full-for-all` has no remedy here: if even a DROP is refused, only more space helps.
   if (code === 'disk-full') return [{ reason: code, stores }];
   if (code === 'store-slow') return [{ reason: 'slow-store', stores }];
   if (code === 'low-space') return lowSpace(cluster, stores);

@@ -1,4 +1,4 @@
-/** The one way from a state of a cluster to the advice: what is supposed, played or dumped ends here. */
+/** Converts the state of a cluster into advice. Supposed failures, simulations and dumps all use this one path. */
 
 import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
@@ -16,19 +16,19 @@ import type { Trouble, TroubledStore, TroubleObstacle } from './trouble';
 import { failedStores, silentStores } from './trouble';
 import { wideDomains } from './whole-domains';
 
-/** Shares are 0..1, as in `Trouble`. */
+/** The state that a cluster has reached. Fractions are 0..1, as in `Trouble`. */
 export interface Reached extends Pick<Trouble, 'noQuorum' | 'lost' | 'missing' | 'obstacles'> {
   readonly cluster: Description;
-  /** What failed. */
+  /** The failure domains that failed. */
   readonly domains: readonly FailedDomain[];
   readonly service: Pick<Service, 'pd' | 'tidb' | 'tidbUnknown'>;
-  /** What could have been spared, where all that failed is back; and whether a recovery has run. */
+  /** What could have been avoided if everything that failed is back, and whether a recovery has run. */
   readonly hindsight?: Pick<Trouble, 'away' | 'together' | 'isRecovered'>;
   /** PD's ids of stores that have left the cluster and still hold voters. */
   readonly removed?: readonly number[];
   /** Failed nodes that can stay down while all Regions regain a quorum, as `canStayDown` gives them. */
   readonly canStayDown?: readonly Node[];
-  /** PD's ids of the stores that matter; all where it is absent. */
+  /** PD's ids of the stores that the question is about. The default is all stores. */
   readonly about?: ReadonlySet<number>;
 }
 
@@ -38,7 +38,7 @@ export function stepsFrom(reached: Reached): readonly Unrendered<NextStep>[] {
 
 export function troubleOf(reached: Reached): Trouble {
   const { cluster, domains, service, noQuorum, lost, missing, obstacles, removed = [] } = reached;
-  // A recovery must name every lost store, whichever the question is about.
+  // A recovery must name every lost store, whichever stores the question is about.
   const stores: readonly TroubledStore[] = [
     ...unwell(noQuorum > 0 ? { cluster, domains } : reached),
     ...removed.map((id) => ({ address: `store ${id}`, id, state: 'Down' as const, isRemoved: true })),
@@ -92,7 +92,7 @@ function whatIsLeft({
   };
 }
 
-/** Those that failed, and those that a dump shows to be gone or to leave. */
+/** Returns the stores that failed, and the stores that a dump shows as down or leaving. */
 function unwell({
   cluster,
   domains,
@@ -107,7 +107,7 @@ function unwell({
       {
         address: node.id,
         state: now,
-        // An id that PD did not give would name another store.
+        // An id that did not come from PD would identify a different store.
         ...(hasPdId ? { id: store.id } : {}),
         ...(now === 'Offline' && isDisconnected(store, nowMs) ? { isSilent: true } : {}),
         ...(isListed ? {} : { isForgotten: true }),
@@ -117,7 +117,7 @@ function unwell({
   });
 }
 
-/** Why a further store is missing: one leaves, or TiDB Operator has no Node for the Pod that it adds. */
+/** Refines `too-few-stores` by its cause: a store is leaving, or TiDB Operator has no Node for its failover Pod. */
 function furtherStore(
   { failoverPods, stores: all }: Description,
   unwellStores: readonly TroubledStore[],

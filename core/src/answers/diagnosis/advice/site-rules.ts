@@ -1,4 +1,4 @@
-/** Placement rules for the stores that are left, where the old ones ask for voters on stores that are all gone. */
+/** Builds placement rules for the surviving stores, if the old rules require voters on stores that are all gone. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
@@ -9,15 +9,18 @@ import { isForTiflash } from '../../../model/description/classes';
 import { policyPrefix } from '../../../model/description/rules';
 
 export interface SiteRules {
-  /** The groups that change. */
+  /** The ids of the rule groups that change. */
   readonly groups: readonly string[];
   readonly set: RuleSet;
 }
 
-/** One site needs no more. */
+/** The maximum number of voters in a new rule. One site needs no more. */
 const mostVoters = 3;
 
-/** The rules of each such key range become one rule of voters. TiDB's policies are left to SQL. `live`: TiKV stores. */
+/**
+ * Replaces the rules of each affected key range with one rule for voters on the `live` TiKV stores. Rules from TiDB's
+ * policies are skipped, because SQL changes them. Returns undefined if no range is affected.
+ */
 export function siteRules(old: RuleSet | undefined, live: readonly Store[]): SiteRules | undefined {
   if (old === undefined || live.length === 0) return undefined;
   const matching = ({ labelConstraints }: Pick<Rule, 'labelConstraints'>) =>

@@ -1,4 +1,4 @@
-/** What commands need to know of a cluster: its names, and who of PD can be asked. */
+/** The facts that commands need about a cluster: its names, and the PD member to send requests to. */
 import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
@@ -18,7 +18,7 @@ export type Subject = Pick<
   | 'pdFailed'
 >;
 
-/** TiUP keeps the name outside the topology: a folder of its own storage is called by it. */
+/** Matches the cluster's name in the path of TiUP's `meta.yaml`. The topology itself does not contain the name. */
 const tiupName = /(?:^|\/)clusters\/([^/]+)\/meta\.yaml$/;
 
 export function subjectOf(cluster: Description, domains: readonly FailedDomain[]): Subject {
@@ -39,9 +39,9 @@ export function subjectOf(cluster: Description, domains: readonly FailedDomain[]
     ...(podNamespaces.size === 0 ? {} : { podNamespaces }),
     hasTls: cluster.hasTls,
     version: cluster.isVersionAssumed ? '' : cluster.version,
-    // The second operator ends the names of Pods as it likes: no file has them.
+    // TiDB Operator v2 generates the suffix of a Pod's name, so the files do not have the names.
     ...(up === undefined || isSecond ? {} : { pdAddress: up.id }),
-    // Behind a Service a Pod's name is no address for a client.
+    // On Kubernetes, clients connect through a Service, so a Pod's name is not a usable address.
     ...(tidb === undefined || cluster.isKubernetes ? {} : { tidbAddress: tidb.id }),
     pdFailed: members.filter((member) => gone.has(member)).map(({ id }) => id),
   };

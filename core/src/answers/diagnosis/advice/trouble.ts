@@ -3,40 +3,40 @@ import type { Access } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';
 import type { SiteRules } from './site-rules';
 
-/** The state that was reached, in plain data. Shares are 0..1. */
+/** The state of a troubled cluster as plain data, from which the advice is built. Fractions are 0..1. */
 export interface Trouble extends Access {
   readonly pd: 'quorum' | 'lost' | 'unknown';
-  /** Members that are gone: `ADDR:PORT`, on Kubernetes their Pods. */
+  /** The PD members that are down, as `ADDR:PORT`, or as Pods on Kubernetes. */
   readonly pdFailed: readonly string[];
 
-  /** Those that are not well. */
+  /** The stores that are down, disconnected or leaving. */
   readonly stores: readonly TroubledStore[];
-  /** Those that are not known to be down. */
+  /** The nodes that are not known to be down. */
   readonly liveNodes: readonly NodeName[];
-  /** Those that do not answer, and that the deployer knows. */
+  /** The nodes that do not answer and that the deployer still lists. */
   readonly deadNodes: readonly NodeName[];
-  /** The zones, racks and their like that have failed as a whole. */
+  /** The domains above the machine level, such as zones and racks, that have failed as a whole. */
   readonly wideDomains?: readonly FailedDomain[];
-  /** Where Regions have no quorum, and the rules ask for voters on stores that are all gone. */
+  /** Replacement rules, if Regions have no quorum and the rules require voters on stores that are all gone. */
   readonly siteRules?: SiteRules | undefined;
-  /** Under DR auto-sync, the stores that are left are all at one site. */
+  /** True if DR auto-sync is on and all remaining stores are at one site. */
   readonly isDrSiteLost?: boolean;
-  /** An unsafe recovery has rebuilt Regions. */
+  /** True if an unsafe recovery has rebuilt Regions. */
   readonly isRecovered?: boolean;
-  /** Share of Regions without a quorum. */
+  /** The fraction of Regions without a quorum. */
   readonly noQuorum: number;
-  /** The silent stores that a quorum can do without. Default: none. */
+  /** The unreachable stores that are not needed to restore the quorums. The default is none. */
   readonly notForQuorum?: readonly string[];
-  /** Share of Regions without any copy left. */
+  /** The fraction of Regions without any copy left. */
   readonly lost: number;
-  /** Share of Regions that keep their quorum and stay one copy short. */
+  /** The fraction of Regions that keep their quorum and stay one copy short. */
   readonly missing: number;
   readonly tidbLost: boolean;
-  /** Stores are away for a while, longer than PD waits for them (`max-store-down-time`), and come back. */
+  /** Set if stores return after an absence of `forMs` that exceeds `max-store-down-time` (`downMs`). */
   readonly away?: { readonly forMs: number; readonly downMs: number };
-  /** Stores that are away at the same time, and with them the quorum of some Regions; all come back. */
+  /** The stores whose simultaneous absence costs some Regions their quorum. All of these stores come back. */
   readonly together?: readonly string[];
-  /** What keeps PD from making the missing copies. */
+  /** The obstacles that keep PD from creating the missing copies. */
   readonly obstacles: readonly TroubleObstacle[];
 }
 
@@ -45,32 +45,32 @@ export function isStore({ role }: NodeName): boolean {
 }
 
 export interface TroubledStore {
-  /** `ADDR:PORT`, on Kubernetes the Pod. */
+  /** The store as `ADDR:PORT`, or as its Pod on Kubernetes. */
   readonly address: string;
-  /** PD's id, where it is known. */
+  /** PD's id of the store, if it is known. */
   readonly id?: number;
   readonly state: 'Down' | 'Disconnected' | 'Offline';
-  /** Of a store that is `Offline`: it does not answer either. */
+  /** True if a store that is `Offline` also does not answer. */
   readonly isSilent?: boolean;
-  /** Scaled in with `--force`: TiUP does not know it any more, and PD still does. */
+  /** True if the store was scaled in with `--force`, so that PD still lists it and TiUP does not. */
   readonly isForgotten?: boolean;
-  /** PD has removed it, and Regions still have voters there. It cannot return. */
+  /** True if PD has removed the store while Regions still have voters on it. The store cannot return. */
   readonly isRemoved?: boolean;
-  /** PD has made its copies anew elsewhere. */
+  /** True if PD has rebuilt the store's copies elsewhere. */
   readonly isEmptied?: boolean;
 }
 
 export interface TroubleObstacle {
   readonly reason: ObstacleReason;
-  /** The stores that it is about. */
+  /** The addresses of the affected stores. */
   readonly stores: readonly string[];
   /** The location label of `isolation-level`. */
   readonly level?: string;
-  /** `pd/default`. */
+  /** The name of the rule, such as `pd/default`. */
   readonly rule?: string;
-  /** The key that is 0, such as `replica-schedule-limit`; of a scheduler or a weight what pd-ctl takes. */
+  /** The key that is 0, such as `replica-schedule-limit`. For a scheduler or a weight, the arguments for pd-ctl. */
   readonly setting?: string;
-  /** Where only TiFlash can take what is missing. */
+  /** Set if only TiFlash can take the missing copies. */
   readonly tiflash?: { /** Nodes that are up and stay. */ readonly nodes: number };
 }
 
@@ -95,22 +95,22 @@ export type ObstacleReason =
   | 'failover-room'
   | 'removing-stuck';
 
-/** Stores that do not answer; one that only leaves still does. */
+/** Returns the stores that do not answer. A store that is only leaving still answers. */
 export function silentStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state, isSilent }) => state !== 'Offline' || isSilent === true);
 }
 
-/** Those of them that are to serve again: nobody is removing them. */
+/** Returns the stores that do not answer and are not being removed. */
 export function failedStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state }) => state !== 'Offline');
 }
 
-/** Those that PD empties, and that still answer. */
+/** Returns the stores that PD is emptying and that still answer. */
 export function leavingStores({ stores }: Pick<Trouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state, isSilent }) => state === 'Offline' && isSilent !== true);
 }
 
-/** The addresses of those that TiUP has removed by force, and PD still knows. */
+/** Returns the addresses of the stores that TiUP has removed by force and that PD still lists. */
 export function forgottenStores({ stores }: Pick<Trouble, 'stores'>): readonly string[] {
   return stores.flatMap(({ address, isForgotten }) => (isForgotten === true ? address : []));
 }

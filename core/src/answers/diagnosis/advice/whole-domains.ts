@@ -1,4 +1,4 @@
-/** After the loss of a zone or a rack, advice names it in place of its nodes. */
+/** Makes the advice name a lost zone or rack instead of listing its nodes. */
 
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
@@ -19,7 +19,7 @@ const messages = {
   stores: tr('the {count} stores of {domains}'),
 };
 
-/** Those that are named by a location label above the machines. */
+/** Returns the domains that are defined by a location label above the machine level. */
 export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
   return domains.filter(({ path }) => {
     const level = /([^/=]+)=[^=]*$/.exec(path)?.[1]?.toLowerCase();
@@ -27,7 +27,7 @@ export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
   });
 }
 
-/** The names of the failed domains that hold these nodes. Undefined if a node is in none of them. */
+/** Returns the failed domains that contain these nodes, with all their nodes. Undefined if a node is in no such domain. */
 function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[]) {
   const own = all.filter(({ nodes }) => nodes.some(({ id }) => ids.includes(id)));
   const nodes = own.flatMap((domain) => domain.nodes);
@@ -37,7 +37,7 @@ function domainsOf({ wideDomains: all = [] }: Trouble, ids: readonly string[]) {
   return { nodes, domains: listOf(names) };
 }
 
-/** The words for several nodes that are all the stores of failed domains. */
+/** Returns a phrase for several nodes that are exactly the stores of failed domains, and otherwise undefined. */
 export function namedByDomain(trouble: Trouble, ids: readonly string[]) {
   const found = ids.length < 2 ? undefined : domainsOf(trouble, ids);
   if (found === undefined) return undefined;
@@ -46,7 +46,7 @@ export function namedByDomain(trouble: Trouble, ids: readonly string[]) {
   return isAllStores ? message(messages.stores, { count: ids.length, domains: found.domains }) : undefined;
 }
 
-/** One step in place of those that bring back PD, the stores and TiDB of failed domains. TiUP starts them in the right order. */
+/** Merges the steps that bring back PD, stores and TiDB of failed domains into one. TiUP starts them in the right order. */
 export function withDomainsBack(advice: readonly Advice[], trouble: Trouble): readonly Advice[] {
   const parts = advice.filter(({ bringsBack = [] }) => domainsOf(trouble, bringsBack) !== undefined);
   const asked = parts.flatMap(({ bringsBack = [] }) => bringsBack);

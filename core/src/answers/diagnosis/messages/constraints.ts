@@ -1,4 +1,4 @@
-/** Rules and their constraints as people write them: `zone in z1|z2`. */
+/** Returns the name of a rule as `group/id`. */
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 
 export function ruleName({ groupId, id }: Rule): string {
@@ -9,7 +9,7 @@ export function constraintText({ key, op, values }: LabelConstraint): string {
   return [key, op, ...(values.length === 0 ? [] : [values.join('|')])].join(' ');
 }
 
-/** Empty for a rule that takes any store. */
+/** Returns a rule's constraints, such as `zone in z1|z2`. Empty for a rule that accepts any store. */
 export function constraintsText({ labelConstraints }: Rule): string {
   return labelConstraints.map(constraintText).join(', ');
 }

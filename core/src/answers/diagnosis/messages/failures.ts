@@ -1,4 +1,4 @@
-/** A sentence for every way of a checker that gave no operator. */
+/** The message for each reason why a checker of PD creates no operator. */
 import { type Template, tr } from '../../../base/messages/message';
 import type { FailureCode } from '../../../engines/placement/trace';
 

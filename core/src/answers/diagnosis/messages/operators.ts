@@ -1,4 +1,4 @@
-/** Operators and their steps in words: what PD calls them stays, since logs and pd-ctl show it. */
+/** The message for each step of an operator. PD's own terms are kept, because logs and pd-ctl show them. */
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Operator } from '../../../engines/placement/model/operator';
 import type { Step } from '../../../engines/placement/model/step';
@@ -30,12 +30,12 @@ export function stepMessage(step: Step, nameOf: NameOf): Message {
   return message(template, Object.fromEntries(names));
 }
 
-/** The stores whose peers or leaders an operator changes. */
+/** Returns the ids of the stores whose peers or leaders an operator changes. */
 export function touchedStores({ steps: all }: Operator): ReadonlySet<number> {
   return new Set(all.flatMap((step) => Object.values(storesOfStep(step)).flat()));
 }
 
-/** Returns the ids of the stores that a step changes, by the holes of its template. */
+/** Returns the ids of the stores that a step changes, by the placeholders of the step's template. */
 function storesOfStep(step: Step): Readonly<Record<string, readonly number[]>> {
   switch (step.type) {
     case 'TransferLeader':

@@ -1,4 +1,4 @@
-/** Why a Region does not get what it wants, as a sentence that names the figures and the way out. */
+/** Explains why PD cannot repair a Region, in a sentence with the figures and the remedy. */
 
 import { type Message, message, render, type Template, tr } from '../../../base/messages/message';
 import { joined } from '../../../base/messages/punctuation';
@@ -24,7 +24,7 @@ const messages = {
   replication: tr('max-replicas'),
 };
 
-/** Stores that are named; more are only counted. */
+/** The maximum number of stores that a sentence names. The rest are counted. */
 const namedMost = 3;
 
 export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
@@ -66,7 +66,7 @@ export function reasonMessage(blocked: Blocked, explainer: Explainer): Message {
   });
 }
 
-/** Reasons that need no figures. */
+/** The messages for the reasons that need no figures. */
 export const standing = {
   'every-store-has-one': tr(
     'Every store already has a peer of the Region. Another copy needs another store.',

@@ -1,4 +1,4 @@
-/** A sentence for everything that keeps a store, or a Region, out of a decision of PD; figures stand in it where they decide. */
+/** Words the reasons why PD's filters exclude a store or a Region, with the figures that decided. */
 
 import { type Message, message, type Template, tr, type Wording } from '../../../base/messages/message';
 import { printBytes, printDuration, printShare } from '../../../base/units/print';
@@ -48,7 +48,7 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
   'snapshot-sender': tr('the leader’s store cannot send a snapshot for now'),
 };
 
-/** Where the figures tell of another reason for the same refusal. */
+/** The messages for refusals whose figures show a different cause than the usual one. */
 const special = {
   exclusive: tr('its label {exclusive} is exclusive, and the rule does not name it'),
   gathering: tr('{pausedBy} gathers leaders there, and no other scheduler sends one'),
@@ -68,7 +68,7 @@ function templateOf(code: RefusalCode, { exclusive, coStores, pausedBy }: Figure
   return code === 'isolation' && coStores === 0 ? special.nobodyToBeApartFrom : templates[code];
 }
 
-/** By the unit in the figure's name. */
+/** Formats a figure according to the unit at the end of its name. */
 function shownFigure(name: string, value: Figures[string]): Wording {
   if (value === null || value === '') return '–';
   if (typeof value !== 'number') return String(value);

@@ -1,4 +1,4 @@
-/** What survive, simulate and why say alike of copies that PD makes anew, or does not. */
+/** The messages about rebuilding copies that `survive`, `simulate` and `why` share. */
 import { tr } from '../../../base/messages/message';
 
 export const repairWords = {

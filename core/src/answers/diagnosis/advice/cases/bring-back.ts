@@ -1,4 +1,4 @@
-/** The steps that start failed nodes again: PD members, stores and TiDB servers. */
+/** Builds the steps that restart failed nodes: PD members, stores and TiDB servers. */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { pdCommand } from '../../../actions/pd-ctl';
@@ -25,7 +25,7 @@ const messages = {
   tidb: tr('Bring back at least one TiDB server.'),
 };
 
-/** Without a majority PD has no leader: no timestamps, no operators, no changes. */
+/** Advises restoring PD's majority. Without it PD has no leader, so there are no timestamps, operators or changes. */
 export const pdMajority: Case = ({ trouble, names }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'quorum') return [];
@@ -72,8 +72,8 @@ export const quorums: Case = ({ trouble, names }) => {
 };
 
 /**
- * Brings back failed stores while every Region has a quorum. It leaves out a store that was scaled in by force, which has lost
- * its data, and one whose copies PD has rebuilt already.
+ * Advises bringing back failed stores while every Region has a quorum. It skips a store that was scaled in by force,
+ * which has lost its data, and a store whose copies PD has already rebuilt.
  */
 export const storesBack: Case = ({ trouble, names }) => {
   const silent = failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>

@@ -30,12 +30,12 @@ const messages = {
   program: tr('{step} PD_RECOVER is the path of pd-recover from the TiDB Toolkit.'),
 };
 
-/** The member from which PD can be rebuilt. */
+/** Returns the PD member from which PD can be rebuilt, or undefined if there is none or the version is too old. */
 export function survivorOf({ pdAddress, version }: Trouble): string | undefined {
   return pdAddress !== '' && atLeast(version, fromOldMemberSince) ? pdAddress : undefined;
 }
 
-/** The members that a rebuild leaves out, and that need successors. */
+/** Returns the PD members that a rebuild leaves out and that need replacements. */
 export function droppedMembers(trouble: Trouble): NodeName[] {
   const survivor = survivorOf(trouble);
   const members = [...trouble.liveNodes, ...trouble.deadNodes].filter(({ role }) => role === 'pd');
@@ -43,18 +43,18 @@ export function droppedMembers(trouble: Trouble): NodeName[] {
   return trouble.platform === 'tiup' ? [] : members.filter(({ id }) => id !== emptyMembers(trouble)[0]);
 }
 
-/** The members that start empty. Commands go to the first. */
+/** Returns the PD members that start without data. Commands are sent to the first member. */
 export function emptyMembers({ liveNodes, deadNodes, platform }: Trouble): string[] {
   const members = idsOf([...liveNodes, ...deadNodes].filter(({ role }) => role === 'pd')).toSorted();
   return platform === 'tiup' ? members : members.slice(0, 1);
 }
 
-/** What a rebuild stops and starts besides PD and the stores. */
+/** Returns the nodes that a rebuild stops and starts besides PD and the stores. */
 export function clientsOf({ liveNodes }: Trouble): NodeName[] {
   return liveNodes.filter(({ role }) => role === 'tidb');
 }
 
-/** TiDB cannot start while Regions lack their quorum: then a later step starts it. */
+/** Advises rebuilding PD. TiDB cannot start while Regions lack a quorum, so in that case a later step starts it. */
 export const pdRebuild: Case = (situation) => {
   const { trouble } = situation;
   const isTiup = trouble.platform === 'tiup';

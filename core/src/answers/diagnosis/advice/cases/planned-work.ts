@@ -13,11 +13,14 @@ const messages = {
   setBack: tr('Set it back to {down} afterwards, because it also delays real repairs.'),
 };
 
-/** Work takes longer than planned: PD waits half as long again. */
+/** The factor on the planned duration for which PD should wait, because work takes longer than planned. */
 const margin = 1.5;
 const tenMinutesMs = 600_000;
 
-/** Source: docs.pingcap.com, pd-configuration-file, max-store-down-time: PD replaces the copies of a store after it. */
+/**
+ * Advises raising max-store-down-time, after which PD replaces a store's copies. Source: docs.pingcap.com,
+ * pd-configuration-file.
+ */
 export const plannedWork: Case = ({ trouble }) => {
   const { away } = trouble;
   if (away === undefined) return [];
@@ -31,7 +34,7 @@ export const plannedWork: Case = ({ trouble }) => {
   ];
 };
 
-/** Stores that were away together and came back would have caused no outage if they had stopped in turn. */
+/** Advises stopping stores one at a time, if their simultaneous absence caused the outage. */
 export const oneByOne: Case = ({ trouble, names }) => {
   const { together = [] } = trouble;
   if (together.length < 2) return [];

@@ -1,4 +1,7 @@
-/** The runbook for what is lost for good: PD first, then the rules, the Regions, and successors for the dead. */
+/**
+ * Builds the recovery steps for a permanent loss: PD first, then the rules, the Regions, and replacements for dead
+ * nodes.
+ */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { addNodes, dropNodes, emptyPods } from '../../../actions/dead-nodes';
@@ -45,7 +48,7 @@ const messages = {
   isBack: tr('Leave out nodes that can still start, or their data is deleted.'),
 };
 
-/** No TiKV answers, so there is nothing to recover from. */
+/** Returns true if no TiKV answers, so there is nothing to recover from. */
 export function isAllLost(trouble: Trouble): boolean {
   return (
     trouble.lost > 0 &&
@@ -86,7 +89,10 @@ export const recovery: Case = (situation) => {
   ];
 };
 
-/** Under DR auto-sync a write waits for both sites, and PD leaves that state only while most voters are up. */
+/**
+ * Returns the step that moves all voters to the surviving site. Under DR auto-sync a write waits for both sites, and
+ * PD leaves that state only while most voters are up.
+ */
 function lostSite({ trouble, names }: Situation, title: Template = messages.site): Advice[] {
   const { siteRules, isDrSiteLost } = trouble;
   const commands = [
@@ -99,7 +105,10 @@ function lostSite({ trouble, names }: Situation, title: Template = messages.site
     : [{ title: message(title, { stores }), commands, unless: message(messages.policies) }];
 }
 
-/** PD has given up or forgotten the dead stores, so they leave by force, and scale-out meets no dead machine. */
+/**
+ * Returns the steps that replace dead nodes. PD no longer counts the dead stores, so they are removed by force first,
+ * and the scale-out meets no dead machine.
+ */
 function successors({ trouble, names }: Situation): Advice[] {
   const isRebuilt = trouble.pd === 'lost';
   const dead = trouble.deadNodes.filter(({ role }) => !isRebuilt || role !== 'pd');
@@ -112,7 +121,7 @@ function successors({ trouble, names }: Situation): Advice[] {
       ? []
       : [{ title: message(messages.successors, { nodes: names(nodes) }), commands, ...unless }];
   }
-  // A member that PD still counts cannot join again empty: the operator's failover replaces it.
+  // A member that PD still counts cannot rejoin without data. The operator's failover replaces it.
   const pods = dead.filter(({ role }) => role !== 'pd');
   const title = message(messages.newPods, { nodes: names(idsOf(pods)) });
   return [

@@ -1,4 +1,4 @@
-/** The obstacles that one step removes. Each has its sentence, its commands and its warning. */
+/** Lists the remedies for the obstacles that one step removes. Each has a title, commands and a warning. */
 
 import { atLeast } from '../../../../base/facts/versions';
 import { message, type Template, tr } from '../../../../base/messages/message';
@@ -11,7 +11,7 @@ import { showNodes } from '../../../actions/processes';
 import type { Case } from '../advice';
 import type { ObstacleReason, Trouble, TroubleObstacle } from '../trouble';
 
-/** The templates may use `{stores}`, and the obstacle's setting as `{setting}` or `{name}`. */
+/** The remedy for one obstacle. Its templates may use `{stores}`, and the obstacle's setting as `{setting}` or `{name}`. */
 interface Remedy {
   readonly reason: ObstacleReason;
   readonly title: Template;
@@ -34,7 +34,7 @@ function remedies(...all: readonly Remedy[]): Case {
     });
 }
 
-/** Failures that leave the processes running, so that PD does nothing about them. */
+/** Advises on failures that leave the processes running, so that PD does not react to them. */
 export const partialFailures = remedies(
   {
     reason: 'line-cut',
@@ -116,7 +116,7 @@ const schedulers = remedies(
   },
 );
 
-/** Mends PD's settings in the order above, and then its schedulers. Without its majority, PD takes no such command. */
+/** Advises correcting PD's settings in the order above, then its schedulers. PD needs a majority for these commands. */
 export const pdSettings: Case = (situation) =>
   situation.trouble.pd === 'lost'
     ? []
@@ -129,13 +129,13 @@ function backToDefault(setting: string, version: string): Command[] {
     'region-schedule-limit': 2048,
     'leader-schedule-limit': 4,
     'merge-schedule-limit': 8,
-    // The default followed the size of Regions in v8.4.
+    // The default grew with the default Region size in v8.4.
     'max-merge-region-size': atLeast(version, 'v8.4.0') ? 54 : 20,
   }[setting];
   return value === undefined ? [] : [setPdSetting(`schedule.${setting}`, `${value}`)];
 }
 
-/** PD's evict-slow-store takes the leaders off one such store (`evict_slow_store.go` of tikv/pd). */
+/** Advises on slow stores. PD's evict-slow-store moves the leaders off one such store (tikv/pd, `evict_slow_store.go`). */
 export const slowStores = remedies({
   reason: 'slow-store',
   title: tr(
@@ -148,7 +148,7 @@ export const slowStores = remedies({
 const largestTables =
   'SELECT table_schema, table_name, data_length + index_length AS bytes FROM information_schema.tables ORDER BY bytes DESC LIMIT 10';
 
-/** Dropping tables is quicker than adding room, which is the next step. */
+/** Advises dropping tables on a full disk. That is quicker than adding space, which is the next step. */
 export const diskFull = remedies({
   reason: 'disk-full',
   title: tr(

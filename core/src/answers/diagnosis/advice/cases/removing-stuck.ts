@@ -14,7 +14,7 @@ const messages = {
   tooLate: tr('This does not work once the store is Tombstone.'),
 };
 
-/** A store that leaves stays `Offline` until its last Region has moved. */
+/** Advises on a store whose removal is stuck. A leaving store stays `Offline` until its last Region has moved. */
 export const removingStuck: Case = (situation) => {
   const { trouble, names } = situation;
   const { pd, noQuorum, missing, obstacles } = trouble;
@@ -28,12 +28,12 @@ export const removingStuck: Case = (situation) => {
       commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
       unless: message(stores.some(answers) ? messages.force : messages.forceInVain),
     })),
-    // Whatever keeps it from being emptied: without the removal nothing has to move.
+    // Cancelling helps whatever blocks the removal, because no copy has to move then.
     ...(noQuorum === 0 && (missing > 0 || stuck.length > 0) ? cancelled(situation, leaving) : []),
   ];
 };
 
-/** On Kubernetes the operator would remove it again. */
+/** Returns the step that cancels a removal. There is none on Kubernetes, where the operator would remove the store again. */
 function cancelled({ trouble, names }: Situation, stores: readonly TroubledStore[]): readonly Advice[] {
   if (trouble.platform === 'kubernetes' || stores.length === 0) return [];
   return [

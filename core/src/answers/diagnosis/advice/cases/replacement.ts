@@ -25,8 +25,8 @@ const messages = {
 };
 
 /**
- * Dead members of PD leave before others join, else the majority grows. A store leaves last: PD refuses to go below
- * `max-replicas` of them (`RemoveStore` of tikv/pd).
+ * Advises replacing dead nodes. Dead PD members leave before new members join, because otherwise the majority grows.
+ * Stores leave last, because PD refuses to have fewer than `max-replicas` stores (`RemoveStore` of tikv/pd).
  */
 export const replacement: Case = ({ trouble, names }) => {
   const { pd, pdFailed, noQuorum, obstacles, deadNodes, platform } = trouble;
@@ -34,7 +34,7 @@ export const replacement: Case = ({ trouble, names }) => {
   if (platform !== 'tiup' || pd !== 'quorum' || noQuorum > 0 || pdFailed.length + failed.length === 0)
     return [];
   const isAdded = addsStore(obstacles);
-  // Where the others have room for their copies, these need no successor.
+  // Forgotten and emptied stores need no replacement if the other stores have room for their copies.
   const forgotten = isAdded ? [] : failed.filter(({ isForgotten }) => isForgotten);
   const emptied = isAdded ? [] : failed.filter(({ isEmptied, isForgotten }) => isEmptied && !isForgotten);
   const stores = failed.filter((store) => !forgotten.includes(store) && !emptied.includes(store));
@@ -70,6 +70,6 @@ export const replacement: Case = ({ trouble, names }) => {
       ? []
       : [{ title: message(messages.prune, { nodes: names(pruned) }), commands: [prune(true)] }]),
   ];
-  // A zone nearly always comes back.
+  // A whole zone nearly always comes back, so replacing it is only a fallback.
   return trouble.wideDomains?.length ? steps.map((step) => ({ ...step, isFallback: true })) : steps;
 };

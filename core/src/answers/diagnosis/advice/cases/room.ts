@@ -10,7 +10,7 @@ interface Row {
   readonly unless: Template;
 }
 
-/** What is missing is a place for copies: a further store, and of which kind. */
+/** The advice for obstacles that need another store, by the reason of the obstacle. */
 const rows: Readonly<Partial<Record<ObstacleReason, Row>>> = {
   'low-space': {
     title: tr('Free or enlarge the disk of {stores}, or add {another}.'),
@@ -40,14 +40,14 @@ const another = {
 export const room: Case = (situation) =>
   situation.trouble.pd === 'lost' ? [] : situation.trouble.obstacles.flatMap((one) => roomOf(situation, one));
 
-/** Whether one of the steps adds a store already. */
+/** Returns true if the advice for one of the obstacles already adds a store. */
 export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
   return obstacles.some(({ reason }) => rows[reason] !== undefined || reason === 'removing-stuck');
 }
 
 function roomOf({ names }: Situation, { reason, stores, level, rule, tiflash }: TroubleObstacle): Advice[] {
   const row = rows[reason];
-  // For TiFlash fewer copies may be wanted as well.
+  // TiFlash has its own advice in `tiflashReplicas`, because fewer replicas may be acceptable too.
   if (row === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
   const args = {
     stores: names(stores),
@@ -67,7 +67,7 @@ function roomOf({ names }: Situation, { reason, stores, level, rule, tiflash }: 
   ];
 }
 
-/** `pd/default`: the group, then the id, which may hold slashes itself. */
+/** Returns the command that shows a rule. A name like `pd/default` is the group and the id, which may contain slashes. */
 function showRule(rule = ''): readonly string[] {
   const cut = rule.indexOf('/');
   if (cut < 0) return [];

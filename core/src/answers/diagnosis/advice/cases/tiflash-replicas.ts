@@ -11,7 +11,10 @@ const messages = {
   add: tr('Or add a TiFlash node. There are fewer nodes than replicas.'),
 };
 
-/** A table's replicas on TiFlash are one setting, which TiDB turns into PD's rule (docs: troubleshoot-tiflash). */
+/**
+ * Advises on too few TiFlash nodes. TiDB turns a table's replica setting into a rule for PD (docs:
+ * troubleshoot-tiflash).
+ */
 export const tiflashReplicas: Case = ({ trouble }) => {
   const short = trouble.obstacles.find(
     ({ reason, tiflash }) =>

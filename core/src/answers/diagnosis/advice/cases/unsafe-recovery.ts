@@ -45,12 +45,15 @@ const messages = {
   check: tr('Check each affected table, and rebuild indexes that do not match their rows.'),
 };
 
-/** After pd-recover, PD does not know the lost stores, and takes no IDs of them. */
+/**
+ * Returns true if the version supports online recovery. After pd-recover, PD rejects the IDs of the lost stores, so
+ * `--auto-detect` is needed.
+ */
 export function recoversOnline({ version, pd }: Trouble): boolean {
   return atLeast(version, pd === 'lost' ? autoDetectSince : onlineRecoverySince);
 }
 
-/** The last resort for Regions without a quorum. */
+/** Advises an unsafe recovery, the last resort for Regions without a quorum. */
 export const unsafeRecovery: Case = (situation) => {
   const { trouble } = situation;
   const clients = trouble.pd === 'lost' ? forAny(clientsOf(trouble), startNodes) : [];
@@ -65,7 +68,10 @@ export function checkTables({ tidbAddress }: Trouble): Advice {
   return { title: message(messages.check), commands: [check] };
 }
 
-/** PD knows TiFlash by its `flash_service_port`. Where that is not the default, the command finds no ID and stops. */
+/**
+ * Returns the lost stores with their addresses in PD. TiFlash is assumed to use the default `flash_service_port`;
+ * with another port the command finds no ID and stops.
+ */
 function lostStores(trouble: Trouble): StoreName[] {
   const isTiflash = (address: string) =>
     trouble.deadNodes.some(({ id, role }) => id === address && role === 'tiflash');
