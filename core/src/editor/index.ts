@@ -1,4 +1,4 @@
-/** What an editor shows at a position in a file: completions, hovers, lenses and the outcomes of a simulation. */
+/** Exports what an editor shows at a position in a file: completions, hovers, lenses and simulation outcomes. */
 
 export { commentCompletions } from './completion/comments';
 export { topologyCompletions } from './completion/complete';

@@ -1,11 +1,11 @@
-/** Why a file that looks like a topology is not read as one: nothing is worse than a checker that keeps silent. */
+/** Explains why a file that looks like a topology is not read as one. Otherwise users would take silence for a pass. */
 
 import { type Template, tr } from '../base/messages/message';
 import { serverSections } from '../input/schemas/tiup/topology';
 import { holdsNothing } from './completion/whole-topologies';
 import { isNamedTopology } from './context/context-at';
 
-/** Short: they stand on one line of the editor's status. */
+/** The reasons. They are short because the editor's status shows them on one line. */
 const messages = {
   dataMigration: tr('it is for TiDB Data Migration'),
   noHosts: tr('no section lists a `- host: ADDRESS`'),
@@ -14,7 +14,7 @@ const messages = {
 
 const section = new RegExp(`^["']?(?:${serverSections.map(({ name }) => name).join('|')})["']?[ \\t]*:`, 'm');
 
-/** For a file in which no cluster was recognised; nothing where it is none of our business. */
+/** Returns the reason why no cluster was recognised in a file, or undefined if the file does not resemble a topology. */
 export function whyNoTopology(path: string, text: string): Template | undefined {
   if (holdsNothing(text)) return undefined;
   if (/^(?:master|worker)_servers[ \t]*:/m.test(text)) return messages.dataMigration;

@@ -1,4 +1,4 @@
-/** What a policy makes of a table's replicas, and the loss of which place they survive, in sentences for a hover. */
+/** Summarises a placement policy for a hover: its replicas, and the locations whose loss they survive. */
 
 import { ruleWords } from '../answers/judge/rule-text';
 import { spareMembers } from '../base/facts/majority';
@@ -15,7 +15,7 @@ const messages = {
   depends: tr('without {place} it depends on where PD has placed the others'),
 };
 
-/** A line for the whole, one for each rule, one for each place that the policy names. */
+/** Returns a headline, a line for each rule, and a line for each location that the policy names. */
 export function policySummary(policy: PlacementPolicy, language: Language): readonly string[] {
   const rules = policy.rules.map(({ rule }) => rule);
   if (rules.length === 0) return [];
@@ -34,7 +34,7 @@ function sum(rules: readonly Rule[], role: 'voter' | 'learner'): number {
   return rules.reduce((total, rule) => total + (peerRoleOf(rule.role) === role ? rule.count : 0), 0);
 }
 
-/** Of every place that a constraint names: how many voters it holds at least, and at most. */
+/** Judges the loss of each location in the constraints, from the fewest and the most voters that it can hold. */
 function losses(rules: readonly Rule[], voters: number): Message[] {
   const spare = spareMembers(voters);
   const voting = rules.filter(({ role }) => role !== 'learner');

@@ -1,4 +1,4 @@
-/** Why a name cannot be rewritten everywhere: half a rename would leave rules and policies that point to nothing. */
+/** Checks that a name can be renamed everywhere. A partial rename would break the rules and policies that use it. */
 
 import { syntaxFindings } from '../base/findings/syntax';
 import { type Message, message, tr } from '../base/messages/message';
@@ -20,7 +20,10 @@ const messages = {
   ),
 } as const;
 
-/** `all`: the uses of a name in a cluster, `here` among them. */
+/**
+ * Returns the reason why a rename is refused, or undefined. `all` lists the name's uses in the cluster, including
+ * `here`.
+ */
 export function renameRefusal(
   here: NameUse,
   all: readonly NameUse[],
@@ -60,7 +63,7 @@ function hasErrors({ parsed, read }: AnalysedFile): boolean {
   return [...syntaxFindings(parsed), ...read.findings].some(({ severity }) => severity === 'error');
 }
 
-/** Whether a text has the name as a word where none was read. */
+/** Returns true if the text contains the name as a whole word outside `places`. */
 function isElsewhere(
   name: string,
   text: string,

@@ -1,9 +1,9 @@
-/** What is selected when a selection grows: token, pair, instance, section, file. */
+/** Computes the ranges for expanding a selection: token, pair, instance, section and file. */
 
 import type { ParsedFile, Place } from '../base/text/tree/node';
 import { holds, stepsTo } from './context/path-at';
 
-/** The places that hold an offset, the largest first. */
+/** Returns the places that contain an offset, the largest first. */
 export function placesAround(parsed: ParsedFile, offset: number): readonly Place[] {
   return parsed.documents
     .flatMap(({ root, place }) => [

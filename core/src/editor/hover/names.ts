@@ -1,4 +1,4 @@
-/** Hover on the names that a cluster's files give: hosts, labels, versions. */
+/** Builds the hovers of hosts, labels and versions. */
 
 import { compareNatural } from '../../base/collections/natural';
 import { newestLts, parseVersion, releaseOfLine } from '../../base/facts/versions';
@@ -9,10 +9,10 @@ import type { Instance } from '../../input/cluster/cluster';
 import type { HoverContext } from './context';
 import { messages } from './messages';
 
-/** Names that are listed; more are only counted. */
+/** The most names that a hover lists. Longer lists end with their total count. */
 const listedMost = 8;
 
-/** What else runs on a machine, its labels, and what the plan says of it. */
+/** Returns the hover of a host: its instances, their labels, and its hardware in the plan. */
 export function hostHover({ cluster, plan, language }: HoverContext, host: string): string[] {
   const here = (cluster?.instances ?? []).filter((instance) => instance.host?.value === host);
   const format = formatIn(language);
@@ -34,7 +34,7 @@ export function hostHover({ cluster, plan, language }: HoverContext, host: strin
   ];
 }
 
-/** A label's key: which level it is, and its values. */
+/** Returns the hover of a label key: its level in `location-labels`, and its values. */
 export function labelKeyHover(context: HoverContext, key: string, ofStores: boolean): string[] {
   const { cluster, language } = context;
   if (cluster === undefined) return [];
@@ -57,7 +57,7 @@ export function labelKeyHover(context: HoverContext, key: string, ofStores: bool
   ];
 }
 
-/** A label's value: who else carries it. */
+/** Returns the hover of a label value, which lists the stores that have it. */
 export function labelValueHover(context: HoverContext, key: string, value: string): string[] {
   const stores = carriers(context, key).filter((label) => label.value === value);
   if (stores.length === 0) return [];

@@ -1,4 +1,4 @@
-/** Hover in our own files: what a key means, and what its value is in every unit. */
+/** Builds the hovers in Regionwise's own file formats: the meaning of a key, and its value with units. */
 
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import type { MapNode, Pair, ParsedFile, Place, YamlNode } from '../../base/text/tree/node';
@@ -12,9 +12,9 @@ import { holds } from '../context/path-at';
 
 export interface Hover {
   readonly at: Place;
-  /** Paragraphs; the first is the key with its value. */
+  /** The paragraphs of the hover. The first has the key and its value. */
   readonly lines: readonly string[];
-  /** The row that it is of: `hosts.*.cpu`; and the key as it stands there. */
+  /** The key's path in the schema, such as `hosts.*.cpu`, and its name as written in the file. */
   readonly of?: { readonly key: string; readonly name: string };
 }
 
@@ -23,7 +23,7 @@ const words = {
   example: tr('Example: {text}'),
 };
 
-/** What the rows say on the key whose pair holds the offset; the innermost where several do. */
+/** Returns the schema's description of the innermost key whose pair contains the offset. */
 export function hoverAt(
   parsed: ParsedFile,
   offset: number,
@@ -77,7 +77,7 @@ function linesOf(pair: Pair, spec: KeySpec, language: Language): string[] {
   return lines;
 }
 
-/** A size in both families, so that nobody takes the one for the other. */
+/** Formats a quantity. An exact size is shown in both binary and decimal units, which are easily confused. */
 function inEveryUnit(quantity: Quantity): string {
   const first = printInterval(quantity, quantity.dimension, quantity.family);
   if (quantity.currency !== undefined) return first.replaceAll('USD', quantity.currency);

@@ -1,4 +1,4 @@
-/** Hovers that explain the lenses: on a section, and on a setting of memory. */
+/** Builds the hovers that explain the lenses, on a section and on a memory setting. */
 
 import { formatIn, type Language } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -15,10 +15,10 @@ import type { LensFigure } from '../lenses/figure';
 import { nodesIn } from '../lenses/size';
 import type { HoverContext } from './context';
 
-/** What systemd and Kubernetes limit. The components' own settings are in `sizedSettings`. */
+/** Matches the memory limits of systemd and Kubernetes. The components' own settings are in `sizedSettings`. */
 const limitKey = /(?:resource_control\.memory_limit|(?:limits|requests|resources)\.memory)$/;
 
-/** A paragraph of Markdown for each figure that has an explanation. The others join the title before them. */
+/** Returns a Markdown paragraph for each figure with an explanation. Other figures join the preceding title. */
 export function figureParagraphs(figures: readonly LensFigure[], language: Language): string[] {
   const { sentence } = punctuation(language);
   const paragraphs: { titles: string[]; text: string }[] = [];
@@ -34,7 +34,7 @@ export function figureParagraphs(figures: readonly LensFigure[], language: Langu
   );
 }
 
-/** On a setting of memory: what the fullest machine that it applies to has, and what fills it. */
+/** Returns the hover of a memory setting: the memory budget of the fullest machine that the setting applies to. */
 export function memoryHover(
   { parsed, cluster, plan, language }: HoverContext,
   path: string,
@@ -62,7 +62,7 @@ export function memoryHover(
   return figureParagraphs(figures, language);
 }
 
-/** The nodes that a setting applies to: its instance, its section, its component in `server_configs`, or all. */
+/** Returns the nodes that a setting applies to: its instance, its section, its `server_configs` component, or all. */
 function nodesAt(
   cluster: Cluster,
   path: string,

@@ -1,4 +1,4 @@
-/** For a glance: what keeps PD from a store, where there is something. */
+/** Explains, for a hover, why PD would not place peers or leaders on a store. */
 
 import { Explainer } from '../../answers/diagnosis/explainer';
 import {
@@ -22,7 +22,7 @@ const messages = {
   noRule: tr('PD places no peer on {store}: no rule may use it.'),
 };
 
-/** Nothing where PD may place peers there, and leaders on TiKV. Regions of a dump are not looked at. */
+/** Returns a sentence for each reason, or none if the store accepts peers and leaders. Dumped Regions are ignored. */
 export function storeDoubts(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -36,7 +36,7 @@ export function storeDoubts(
   const explainer = new Explainer(described);
   const report = (template: Template, why: Wording): Message => message(template, { store: node.id, why });
   if (rules?.rules.every(({ labelConstraints }) => !matchesConstraints(store, labelConstraints)) === true) {
-    // TiFlash gets its rule from TiDB with the first replica.
+    // TiDB creates the placement rule for TiFlash with the first TiFlash replica, so a missing rule is normal.
     return node.role === 'tiflash' ? [] : [render(report(messages.noRule, ''), language)];
   }
   const { takesRegions, takesLeaders } = explainStore(view, store);

@@ -14,11 +14,11 @@ import type { FailureDomain } from '../../model/description/failures/levels';
 import { partName } from '../../model/results/names';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 
-/** How an answer is calculated, as lines that a hover shows. */
+/** The calculation behind an answer of `survive`, as lines for a hover. */
 export interface Derivation {
-  /** What placement was taken. */
+  /** The sentences that describe the assumed placement of copies. */
   readonly placement: readonly string[];
-  /** The failure that is worked out, and its steps; absent where nothing can be lost. */
+  /** One failure, calculated step by step. Undefined if no failure loses a quorum, or if no formula applies. */
   readonly example: Example | undefined;
 }
 
@@ -52,10 +52,10 @@ const messages = {
   range: tr('Other placements with equally full stores give between {low} and {high}.'),
 };
 
-/** Steps of an example that a hover shows. */
+/** The number of steps after which an example stops describing further domains. */
 const stepsMax = 12;
 
-/** How the answer for a cluster is calculated: its placement, and the failure that the verdict names. */
+/** Explains how `survive` calculated its result: the placement, and one example failure. */
 export function derivationOf(cluster: Description, result: SurviveResult, language: Language): Derivation {
   const format = formatIn(language);
   if (result.levels.length === 0) return { placement: [], example: undefined };
@@ -68,7 +68,7 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
     ...ruleLines(model, language),
     ...(steady === undefined ? [] : [format(messages.sampled, { count: steady.count })]),
   ];
-  // Counted shares have no steps: they are what the Regions say.
+  // Shares that are counted from a dump or a sample have no formula, and so no steps.
   const hasSteps = model.copysets === undefined && steady === undefined && model.parts.length === 1;
   const telling = hasSteps ? exampleFailure(result) : undefined;
   const steps = telling === undefined ? undefined : deriveFailure(model, telling.domains, language);
@@ -77,7 +77,7 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
   return { placement, example };
 }
 
-/** The settings of the one rule that most clusters have, else the rules. */
+/** Returns sentences on the placement: the replication settings if there is one plain rule, or else each rule. */
 function ruleLines({ parts, placed }: SurvivalModel, language: Language): readonly string[] {
   const format = formatIn(language);
   const [only, second] = parts;
@@ -93,7 +93,7 @@ function ruleLines({ parts, placed }: SurvivalModel, language: Language): readon
   ];
 }
 
-/** The single failure that takes most Regions, else the pair of the finest level. */
+/** Returns the first single failure, or else pair, that takes Regions offline. Finer levels are searched first. */
 function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
   for (const size of [1, 2]) {
     for (const { failures } of [...levels].reverse()) {
@@ -104,7 +104,7 @@ function exampleFailure({ levels }: SurviveResult): FailureResult | undefined {
   return undefined;
 }
 
-/** Returns how the share of one failure comes about, step by step. Undefined if a path names no failure domain. */
+/** Returns the steps that calculate the unavailable share of a failure. Returns undefined for an unknown domain. */
 export function deriveFailure(
   model: SurvivalModel,
   domains: readonly string[],
@@ -120,7 +120,7 @@ export function deriveFailure(
   const { hit, chances, shares, range } = damageOf(model, failed);
   const steps: string[] = [];
   const [part] = model.parts;
-  // The formula is that of one rule.
+  // The formula covers only a single placement rule.
   if (part === undefined || chances.length === 0) return steps;
   placeSteps(part, part.tree.root, part.placed, hitOf(part.tree, hit.stores), format, steps);
   const each = chances.flatMap((chance, gone) =>
@@ -137,7 +137,7 @@ export function deriveFailure(
   return steps;
 }
 
-/** One line for each domain whose copies fail or are a matter of chance. */
+/** Appends a step for each domain below `node` whose copies fail, with certainty or by chance. */
 function placeSteps(
   part: RulePart,
   node: PlacementNode,
@@ -173,7 +173,7 @@ function placeSteps(
   }
 }
 
-/** `1/9` where a small fraction says it exactly, else a percentage. */
+/** Formats a chance as a fraction such as `1/9` if a denominator up to 200 is exact, or else as a percentage. */
 function fraction(value: number): string | Message {
   for (let below = 2; below <= 200; below++) {
     const above = Math.round(value * below);

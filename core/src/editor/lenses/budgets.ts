@@ -1,4 +1,4 @@
-/** The lenses of disk and memory. Each shows the worst budget of its nodes, with today's figures. */
+/** Builds the disk and memory lenses. Each shows today's figures of the worst budget among its nodes. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { type Template, tr } from '../../base/messages/message';
@@ -51,7 +51,7 @@ interface Budgets {
   s3: SpaceBudget;
 }
 
-/** Of the budgets that these nodes use in `month`: the worst, and of those the fullest. */
+/** Returns the budget with the worst status among those that the nodes use in `month`. The fullest wins a tie. */
 export function worstBudget<Resource extends keyof Budgets>(
   described: Description,
   resource: Resource,
@@ -67,7 +67,7 @@ export function worstBudget<Resource extends keyof Budgets>(
   return tightestOf(own);
 }
 
-/** Returns what the fullest disk holds, without the room that it keeps free. Of an unknown disk, returns the size to buy. */
+/** Returns the lens of the fullest disk's use, without reserved space. For an unknown disk, it shows the size to buy. */
 export function diskFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const today = worstBudget(described, 'disk', nodes);
@@ -86,7 +86,7 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   return [{ status, titles: own, note: format(notes.disk, { bytes }), explain }];
 }
 
-/** Returns what the fullest machine or Pod needs. Where only the limits of its processes exceed it, returns their sum. */
+/** Returns the memory lens of the fullest machine or Pod. If only the process limits are too high, it shows their sum. */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format } = context;
   const today = worstBudget(described, 'memory', nodes);
@@ -142,12 +142,12 @@ function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
   });
 }
 
-/** A budget that holds today and fails within the horizon is a warning. */
+/** Returns today's status, or a warning if a budget that holds today fails within the horizon. */
 function statusOf(today: OwnBudget, later: OwnBudget): OutcomeStatus {
   return today.status === 'ok' && later.status === 'failed' ? 'warning' : budgetMark(today);
 }
 
-/** Returns `Disk 53 % of 3 TB`, and `Disk 53 %` for a full line. */
+/** Returns the long title, such as `Disk 53 % of 3 TB`, and the short one for a crowded line, `Disk 53 %`. */
 function shareTitles({ format }: LensContext, words: Template, bytes: number, total: number): string[] {
   return [printUse(bytes, total), printShare(bytes / total, 'rough')].map((share) =>
     format(words, { share }),

@@ -1,4 +1,4 @@
-/** The lens with the cost of the nodes that the files list. */
+/** Builds the lens with the monthly cost of the nodes that the files list. */
 
 import { monthlyPrice } from '../../answers/size/bill';
 import { formatIn, type Language, tr } from '../../base/messages/message';
@@ -10,7 +10,7 @@ import { describeCluster } from '../../model/description/describe';
 
 const cost = tr('{cost} {currency} a month');
 
-/** Returns the total of the bill. Returns undefined where a machine has no price. */
+/** Returns the lens title with the total monthly cost, or undefined if a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string | undefined {
   if (!plan?.prices.nodes.size) return undefined;
   const total = monthlyPrice(describeCluster(cluster, plan));

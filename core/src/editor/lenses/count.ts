@@ -1,4 +1,4 @@
-/** The first lens of a section: whether its nodes are enough, and else how many it needs. */
+/** Builds the first lens of a section, which shows whether the nodes are enough and how many are needed. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
@@ -47,7 +47,7 @@ const sentences = {
   assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
 };
 
-/** Returns the count of a component, `here` of whose nodes stand in the section. Returns nothing where it cannot be counted. */
+/** Returns the count lens of a component, or none if no count is known. `here` is the number of nodes in the section. */
 export function countFigures(context: LensContext, component: Component, here: number): LensFigure[] {
   const { described, format, language } = context;
   const { problem, orders } = countsOf(described);
@@ -64,12 +64,15 @@ export function countFigures(context: LensContext, component: Component, here: n
   if (listed === undefined) return [];
   const figure = outOfService === undefined ? listed : servingFigure(context, order, outOfService, listed);
   if (here === order.present) return [figure];
-  // Several sections share the component.
+  // The component's nodes are in several sections, so the title says that the count is a total.
   const inAll = figure.titles.map((needs) => format(titles.inAll, { needs }));
   return [{ ...figure, titles: [...inAll, ...figure.titles.slice(-1)] }];
 }
 
-/** Returns undefined where the count would come from a guessed disk. The lens of the disk then names the size to buy. */
+/**
+ * Returns the lens for an order. Returns undefined if the disk size is guessed: the disk lens then names the size to
+ * buy.
+ */
 function orderFigure(context: LensContext, order: Order): LensFigure | undefined {
   const { described, format, language, today, safeCounts = [] } = context;
   const { component, present, because, short } = order;
@@ -80,7 +83,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     render(needSentence(order, today), language),
     ...(safe ? [format(sentences.safe, { safe: safe.safe, share: printShare(recommendedShare) })] : []),
   ];
-  // A shortage stands whatever else is guessed. "Enough" does not.
+  // A shortage is certain unless its own resource is guessed. "Enough" is uncertain if any resource is guessed.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
   if (guess?.resource === 'disk-space' && guess.missing === 'hardware') return undefined;
   if (guess !== undefined)
@@ -108,7 +111,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
   };
 }
 
-/** Never names a count below the present one: that would disown a design which was made for most futures. */
+/** Returns the lens for enough nodes. It never suggests fewer, because the design may allow for uncertain growth. */
 function enoughFigure(
   { described, format }: LensContext,
   { component, present, count }: Order,
@@ -139,7 +142,7 @@ function enoughFigure(
   };
 }
 
-/** Counts only the nodes in service. `listed` is the lens for all nodes, which stands where it is unknown. */
+/** Returns the lens that counts only nodes in service. If its status is unknown, returns `listed`, the lens of all nodes. */
 function servingFigure(
   { format, language, today }: LensContext,
   order: Order,
@@ -163,7 +166,7 @@ function servingFigure(
   };
 }
 
-/** Returns why and from when the nodes are too few. Returns undefined where a formula of the plan gives the count. */
+/** Returns why and from when the nodes are too few. Returns undefined if a formula in the plan sets the count. */
 function shortageNote(
   { format, today }: LensContext,
   order: Order,
@@ -179,7 +182,7 @@ function shortageNote(
   return month === 0 ? reason : format(notes.from, { reason, when });
 }
 
-/** Returns the busiest CPU of a component today, with all nodes up. Returns nothing where its load or its cores are unknown. */
+/** Returns the lens of a component's highest CPU use today, with all nodes up. Empty if load or cores are unknown. */
 export function cpuFigures({ described, format }: LensContext, component: Component): LensFigure[] {
   const { uses, guesses } = countsOf(described);
   const isCpu = (one: { component: Component; resource: string }) =>

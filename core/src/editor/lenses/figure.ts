@@ -1,13 +1,13 @@
-/** One lens above a section, and what it is made from. */
+/** Defines a figure, which is one lens above a section, and the context that figures are computed from. */
 
 import type { SafeCount } from '../../answers/size/lasting';
 import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 
-/** The count of a component that is enough in most futures, where it is above the middle one. */
+/** The count of a component that is enough in most futures. It is given only if it exceeds the middle estimate. */
 export interface LensSafeCount extends SafeCount {
-  /** `size` warns that the nodes are unlikely to last. */
+  /** True if `size` warns that the nodes are unlikely to last. */
   readonly isDoubtful: boolean;
 }
 
@@ -15,24 +15,24 @@ export interface LensContext {
   readonly described: Description;
   readonly language: Language;
   readonly format: Format;
-  /** `2027-06-30`. Without it, months are counted. */
+  /** Today's date, such as `2027-06-30`. Without it, months are counted from now instead of named. */
   readonly today: string | undefined;
-  /** They take longer than a lens may, so they come later. */
+  /** The safe counts. They are too slow to compute for the first display, so a later refresh passes them. */
   readonly safeCounts?: readonly LensSafeCount[];
 }
 
 export interface LensFigure {
-  /** Absent where nothing was judged. */
+  /** The status of the figure. Absent if the figure was not judged. */
   readonly status?: OutcomeStatus | undefined;
-  /** The same in ever fewer words. */
+  /** Alternative titles, from the longest to the shortest. */
   readonly titles: readonly string[];
-  /** Why the status is `warning` or `failed`, in a few words that stand behind the section's key. */
+  /** A short reason for the status `warning` or `failed`, shown after the section's key. */
   readonly note?: string | undefined;
-  /** Sentences for the hover. They may take longer than a lens may. */
+  /** Returns the sentences for the hover. They are computed on demand because they can be slow. */
   readonly explain?: () => string[];
 }
 
-/** Returns whether a figure is bad news. What is only unknown is not. */
+/** Returns true if a figure has the status `failed` or `warning`. An unknown status does not count. */
 export function isBad({ status }: LensFigure): boolean {
   return status === 'failed' || status === 'warning';
 }

@@ -1,4 +1,4 @@
-/** The lenses of TiFlash with its data in S3: the bucket, and the caches of the Compute Nodes. */
+/** Builds the lenses of TiFlash with its data in S3: the bucket, and the caches of the Compute Nodes. */
 
 import { tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
@@ -18,7 +18,7 @@ const messages = {
   rest: tr('Queries read from S3 what no cache holds.'),
 };
 
-/** Returns what the bucket of these Write Nodes holds today. Returns nothing where the plan has no data in TiFlash. */
+/** Returns the lens of today's bucket size for these Write Nodes. Empty if the plan has no data in TiFlash. */
 export function bucketFigures({ described, format }: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const budget = worstBudget(described, 's3', nodes);
   if (!budget?.neededBytes.mid) return [];
@@ -28,7 +28,7 @@ export function bucketFigures({ described, format }: LensContext, nodes: readonl
   return [{ titles: [format(messages.bytes, { bytes })], explain }];
 }
 
-/** Returns the share of the data that the caches hold: of the hot data, where the plan says how much that is. */
+/** Returns the lens of the share of data that the caches hold. It refers to the hot data if the plan states that. */
 export function cacheFigures({ described, format }: LensContext): LensFigure[] {
   const { sheet } = described.demand;
   if (!sheet.value('tiflash_replica_storage')?.mid) return [];

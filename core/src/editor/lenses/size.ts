@@ -1,4 +1,4 @@
-/** The row of lenses above a section of a topology: its count, its disk or CPU, and its memory. */
+/** Builds the row of lenses above a section of a topology: its node count, its disk or CPU, and its memory. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { isDoubtful, safeCountsOf } from '../../answers/size/lasting';
@@ -19,11 +19,11 @@ import { countFigures, cpuFigures } from './count';
 import { isBad, type LensContext, type LensFigure, type LensSafeCount } from './figure';
 import { bucketFigures, cacheFigures } from './s3';
 
-/** The lenses of one section. Their titles have their marks. */
+/** The lenses of one section. Their titles include the status marks. */
 export interface SizeRow {
   readonly section: Section;
   readonly figures: readonly LensFigure[];
-  /** The worst news of the row with its mark, for the section's own line. */
+  /** The row's worst problem with its mark, shown on the line of the section's key. */
   readonly note?: { readonly status: 'warning' | 'failed'; readonly text: string };
 }
 
@@ -33,12 +33,12 @@ const messages = {
   enough: tr('{present} are enough'),
 };
 
-/** As TiFlash's documentation calls them, in both languages. */
+/** The names from TiFlash's documentation, which are not translated. */
 const kindNames = { write: 'Write', compute: 'Compute' } as const;
 
 const roles: readonly Role[] = ['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy', 'monitoring'];
 
-/** Returns a row for each section that has an answer. PD and monitoring have one only where something is wrong. */
+/** Returns a row for each section that has an answer. PD and monitoring have a row only if there is a problem. */
 export function sizeLenses(
   cluster: Cluster,
   plan: Plan | undefined,
@@ -62,7 +62,7 @@ export function sizeLenses(
     .flatMap((section) => rowsOf(context, section, nodesIn(sized, section)));
 }
 
-/** Returns the safe counts for `sizeLenses`, where they differ from the middle ones. It judges all futures. */
+/** Returns the safe counts for `sizeLenses` that exceed the middle estimate. This is slow: it judges all futures. */
 export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): LensSafeCount[] {
   const described = describeCluster(cluster, plan);
   const { orders } = countsOf(described);
@@ -71,9 +71,9 @@ export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): LensSa
     .map((one) => ({ isDoubtful: isDoubtful(described, orders, usualHorizon), ...one }));
 }
 
-/** The nodes that a section describes. Stores that only a dump knows count for the first section of their role. */
+/** Returns the nodes of a section. Stores that are only in a dump belong to the first section of their role. */
 export function nodesIn({ instances, sections }: Cluster, section: Section): Instance[] {
-  // A TidbCluster that joins another may stand before it in the file.
+  // Sort by position, because a TidbCluster that joins another may come first in the file.
   const alike = sections
     .filter(({ role }) => role === section.role)
     .sort((one, other) => absolute(one.key).from - absolute(other.key).from);
@@ -99,12 +99,12 @@ function rowsOf(context: LensContext, section: Section, nodes: readonly Instance
   }
   const status = worst.status === 'failed' ? 'failed' : 'warning';
   const text = `${statusMarks[status]} ${worst.note ?? worst.titles[0]}`;
-  // The bad news comes first, and the line is not shared with a count that is enough.
+  // Problems come first. A count lens that says "enough" is dropped to make room for them.
   const rest = figures.filter((one) => !isBad(one) && (one !== figures[0] || one.status !== 'ok'));
   return [{ section, figures: marked([...figures.filter(isBad), ...rest]), note: { status, text } }];
 }
 
-/** Returns the figures of nodes of one component. Where their load is unknown, it returns only the bad news. */
+/** Returns the figures for nodes of one component. If their load is unknown, only problems are returned. */
 function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[]): LensFigure[] {
   const component = componentOf(nodes[0] ?? { role });
   const order = countsOf(context.described).orders.find((one) => one.component === component);
@@ -112,7 +112,7 @@ function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[])
   const isShortOfDisks = order?.because === 'disk-space' && order.short !== null;
   const disks = diskFigures(context, nodes)
     .filter((disk) => role === 'tikv' || role === 'tiflash' || isBad(disk))
-    // One shortage gets one mark.
+    // If the count lens already marks the lack of disk space, the disk lens does not mark it again.
     .map((disk) =>
       isShortOfDisks && disk.status === counts[0]?.status ? { ...disk, status: undefined } : disk,
     );
@@ -122,7 +122,7 @@ function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[])
   return [...counts, ...(role === 'tidb' ? cpuFigures(context, component) : []), ...budgets];
 }
 
-/** Returns one row for Write Nodes and Compute Nodes. A kind that has bad news is named with it. */
+/** Returns one row of figures for Write Nodes and Compute Nodes. Each problem names the kind of node that has it. */
 function s3Figures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { format, language } = context;
   const kinds = (['write', 'compute'] as const).flatMap((kind) => {
@@ -143,12 +143,12 @@ function s3Figures(context: LensContext, nodes: readonly Instance[]): LensFigure
     kind === 'write' ? bucketFigures(context, own) : cacheFigures(context),
   );
   if (bad.length === 0) return enough.length === 0 ? data : [{ status: 'ok', titles: [title] }, ...data];
-  // A line has room for two pieces of bad news. An empty title lets a lens go.
+  // A line has room for two problems. An empty shortest title allows the lenses of the data to be hidden.
   const worst = bad.sort((a, b) => Number(b.status === 'failed') - Number(a.status === 'failed')).slice(0, 2);
   return [...worst, ...data.map((one) => ({ ...one, titles: [...one.titles, ''] }))];
 }
 
-/** Gives each figure that is not well its mark. In a row without such a figure, the first that was judged gets a tick. */
+/** Adds a mark to each figure whose status is not `ok`. If there is none, the first `ok` figure gets a tick. */
 function marked(figures: readonly LensFigure[]): LensFigure[] {
   const troubled = figures.filter(({ status }) => status !== undefined && status !== 'ok');
   const shown = troubled.length > 0 ? troubled : [figures.find(({ status }) => status === 'ok')];

@@ -1,4 +1,4 @@
-/** What a node went through in a play, in a few words. */
+/** Summarises a node's absences in a simulation: the periods in which it was down, impaired or outside the cluster. */
 
 import { type Language, message, render, type Template, tr } from '../../base/messages/message';
 import { printDuration } from '../../base/units/print';
@@ -22,7 +22,7 @@ const troubles: Readonly<Partial<Record<Absence['why'], Template>>> = {
   cut: tr('! partly cut off'),
 };
 
-/** The gravest of the absences of one node; nothing where it has none, or has failed for good. */
+/** Describes the most serious absence of one node. Returns undefined if there is none, or if the node stays failed. */
 export function absenceOutcome(
   own: readonly Absence[],
   language: Language,
@@ -51,7 +51,7 @@ export function absenceOutcome(
   return own.length === 0 ? undefined : { state: 'same', text: format(messages.joins) };
 }
 
-/** Of absences that have ended; time in which two overlap counts once. */
+/** Returns the total milliseconds of the absences that have ended. Overlapping time counts once. */
 function durationMs(absences: readonly Absence[]): number {
   let [sum, reached] = [0, 0];
   for (const { fromMs, toMs } of [...absences].sort((a, b) => a.fromMs - b.fromMs)) {

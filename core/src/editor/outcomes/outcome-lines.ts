@@ -7,14 +7,14 @@ import type { SimulateResult } from '../../model/results/results';
 import { width } from '../../model/results/width';
 import { type Outcome, type OutcomeState, outcomesOf } from './outcomes';
 
-/** What became of the instances that a line of a file describes: of one, or of all Pods of a component. */
+/** The simulation outcome for one line of a file, which describes one instance or all Pods of a component. */
 export interface LineOutcome {
   readonly head: Place;
   readonly state: OutcomeState;
-  /** At most 40 columns. */
+  /** The text shown after the line, at most 40 columns wide. */
   readonly text: string;
   readonly detail: string;
-  /** The ids of those that are down at the end. */
+  /** The ids of the line's instances that are down at the end. */
   readonly down: readonly string[];
 }
 
@@ -25,13 +25,13 @@ const messages = {
   few: tr('some Pods {text}'),
 };
 
-/** Columns that a mark may take behind its line. */
+/** The most columns that the text after a line may take. */
 const markColumns = 40;
 
-/** Pods that a hover lists by name. */
+/** The most Pods that a hover lists by name. */
 const listedMost = 12;
 
-/** One outcome a line, in the order of the cluster; nothing for lines of which there is nothing to say. */
+/** Returns one outcome for each line, in the order of the instances. Lines with nothing to report are omitted. */
 export function outcomeLines(
   result: SimulateResult,
   instances: readonly Instance[],
@@ -49,7 +49,7 @@ export function outcomeLines(
     .map((line) => ({ ...line, text: fitMark(line.text) }));
 }
 
-/** The first parts of a mark, as many as fit. */
+/** Drops the last ` · ` parts of a text until it fits. The first part is always kept. */
 export function fitMark(text: string): string {
   const parts = text.split(' · ');
   while (parts.length > 1 && width(parts.join(' · ')) > markColumns) parts.pop();
@@ -60,7 +60,7 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
   const [only, second] = outcomes;
   if (only !== undefined && second === undefined) {
     const { text, detail } = only;
-    // The hover has what the mark leaves out.
+    // If the text will be shortened, the hover shows it in full.
     return fitMark(text) === text || detail === text ? only : { ...only, detail: `${text}  \n${detail}` };
   }
   const format = formatIn(language);
@@ -75,7 +75,7 @@ function together(outcomes: readonly Outcome[], language: Language): Omit<LineOu
   if (gone.length === count) return { state: 'failed', text: format(messages.all, { count }), detail };
   const text = other?.text ?? '';
   if (gone.length === 0) {
-    // What only some Pods go through, such as a slow disk, is not said of each.
+    // Do not say "each Pod" about something that affects only some Pods, such as a slow disk.
     const troubled = outcomes.find(({ state }) => state === 'filling' || state === 'full') ?? other;
     if (troubled !== undefined && outcomes.some((each) => each.text[0] !== troubled.text[0])) {
       const named = `${troubled.id} ${troubled.text}`;

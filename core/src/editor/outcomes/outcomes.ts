@@ -16,11 +16,11 @@ import { writeMark } from './write-marks';
 
 export type OutcomeState = 'failed' | 'filling' | 'full' | 'grows' | 'same';
 
-/** What became of a process, in a few words for its line of the file. */
+/** The outcome of a simulation for one process, in a few words for its line in the file. */
 export interface Outcome {
   readonly id: string;
   readonly state: OutcomeState;
-  /** Parts between ` · `, the most important first. Empty where there is nothing to say. */
+  /** Parts separated by ` · `, the most important first. Empty if there is nothing to report. */
   readonly text: string;
   readonly detail: string;
 }
@@ -53,22 +53,22 @@ const messages = {
   serves: tr('keeps serving'),
 };
 
-/** The marks of the last nodes of a companion. */
+/** The texts for a companion whose nodes are all down. */
 const lastCompanions = {
   ticdc: tr('✕ down · changefeeds stop'),
   monitoring: tr('✕ down · no metrics or alerts'),
   alertmanager: tr('✕ down · no alerts'),
 };
 
-/** Where the verdict warns of the repair, a store that ends above this share has the warning on its line. */
+/** The disk fill, as a fraction, above which a store's line shows the verdict's warning about the repair. */
 const nearlyFull = 0.75;
 
-/** A store that keeps more of its peers than this is as it was. */
+/** The fraction of its peers that a store must keep to count as unchanged. */
 const nearlyAll = 0.95;
 
 const endMs = Number.POSITIVE_INFINITY;
 
-/** One outcome an instance, in their order. */
+/** Returns one outcome for each instance, in the same order. */
 export function outcomesOf(
   result: SimulateResult,
   instances: readonly Instance[],
@@ -77,7 +77,7 @@ export function outcomesOf(
   const stores = new Map(result.stores.map((store) => [store.address, store]));
   const failed = idsIn(result.absences, 'failed', endMs);
   const format = formatIn(language);
-  // The simulation may end before PD misses a store.
+  // The simulation may end before PD notices that a store is down.
   const isDown = ({ address, after }: SimulatedStore) =>
     failed.has(address) || after.state === 'Down' || after.state === 'Disconnected';
   const mostOffline = Math.max(0, ...result.stores.filter(isDown).map(({ noQuorum = 0 }) => noQuorum));
@@ -88,7 +88,7 @@ export function outcomesOf(
       const left = all.filter((one) => !isDown(one)).length;
       return format(messages.downOf, { left, count: all.length, role: format(tiflashNodes[role]) });
     }
-    // Where one store has nothing but Regions without a quorum, it stands out.
+    // If some store has only Regions without a quorum, only such stores mention the quorum, so that they stand out.
     if (noQuorum === 1) return format(messages.allOffline);
     return format(noQuorum > 0 && mostOffline < 1 ? messages.someOffline : messages.down);
   };
@@ -136,7 +136,10 @@ export function outcomesOf(
   });
 }
 
-/** PD members count, and TiDB and TiProxy share the connections of those that fail. One that stays up tells its worst time. */
+/**
+ * Returns a function that gives the outcome of an instance that is not a store. A survivor shows its worst moment:
+ * for PD a lost majority, and for TiDB and TiProxy the largest share of the connections.
+ */
 function serverOutcomes(
   instances: readonly Instance[],
   { absences, perhapsFailed, companions }: SimulateResult,
@@ -200,7 +203,7 @@ function stateOf(store: SimulatedStore, lacksRoom: boolean): OutcomeState {
   return lacksRoom && diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
 }
 
-/** Where the amount of data is assumed, figures would pretend to know it: only what grows how much is told. */
+/** Returns the state from peer counts only. It is used if the amount of data is assumed, so disk figures would mislead. */
 function stateWithoutDisks({ before, after }: SimulatedStore): OutcomeState {
   if (after.state !== 'Up') return 'failed';
   return after.peers > before.peers ? 'grows' : 'same';

@@ -1,4 +1,4 @@
-/** What a simulation leaves on the lines of its scenario. */
+/** Builds the marks that a simulation's result adds to the lines of its scenario file. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { formatOutcome, formatShortOutcome, statusMarks } from '../../model/results/outcome';
@@ -14,14 +14,14 @@ const messages = {
 const states = { ok: 'met', warning: 'filling', unknown: 'filling', failed: 'full' } as const;
 
 export interface ScenarioMark {
-  /** From 0. */
+  /** The line number, starting at 0. */
   readonly line: number;
   readonly state: (typeof states)[keyof typeof states];
   readonly text: string;
   readonly hover: string;
 }
 
-/** The outcome on `eventsLine`, and each expectation on its own line. Of several on one line, one that is not met shows. */
+/** Returns marks for the outcome, on `eventsLine`, and for each expectation. On a shared line, an unmet one wins. */
 export function scenarioMarks(
   { outcome, expect }: SimulateResult,
   eventsLine: number,

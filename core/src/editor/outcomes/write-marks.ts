@@ -1,4 +1,4 @@
-/** What writes leave on the line of a store. */
+/** Builds the mark that shows the effect of simulated writes on a store's line. */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
@@ -14,10 +14,10 @@ const messages = {
   disk: tr('disk {before} → {after}'),
 };
 
-/** A disk whose fill changes by less than this is as it was. */
+/** The smallest change of a disk's fill, as a fraction, that is reported. */
 const noticedShare = 0.005;
 
-/** Parts between ` · `, the most important first. Undefined without writes, and where they leave the store as it was. */
+/** Returns the mark, with the most important part first. Returns undefined if no writes changed the store. */
 export function writeMark(
   result: SimulateResult,
   store: SimulatedStore,

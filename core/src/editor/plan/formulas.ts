@@ -1,4 +1,4 @@
-/** Completion and hover in a plan: the rows, and the formulas that it may override. */
+/** Provides completion and hover in a plan, for its keys and for the formulas that it may override. */
 
 import { type Language, translate } from '../../base/messages/message';
 import type { ParsedFile } from '../../base/text/tree/node';
@@ -12,7 +12,7 @@ import { holds } from '../context/path-at';
 import { cursorAt } from '../cursor/find';
 import { type Hover, hoverAt } from '../hover/own-files';
 
-/** What may stand at an offset of a plan that is being typed. */
+/** Returns the completions at an offset of a plan, without using its cluster. */
 export function planCompletions(text: string, offset: number, language: Language): Completion[] {
   const cursor = cursorAt(text, offset);
   if (cursor === undefined || cursor.path[0] !== 'formulas')
@@ -38,7 +38,7 @@ export function planCompletions(text: string, offset: number, language: Language
   return [{ ...range, label: newText, kind: 'value', newText, detail: formula.unit, documentation }];
 }
 
-/** What stands at an offset of a plan means. */
+/** Returns the hover at an offset of a plan, for a formula or an ordinary key. */
 export function planHover(parsed: ParsedFile, offset: number, language: Language): Hover | undefined {
   const formulas = asMap(find(asMap(parsed.documents[0]?.root), 'formulas')?.value);
   const pair = (formulas === undefined ? [] : entries(formulas)).find((one) => holds(one, offset));
@@ -54,7 +54,7 @@ export function planHover(parsed: ParsedFile, offset: number, language: Language
   return { at: pair.key, lines };
 }
 
-/** Each name once: where the profiles differ, the physical one stands for both. */
+/** Returns each formula once. If both profiles define a name, the physical profile's formula is used. */
 function everyFormula(): readonly Formula[] {
   const byName = new Map<string, Formula>();
   for (const profile of profiles)

@@ -1,4 +1,4 @@
-/** What may be written in a plan, from the cluster that it belongs to: its machines, places and components. */
+/** Offers completions in a plan that come from its cluster: machines, locations and components. */
 
 import { sortedNaturally } from '../../base/collections/natural';
 import { advisedShapes, databaseRoles, type SizedRole } from '../../base/facts/hardware';
@@ -34,10 +34,10 @@ const messages = {
   domains: tr('{count} in this cluster'),
 };
 
-/** More machines than this are no list that anybody fills in. */
+/** The most machines in the `hosts` snippet. Nobody would fill in a longer list by hand. */
 const placesMost = 40;
 
-/** What may stand at an offset: what the cluster knows first, then all that a plan can have. */
+/** Returns the completions at an offset of a plan: those from the cluster first, and then the general ones. */
 export function planOffers(
   text: string,
   offset: number,
@@ -51,7 +51,7 @@ export function planOffers(
     completionOf(offer, { from: cursor.from, to: offset }),
   );
   const known = new Set(own.map(({ label }) => label));
-  // An example is only better than nothing; behind a number its units are wanted.
+  // Hide the schema's example if the cluster supplies values. Once a number is typed, its units are still needed.
   const isAnswered = own.length > 0 && cursor.side === 'value' && cursor.typed === '';
   const others = isAnswered ? [] : general;
   return [...own, ...others.filter(({ label }) => !known.has(label))];
@@ -83,7 +83,7 @@ function offersAt(cursor: Cursor, cluster: Cluster | undefined, language: Langua
     .map((level) => ({ label: level, kind: 'key', text: `${stringText(level)}: ` }));
 }
 
-/** Sections with their usual keys, to be filled in. */
+/** Offers a snippet for each section, with its usual keys. */
 function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[] {
   const levels =
     cluster === undefined ? ['zone', 'host'] : levelOffers(cluster, language).map(({ label }) => label);
@@ -113,7 +113,7 @@ function sectionOffers(cluster: Cluster | undefined, language: Language): Offer[
   ];
 }
 
-/** Every machine whose place no label tells, each to be given one. */
+/** Offers a `hosts` snippet with a label to fill in for each machine whose location is unknown. */
 function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] {
   const [level] = cluster?.replication.locationLabels.value ?? [];
   if (cluster === undefined || level === undefined || isMachineLevel(level)) return [];
@@ -132,7 +132,7 @@ function placesOffer(cluster: Cluster | undefined, language: Language): Offer[] 
   return [snippetOffer('hosts …', text, translate(messages.places, language))];
 }
 
-/** Components that the topology has first; behind one, the machine that is recommended for it. */
+/** Offers the topology's components as keys of `hardware`, and the recommended hardware as their values. */
 function hardwareOffers(
   { path, side, present }: Cursor,
   cluster: Cluster | undefined,
@@ -165,7 +165,7 @@ function hardwareOffers(
   return text === undefined ? [] : [valueOffer(text, translate(messages.advised, language))];
 }
 
-/** The levels of which one domain can fail, coarse to fine. */
+/** Offers the failure levels for `objectives.survive`, from coarse to fine. */
 function levelOffers(cluster: Cluster, language: Language): Offer[] {
   const levels = cluster.replication.locationLabels.value.filter((level) => !isMachineLevel(level));
   const named = levels.map((level): Offer => {
@@ -175,7 +175,7 @@ function levelOffers(cluster: Cluster, language: Language): Offer[] {
   return [...named, valueOffer('host')];
 }
 
-/** The values that the stores give a label. */
+/** Offers the values that the cluster's instances have for a label. */
 function placeOffers({ instances }: Cluster, key: string): Offer[] {
   const values = instances.flatMap(({ labels }) =>
     labels.flatMap((label) => (label.key === key && label.value !== '' ? [label.value] : [])),

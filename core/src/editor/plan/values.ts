@@ -1,11 +1,11 @@
-/** What a value of a plan comes to in the cluster at hand: `1.5 TB in all copies`. */
+/** Explains what a value of a plan means for its cluster, such as `1.5 TB in all copies`. */
 
 import type { SizeFigures } from '../../answers/size/size';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
 
-/** A figure of `size`, and what it says of the value. */
+/** The name of a figure of `size`, and the phrase that presents it. */
 type Part = readonly [figure: string, said: Template];
 
 const copies: Part = ['storage.replicated', tr('{text} in all copies')];
@@ -19,7 +19,7 @@ const tidbUse: Part = ['tidb.use', tr('{text} of what the TiDB servers carry')];
 const tikvUse: Part = ['tikv.cpuUse', tr('{text} of TiKV’s cores used')];
 const timestamps: Part = ['pd.timestamps', tr('{text} timestamps from PD')];
 
-/** By key as the rows of a plan have it; a section speaks for the keys below it that are not here. */
+/** The figures for each key of the plan's schema. A key without an entry uses that of its nearest parent. */
 const parts: Readonly<Record<string, readonly Part[]>> = {
   'workload.data': [copies, onDisk, eachStore, regions],
   'workload.innodbSize': [copies, onDisk, eachStore, regions],
@@ -51,7 +51,7 @@ const messages = {
   assumed: tr('Unknown, and therefore assumed:'),
 };
 
-/** Paragraphs on a key of the plan of this cluster. `key`: `hosts.*`; `name`: the key as it stands there. */
+/** Returns hover paragraphs on a plan key. `key` is its schema path, such as `hosts.*`, and `name` is as written. */
 export function planHere(
   { key, name }: { readonly key: string; readonly name: string },
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** A cluster as the rows of a tree view: its failure domains, machines, Pods and scenarios. */
+/** Builds the rows of the side bar's tree for a cluster: its failure domains, machines, Pods and scenarios. */
 
 import { type TakeDown, takeDownLines } from '../../answers/survive/take-down';
 import { groupBy } from '../../base/collections/maps';
@@ -20,12 +20,12 @@ export interface PartRow {
   readonly kind: 'domain' | 'machine' | 'pod' | 'group' | 'scenario';
   readonly label: string;
   readonly detail: string;
-  /** `failed` if all of it is down, `warning` if some of it is. Of scenarios: whether their expectations are met. */
+  /** `failed` if all of the row's nodes are down, and `warning` if some are. For a scenario, whether it passed. */
   readonly status?: OutcomeStatus;
   readonly verdict?: string;
-  /** The status comes from a simulation alone. */
+  /** True if the nodes are down only in a simulation. */
   readonly isSimulated?: boolean;
-  /** As `--fail` takes it. Absent where the row cannot fail, or is down already. */
+  /** The value for `--fail` that takes this row down. Absent if the row cannot fail or is already down. */
   readonly fail?: string;
   readonly at?: Position & { readonly path: string };
   readonly children: readonly PartRow[];
@@ -33,20 +33,23 @@ export interface PartRow {
 
 export interface TreeOptions {
   readonly language: Language;
-  /** Line starts by path. */
+  /** The line index of each file, by path. */
   readonly lines: ReadonlyMap<string, LineIndex>;
   /** The ids of the instances that a simulation has taken down. */
   readonly down: readonly string[];
   readonly scenarios: readonly TreeScenario[];
-  /** Whether each machine or Pod can be taken down now, by the ids of its nodes. */
+  /** The verdict on taking each machine or Pod down now, by the ids of its nodes. */
   readonly takeDowns?: ReadonlyMap<string, TakeDown> | undefined;
 }
 
 export interface TreeScenario {
   readonly path: string;
-  /** What it is about. */
+  /** A short description of the scenario. */
   readonly detail: string;
-  /** The rest is absent until it is simulated. It passes where `simulate` exits with 0, also after an outage that it ends itself. */
+  /**
+   * True if `simulate` exits with 0, which allows an outage that the scenario itself ends. This field and the
+   * following ones are absent until the scenario has been simulated.
+   */
   readonly passes?: boolean;
   readonly hasExpectations?: boolean;
   readonly verdict?: string;
@@ -79,7 +82,7 @@ interface Facts extends Pick<TreeOptions, 'takeDowns'> {
   readonly language: Language;
 }
 
-/** The rows below a cluster, nested as the report draws them. Only a disk that a dump has measured shows its fill. */
+/** Returns the rows below a cluster, nested as in the report. A disk's fill is shown only if a dump measured it. */
 export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: TreeOptions): PartRow[] {
   const { language, lines } = options;
   const description = describeCluster(cluster, plan);
@@ -129,7 +132,7 @@ function partRow(
   const down = instances.filter(({ id }) => facts.down.has(id));
   const isDown = down.length === instances.length;
   const fail = isDown ? undefined : domains.find((path) => resolveFailure(facts.description, path).ok);
-  // A store's entry has the labels that the row is named after.
+  // Link the row to a store, because a store's entry has the labels that the row is named after.
   const first = instances.find(({ role }) => role === 'tikv') ?? instances[0];
   const format = formatIn(facts.language);
   const real = down.filter(({ id }) => facts.seen.get(id)?.state === 'down');
@@ -166,7 +169,7 @@ function lossText(
     : format(messages.someDown, { down: down.length, count });
 }
 
-/** What runs on a machine or in a Pod, and what dumps show of it. */
+/** Returns the roles on a machine or in a Pod, with their states and disk fill from the dumps. */
 function contents(instances: readonly TopologyInstance[], { seen, language }: Facts): string[] {
   const shown = instances.flatMap(({ id }) => seen.get(id) ?? []);
   const states = (['leaving', 'gone'] as const).filter((state) => shown.some((one) => one.state === state));
@@ -211,7 +214,7 @@ function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {
   return [{ ...row, detail: details.join(' · '), ...(met === count && { status: 'ok' }) }];
 }
 
-/** The tick is for the expectations, since the headline may name an outage. Without any, nothing was checked. */
+/** Returns the row of a scenario. A tick means that its expectations are met, even if the headline names an outage. */
 function scenarioRow(scenario: TreeScenario, language: Language): PartRow {
   const { path, detail, passes, hasExpectations, verdict } = scenario;
   const standing = passes ? [translate(hasExpectations ? messages.met : messages.unchecked, language)] : [];
