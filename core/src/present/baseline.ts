@@ -1,6 +1,7 @@
 /**
- * A baseline: the findings that a project knows of and lives with, so that only new ones count. An entry names a
- * file, a code and two hashes, never a line or a word of the file: lines move, and a file may hold secrets.
+ * Implements baselines. A baseline lists the findings that a project has accepted, so that only new ones count. An
+ * entry has a file, a code and two hashes: the fingerprint of the message and the anchor of the place. It has no line
+ * number and no text of the file, because lines move and files may hold secrets.
  */
 import { groupBy } from '../base/collections/maps';
 import type { BaselineEntry, CheckResult, FindingResult } from '../model/results/results';
@@ -13,10 +14,10 @@ export interface Baseline {
   readonly findings: readonly BaselineEntry[];
 }
 
-/** A path of the result as the baseline has it. */
+/** Converts a path of the result to the form that the baseline stores. */
 export type BaselinePath = (path: string) => string;
 
-/** All findings of a result as a baseline, in an order of their own, so that two of them can be compared. */
+/** Returns all findings of a result as a baseline. The entries are sorted, so that two baselines can be compared. */
 export function baselineOf(result: CheckResult, within: BaselinePath): Baseline {
   const entries = new Map<string, BaselineEntry>();
   for (const file of result.files) {
@@ -31,13 +32,14 @@ export function baselineOf(result: CheckResult, within: BaselinePath): Baseline 
 }
 
 /**
- * Codes whose messages quote only the file, with the same arguments in every release. Another fingerprint there is another
- * finding. The test of released baselines fails when such a message changes: then take its code out.
+ * The codes whose messages only quote the file, with the same arguments in every release. For these, a different
+ * fingerprint is a different finding. If such a message changes, the test of released baselines fails: remove its
+ * code.
  */
 const stableCodes =
   /^(?:tiup\/(?!cross-cluster)|json\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
 
-/** Codes whose findings have changed both their line and their message since a release. */
+/** The codes whose findings have changed both their line and their message since a release. */
 const movedCodes = new Set(['resources/block-caches', 'resources/memory-on-machine']);
 
 interface Matcher {
@@ -45,12 +47,12 @@ interface Matcher {
   readonly applies: (entry: BaselineEntry) => boolean;
 }
 
-/** From the closest match to the loosest, so that a new finding cannot use up the entry of an unchanged one. */
+/** The matchers from strictest to loosest, so that a new finding cannot use up the entry of an unchanged one. */
 const matchers: readonly Matcher[] = [
   { key: keyOf, applies: () => true },
   { key: (entry) => keyOf({ ...entry, anchor: '' }), applies: () => true },
   { key: (entry) => keyOf({ ...entry, fingerprint: '' }), applies: ({ anchor }) => anchor !== undefined },
-  // Once its message has changed, an entry without an anchor tells only the file and the code.
+  // If the message has changed, an entry without an anchor can be matched only by file and code.
   {
     key: ({ path, code }) => `${path}\n${code}`,
     applies: ({ anchor, code }) => (anchor === undefined && !stableCodes.test(code)) || movedCodes.has(code),
@@ -58,9 +60,8 @@ const matchers: readonly Matcher[] = [
 ];
 
 /**
- * The result without what the baseline knows; of more findings than it counts, the first are taken for known.
- * `stale`: what it counts and the file no longer has. Files that were not checked are not judged, unless they
- * are gone.
+ * Returns the result without the findings in the baseline. If there are more than an entry counts, the first ones are
+ * treated as known. `stale` lists the unmatched entries of files that were checked or no longer exist.
  */
 export function withoutKnown(
   result: CheckResult,
@@ -69,7 +70,7 @@ export function withoutKnown(
   isGone: (path: string) => boolean,
 ): CheckResult {
   const left = baseline.findings.map((entry) => ({ ...entry }));
-  // Each place of a habit is judged by itself, so that a new place is reported although the others are known.
+  // Match each place of a joined finding separately, so that a new place is reported even if the others are known.
   const known = new Set<FindingResult>();
   const placed = result.files.map((file) => ({ file, habits: file.findings.map(placesOf) }));
   for (const { key, applies } of matchers) {
@@ -98,7 +99,7 @@ export function withoutKnown(
   return { ...result, files, summary, baseline: { known: known.size, stale } };
 }
 
-/** Returns a finding for each place at which this one holds. */
+/** Splits a finding that was joined from repeats into one finding for each place. */
 function placesOf(finding: FindingResult): FindingResult[] {
   const repeats = finding.related.flatMap(({ range, message, repeat }) =>
     repeat ? { ...finding, range, message, ...repeat } : [],
@@ -106,11 +107,11 @@ function placesOf(finding: FindingResult): FindingResult[] {
   return [finding, ...repeats];
 }
 
-/** Returns the finding that stands for these results of `placesOf`, or none for no place. */
+/** Joins results of `placesOf` into one finding again. Returns an empty list if there are none. */
 function findingOf([first, ...others]: readonly FindingResult[]): FindingResult[] {
   if (first === undefined) return [];
   const ranges = new Set(others.map(({ range }) => range));
-  // The related places that are no repeats explain the first place of the habit, which may be known.
+  // Related places that are not repeats explain the original first place. Drop them if that place was removed.
   const isMoved = first.related.some(({ range }) => range === first.range);
   return [
     {
@@ -128,7 +129,7 @@ function keyOf({ path, code, fingerprint, anchor }: BaselineEntry): string {
   return [path, code, fingerprint, anchor].join('\n');
 }
 
-/** A text as a baseline; nothing where it is none. */
+/** Parses a baseline. Returns undefined if the text is not a valid baseline. */
 export function readBaseline(text: string): Baseline | undefined {
   try {
     const read: unknown = JSON.parse(text);

@@ -1,4 +1,4 @@
-/** A change plan as Markdown with boxes to tick, for the editor and for pull requests; and the words that the terminal shares. */
+/** Renders a change plan as a Markdown checklist for the editor and pull requests. The terminal shares its headings. */
 
 import { escapeMarkdown } from '../base/messages/markdown';
 import { type Language, render, tr, trAs, translate } from '../base/messages/message';
@@ -31,7 +31,7 @@ function timeOf({ low, mid, high }: Interval, language: Language): string {
   return `${time(mid)} (${time(low)} – ${time(high)})`;
 }
 
-/** What is to be known of a step, as pairs of a heading and its text. */
+/** Returns a step's duration, impact, risk if skipped and rollback, as pairs of a heading and a text. */
 export function stepFacts(step: ChangeStep, language: Language): (readonly [string, string])[] {
   const { time, limit, meanwhile, ifSkipped, undo } = changeWords;
   return [
@@ -45,10 +45,10 @@ export function stepFacts(step: ChangeStep, language: Language): (readonly [stri
   ];
 }
 
-/** More links than this say nothing more about a step. */
+/** The most links to file lines that one step shows. */
 export const linksMost = 6;
 
-/** `addressOf`: what a link to a file points at. */
+/** Renders the plan as Markdown. `addressOf` returns the link target for a file's path. */
 export function changeDocument(
   result: ChangeResult,
   summary: Summary,

@@ -1,4 +1,4 @@
-/** Turns results into what people and other tools read: summaries, Markdown, SARIF and baselines. */
+/** Exports the renderers of results for people and tools: summaries, Markdown, SARIF and baselines. */
 
 export { type Baseline, baselineOf, readBaseline, withoutKnown } from './baseline';
 export { changeDocument, changeWords, linksMost, stepFacts } from './change-document';

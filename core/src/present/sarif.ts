@@ -2,13 +2,13 @@ import type { Severity } from '../base/findings/finding';
 import type { Range } from '../base/text/tree/lines';
 import type { CheckResult, FindingResult, FixResult } from '../model/results/results';
 
-/** What SARIF wants to know of a rule. */
+/** The description of a rule that SARIF needs. */
 export interface SarifRule {
   readonly code: string;
   readonly severity: Severity;
   readonly title: string;
   readonly why: string;
-  /** Address of the rule's page, where it has one. */
+  /** The URL of the rule's page, if it has one. */
   readonly helpUri?: string;
 }
 
@@ -25,7 +25,7 @@ const levels: Readonly<Record<Severity, string>> = {
   hint: 'note',
 };
 
-/** The findings as a log of SARIF 2.1.0, ready for `JSON.stringify`. */
+/** Converts the findings to a SARIF 2.1.0 log, ready for `JSON.stringify`. */
 export function sarif(result: CheckResult, tool: SarifTool): object {
   const indexes = new Map(tool.rules.map(({ code }, index) => [code, index]));
   return {
@@ -64,7 +64,7 @@ function ruleOf({ code, severity, title, why, helpUri }: SarifRule): object {
 
 function resultOf(path: string, finding: FindingResult, indexes: ReadonlyMap<string, number>): object {
   const ruleIndex = indexes.get(finding.code);
-  // SARIF has no fix without edits.
+  // SARIF does not allow a fix without edits.
   const fixes = finding.fixes.filter(({ edits }) => edits.length > 0);
   return {
     ruleId: finding.code,
@@ -103,7 +103,7 @@ function physical(path: string, range: Range): object {
   return { artifactLocation: artifact(path), region: region(range) };
 }
 
-/** SARIF counts from 1; its end column is, like ours, the one behind the last character. */
+/** Converts a range to a SARIF region, which counts from 1. In both, the end column is exclusive. */
 function region({ start, end }: Range): object {
   return {
     startLine: start.line + 1,
@@ -113,7 +113,7 @@ function region({ start, end }: Range): object {
   };
 }
 
-/** Returns a relative reference, or a `file:` URI for a drive or a share of Windows, which no reference can name. */
+/** Returns a file's location as a relative reference, or as a `file:` URI for a Windows drive or share. */
 function artifact(path: string): object {
   const drive = /^[a-z]:(?=\/)/i.exec(path)?.[0] ?? '';
   const encoded = path.slice(drive.length).split('/').map(encodeURIComponent).join('/');

@@ -1,4 +1,4 @@
-/** Draws the summary of any answer as Markdown, for hovers, runbooks and pull requests. */
+/** Renders the summary of any answer as Markdown, for hovers, runbooks and pull requests. */
 
 import { type Language, type Template, tr, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
@@ -13,8 +13,8 @@ const messages = {
 };
 
 /**
- * The headline, the figures or the table, the notes and the next steps. With `all`, also the subject and the sections,
- * each folded in a `<details>` element, which a hover cannot show.
+ * Renders the headline, table, figures, notes and next steps. `all` adds the subject and the sections. Each section
+ * is folded in a `<details>` element, which a hover cannot show.
  */
 export function summaryMarkdown(
   summary: Summary,
@@ -30,7 +30,7 @@ export function summaryMarkdown(
       diff.map(({ text }) => sanitizeLine(text)),
       'diff',
     ),
-    // The tables of a hover have no padding.
+    // Tables in a hover have no cell padding, so add a gap.
     table === undefined ? '' : tableMarkdown(table, language, all ? '' : '&emsp;'),
     figures.map((one) => `- ${inlineMarkdown(one.label)}${colon}${cellMarkdown(one, language)}`).join('\n'),
     ...notes.map((note) => cellMarkdown(note, language)),
@@ -39,14 +39,14 @@ export function summaryMarkdown(
   ]);
 }
 
-/** One line in which only `code` is markup, so that a name from a file makes no link, picture or table cell. */
+/** Escapes a text to one line in which only `code` is markup, so that a name from a file cannot inject Markdown. */
 export function inlineMarkdown(text: string): string {
   return sanitizeLine(text).replace(/`[^`|]+`|[\\`*_~[\]<>|#]/g, (found) =>
     found.length > 1 ? found : `\\${found}`,
   );
 }
 
-/** Lines in a fence that none of them can end. */
+/** Returns the lines as a code block. The fence is longer than any run of backticks in them. */
 export function codeBlock(commands: readonly string[], syntax = 'sh'): string {
   const text = sanitize(commands.join('\n'));
   const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
@@ -62,7 +62,7 @@ function cellMarkdown(cell: Cell, language: Language): string {
   return inlineMarkdown(note === undefined ? text : text + punctuation(language).remark(note));
 }
 
-/** Returns a table. `gap` stands behind each cell. */
+/** Renders a table. `gap` is added before each separator between cells. */
 export function tableMarkdown({ columns, rows }: Table, language: Language, gap = ''): string {
   const line = (cells: readonly Cell[]) =>
     `| ${cells.map((cell) => cellMarkdown(cell, language)).join(`${gap} | `)} |`;

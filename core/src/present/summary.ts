@@ -1,37 +1,37 @@
-/** An answer as people read it. The terminal, the report, hovers and Markdown draw this, and add no words of their own. */
+/** Defines the summary, an answer prepared for reading. The terminal, the report and Markdown render it unchanged. */
 
 import type { NextStep } from '../model/results/next-step';
 import type { Headline, OutcomeStatus } from '../model/results/outcome';
 
 export interface Summary {
   readonly outcome: Headline;
-  /** Why the headline is so. It stands right below it. */
+  /** The reason for the headline, shown directly below it. */
   readonly explanation?: string | undefined;
-  /** What the answer is about, in a few short parts: the cluster first, the path of its file last. */
+  /** A few short parts that name the subject of the answer: the cluster first, and the path of its file last. */
   readonly subject: readonly string[];
-  /** Of a change: lines that begin with `+`, `-` or `~`. */
+  /** The differences of a change, as lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
-  /** Up to four. Where there is a table too, they stand below it. */
+  /** Up to four key figures. They are shown below the table, if there is one. */
   readonly figures: readonly SummaryFigure[];
   readonly table?: Table;
-  /** The answer beside its alternatives, one a column. */
+  /** A table that compares the answer with its alternatives. */
   readonly comparison?: Table;
-  /** Sentences that stay in view, because they explain the headline or could reverse it. The most important first. */
+  /** Sentences that are always shown because they explain the headline or could reverse it, the most important first. */
   readonly notes: readonly Value[];
   readonly next: readonly NextStep[];
-  /** All the rest. It is folded in a page, and behind `--all` in a terminal. */
+  /** The remaining details. A page folds them, and the terminal shows them only with `--all`. */
   readonly sections: readonly Section[];
 }
 
-/** The status only colours the text. The text says the same without colour. */
+/** A text with an optional status. The status only sets the colour, so the text must be clear without it. */
 export interface Value {
   readonly text: string;
   readonly status?: OutcomeStatus | undefined;
-  /** Fainter words that go with it. */
+  /** A remark that is shown in a fainter colour. */
   readonly note?: string | undefined;
-  /** It qualifies the answer and adds no news. A page may fold it away. */
+  /** True if the text only qualifies the answer. A page may fold such a text away. */
   readonly isCaveat?: boolean;
-  /** The line of a file that it is about, from 0. A page links to it. */
+  /** The file and the line, starting at 0, that a page links the text to. */
   readonly source?: { readonly path: string; readonly line: number } | undefined;
 }
 
@@ -52,10 +52,10 @@ export interface Table {
 }
 
 export interface Section {
-  /** The same in every language: `events`, `assumptions`. Several sections may share one. */
+  /** An id that is the same in every language, such as `events` or `assumptions`. Several sections may share an id. */
   readonly id: string;
   readonly title: string;
-  /** What it holds, for a sentence that lists what is folded: `8 events`. */
+  /** A phrase such as `8 events`, for the sentence that lists the folded sections. */
   readonly contents?: string;
   readonly text?: string;
   readonly items?: readonly ListItem[];
@@ -64,7 +64,7 @@ export interface Section {
 
 export type ListItem = Cell | (Value & { readonly items: readonly ListItem[] });
 
-/** A cell or an item with all its parts named. */
+/** Converts a cell or a list item, which may be a plain string, to a `Value`. */
 export function toValue(cell: ListItem): Value & { readonly items?: readonly ListItem[] } {
   return typeof cell === 'string' ? { text: cell } : cell;
 }

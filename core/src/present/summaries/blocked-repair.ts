@@ -1,4 +1,4 @@
-/** The words of `survive` and `simulate` for copies that PD does not rebuild. */
+/** Provides the phrases with which `survive` and `simulate` say that PD does not rebuild missing copies. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
@@ -13,13 +13,16 @@ const messages = {
   tiflash: tr('TiFlash {repair}'),
 };
 
-/** These selectors name a process, and no level of the cluster. */
+/** Matches the failure selectors that name a process instead of a level of the cluster. */
 const ofProcess = /^(?:|pd|tidb|tiproxy|tiflash)$/;
 
-/** `impossible`: Regions or PD have no majority. `waits`: the rules allow no other store, until what failed is back. */
+/**
+ * The reason why a repair is blocked. `impossible`: Regions or PD have no majority. `waits`: the placement rules
+ * allow no other store, so the repair waits for the failed nodes.
+ */
 export type Block = 'impossible' | 'no-room' | 'repair-off' | 'waits';
 
-/** Returns the words for a repair that does not end. `failed` has the paths of the domains that are down. */
+/** Returns the phrase for a blocked repair. `failed` has the paths of the domains that are down. */
 export function blockedRepair(
   block: Block,
   failed: readonly string[],

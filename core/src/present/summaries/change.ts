@@ -1,4 +1,4 @@
-/** The summary of `change`: what differs, and one row for each step. The steps in full follow it. */
+/** Builds the summary of `change`: the differences, and one row for each step. The full steps are printed separately. */
 
 import { formatIn, type Language, render, tr, trAs, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -23,7 +23,7 @@ const messages = {
   more: tr('{sign} {count} more'),
 };
 
-/** Lines of each sign. The JSON has all. */
+/** The most diff lines that are shown for each sign. The JSON has all of them. */
 const linesMost = 10;
 
 const statuses = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
@@ -53,7 +53,7 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
     ...(rows.length > 0 && {
       table: { columns: columns.slice(0, width), rows: rows.map((row) => row.slice(0, width)) },
     }),
-    // A refusal names the outage itself, and leaves the rest of the recovery to `why`.
+    // A refused change already names a current outage, and leaves the rest of the recovery to `why`.
     notes: [
       ...(now === undefined || !result.ok ? [] : [{ text: now.sentence }]),
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
@@ -69,7 +69,7 @@ function lineText({ sign, subject, from, to }: DiffLine, language: Language): st
   return `${sign} ${subject}  ${from === undefined ? '' : `${value(from)} `}→ ${value(to)}`;
 }
 
-/** `isReversible`: the verdict misses no rollback, so a step without one only cleans up. */
+/** Returns a step's impact. If the change `isReversible`, a step without a rollback only cleans up and is not flagged. */
 function impactOf(step: ChangeStep, isReversible: boolean, language: Language): Value | '' {
   const words = [
     ...(interrupts(step) ? [messages.downtime] : []),

@@ -1,4 +1,4 @@
-/** The designs of `design` side by side. */
+/** Builds the table that compares the designs of `design`. */
 
 import { type Format, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
@@ -14,7 +14,7 @@ import { componentNames } from '../../model/sizing/components';
 import type { SummaryFigure, Table } from '../summary';
 import { left } from './parts';
 
-/** As a title. */
+/** The title of each kind of design. */
 export const designNames: Readonly<Record<Design['name'], Template>> = {
   cheapest: tr('Cheapest'),
   'least-regret': tr('Recommended'),
@@ -50,7 +50,7 @@ const messages = {
   comma: tr(', '),
 };
 
-/** “Recommended”, “Cheapest”, or what makes the third design safer: “5 replicas”, “Across zones”. */
+/** Returns “Recommended”, “Cheapest”, or what makes the safer design safer, such as “5 replicas” or “Across zones”. */
 export function designTitle(design: Design, { designs, recommended }: DesignResult, format: Format): string {
   const { name, survives, replicas } = design;
   if (name !== 'safer')
@@ -59,7 +59,7 @@ export function designTitle(design: Design, { designs, recommended }: DesignResu
   return format(survives === 'region' ? messages.region : messages.zone);
 }
 
-/** One row for each design, the recommended one first. The others say how they differ from it. */
+/** Returns one row for each design, the recommended one first. The other rows show how they differ from the first. */
 export function comparisonOf(result: DesignResult, format: Format): Table {
   const designs = shownDesigns(result);
   const [first] = designs;
@@ -98,7 +98,7 @@ function riskText({ isForProduction, shortages: [first] }: Design, format: Forma
   });
 }
 
-/** `9 TiKV of 3 TB`. Empty where the other design has the same nodes. */
+/** Describes how a component differs from the `other` design, such as `9 TiKV of 3 TB`. Empty if it is the same. */
 function differenceOf(
   { component, count, machine, each }: DesignNodes,
   other: Design,
@@ -115,7 +115,7 @@ function differenceOf(
   return [format(size === '' ? messages.nodesOn : messages.nodesOf, { ...args, size })];
 }
 
-/** What designs are compared by, besides their cost. `horizon` is in months. */
+/** Returns the figures by which designs are compared, apart from their cost. `horizon` is in months. */
 export function factsOf(
   design: Design,
   format: Format,
@@ -134,7 +134,7 @@ export function factsOf(
 }
 
 function limitText({ runsOut, limit }: Design, format: Format): string {
-  // `limit` also knows of a hot Region, which no number of nodes relieves.
+  // Use the earlier of the two. `limit` also covers a hot Region, which more nodes do not relieve.
   const isSooner = runsOut !== null && runsOut.month <= (limit?.month ?? runsOut.month);
   const first = isSooner ? runsOut : limit;
   if (first === null) return '';

@@ -1,4 +1,4 @@
-/** The summary of `design`: what to buy, where it stands and what it costs. */
+/** Builds the summary of `design`: what to buy, where to place it and what it costs. */
 
 import { shellWord } from '../../answers/actions/shell';
 import { sum } from '../../base/collections/sum';
@@ -20,7 +20,7 @@ import { comparisonOf, designTitle, factsOf } from './design-comparison';
 import { durationRemark } from './durations';
 import { left, right, type SummaryOptions, summaryOf } from './parts';
 
-/** A `PriceSource` in one line. */
+/** The one-line template for a `PriceSource`. */
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
 
 const messages = {
@@ -56,11 +56,11 @@ const messages = {
   relax: tr('Change the plan as one of the lines above says.'),
 };
 
-/** The largest guesses stay in view, and the others go into a section. */
+/** The number of guesses that are shown as notes, the largest first. The others go into a folded section. */
 const guessesShown = 3;
 
 export interface DesignSummaryOptions extends SummaryOptions {
-  /** The arguments that ask for the same design again. */
+  /** The command-line arguments that repeat this design request. */
   readonly input: readonly string[];
   /** The folder that the files were written to. */
   readonly output?: string | undefined;
@@ -138,11 +138,11 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             rejected,
           ],
         };
-  // The last part of the subject is the path of other answers.
+  // `summaryOf` ends the subject with `path`. A design has no path, so the horizon is shown there.
   return summaryOf({ ...result, path: horizon }, options, parts);
 }
 
-/** Nothing where no limit is reached: the main risk says more then. */
+/** Returns a remark on the design's first limit, or none if no limit is reached. */
 function limitRemark(design: Design, { horizon }: DesignResult, format: Format): string[] {
   const { label, text } = factsOf(design, format, horizon).limit;
   return (design.runsOut ?? design.limit?.month ?? null) === null
@@ -208,14 +208,14 @@ function machineCount({ nodes }: Design): number {
   return sum(nodes.map(({ count, machines = count }) => machines));
 }
 
-/** `tikv-16c: 16 cores, 64 GiB, 2 TB`. */
+/** Formats a machine with its name, such as `tikv-16c: 16 cores, 64 GiB, 2 TB`. */
 function machineText(nodes: DesignNodes, format: Format): string {
   const { machine, machines } = nodes;
   const size = machineSize(nodes, format);
   return machines === 0 ? size : `${machines === undefined ? '' : `${machines} × `}${machine}: ${size}`;
 }
 
-/** `16 cores, 64 GiB, 2 TB`. */
+/** Formats the size of a machine, such as `16 cores, 64 GiB, 2 TB`. */
 export function machineSize({ machines, each, node = each }: DesignNodes, format: Format): string {
   const { cores, memoryBytes, diskBytes } = node;
   if (machines === 0) return format(messages.besideTidb);

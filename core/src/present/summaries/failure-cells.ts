@@ -1,4 +1,4 @@
-/** What a failure does to the service and to the missing copies, in a few words each. The marks are those of its breaches. */
+/** Builds the table cells for a failure's effect on service and repair. Their marks come from the failure's breaches. */
 
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -43,7 +43,7 @@ const outages = {
 
 const roles: Readonly<Record<string, string>> = { pd: 'PD', tidb: 'TiDB', tiproxy: 'TiProxy' };
 
-/** `✓ stays up`, `✕ 11 % of data down`. `under`: the policies or rules of the data, where it is not the cluster's own. */
+/** Returns a cell such as `✓ stays up` or `✕ 11 % of data down`. `under` names the data's own policies or rules, if any. */
 export function serviceCell(
   failure: FailureResult,
   language: Language,
@@ -84,7 +84,7 @@ export function serviceCell(
   );
 }
 
-/** Why copies stay missing, or may: of TiKV unless `isPlain`, and of TiFlash. */
+/** Returns why copies of TiKV and TiFlash stay or may stay missing. With `isPlain`, TiKV's reason is omitted. */
 export function repairNote(
   { healing }: FailureResult,
   isPlain: boolean,
@@ -100,7 +100,7 @@ export function repairNote(
   );
 }
 
-/** `✓ automatic`, `▲ no room`, `– waits for the zone`. It names TiFlash where only its replicas stay missing. */
+/** Returns a cell such as `✓ automatic` or `– waits for the zone`. It names TiFlash if only its replicas stay missing. */
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
   const { domains, service, healing, heals, breaches } = failure;

@@ -1,4 +1,4 @@
-/** The summary of `import`: what was found, what is missing, and the next command. */
+/** Builds the summary of `import`: what was found, what is missing, and the next command. */
 
 import { shellWord } from '../../answers/actions/shell';
 import { groupBy } from '../../base/collections/maps';
@@ -31,10 +31,10 @@ const messages = {
   write: tr('Nothing was written. Add --output DIR for the files.'),
 };
 
-/** Tables that stay in view, the largest first. */
+/** The number of tables that are shown unfolded, the largest first. */
 const tablesMost = 5;
 
-/** `isWritten`: the files of the result are on the disk. */
+/** Returns the summary of an import. `isWritten` is true if the result's files were written to disk. */
 export function importSummary(result: ImportResult, language: Language, isWritten: boolean): Summary {
   const { outcome, nodes, measured, missing, files, version } = result;
   const format = formatIn(language);
@@ -78,11 +78,11 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   };
   const [first = ''] = files;
   const hasTopology = !first.endsWith('.plan.yaml');
-  // Without the sizes of the tables, `design` needs one for all.
+  // If no table size is known, `design` needs the total size as a flag.
   const hasSize =
     measured.length > 0 || tables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
   const size = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
-  // Regions are read only with `--state`.
+  // The dump of the Regions is read only with `--state`.
   const folder = files.find((path) => /state[\\/]region\.json$/.test(path))?.replace(/.region\.json$/, '');
   const state = hasTopology && folder !== undefined ? ` --state ${shellWord(folder)}` : '';
   const next = {

@@ -1,4 +1,4 @@
-/** The parts that all summaries have in common. */
+/** Provides the parts that all summaries have in common. */
 
 import { shellWord } from '../../answers/actions/shell';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
@@ -22,20 +22,20 @@ export interface SummaryOptions {
   readonly input?: readonly string[];
 }
 
-/** A command of ours about the same cluster. */
+/** Returns a `regionwise` command line for the same cluster. */
 export function ownCommand(
   { path }: { readonly path: string },
   { input = [path] }: SummaryOptions,
   command: string,
   ...flags: readonly string[]
 ): string {
-  // `check` has no --cluster: it reads all of them.
+  // `check` has no `--cluster` flag, because it reads all clusters.
   const words =
     command === 'check' ? input.filter((word, at) => ![word, input[at - 1]].includes('--cluster')) : input;
   return ['regionwise', command, ...words, ...flags].map(shellWord).join(' ');
 }
 
-/** `✓ stays up`. */
+/** Returns a value whose text starts with the mark of its status, such as `✓ stays up`. */
 export function marked(status: OutcomeStatus, text: string, note?: string): Value {
   return { text: `${statusMarks[status]} ${text}`, status, note };
 }
@@ -48,7 +48,7 @@ export function right(title: string): Column {
   return { title, align: 'right' };
 }
 
-/** A sentence of the result in full. */
+/** Returns the folded section that holds the result's full explanation. */
 export function detailSection(text: string, format: Format): Section {
   return { id: 'details', title: format(messages.details), text };
 }
@@ -57,7 +57,7 @@ type Answer = Warned & { readonly path: string; readonly assumptions: readonly s
 
 /**
  * Completes a summary: adds the assumptions and drops empty sections. Errors in the files become the next step,
- * unless `isUrgent` says that the steps repair a running cluster. An outage that is there already comes before both.
+ * unless `isUrgent` says that the given steps repair a running cluster. A current outage takes precedence over both.
  */
 export function summaryOf(
   result: Answer,

@@ -1,4 +1,4 @@
-/** The folded part of `simulate`: events, stores, load and expectations. */
+/** Builds the folded sections of `simulate`: events, stores, load and expectations. */
 
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -50,10 +50,10 @@ const messages = {
   seed: tr('Times count from the first event. The seed is {seed}, and the same seed gives the same result.'),
 };
 
-/** A later time is easier to read in days than in hours. */
+/** The time from which simulations with writes show days instead of a clock time. */
 const clockMostMs = 72 * 3_600_000;
 
-/** `✓ downtime < 1 min: got 39 s`, in the order of the scenario. */
+/** Returns a value such as `✓ downtime < 1 min: got 39 s` for each expectation, in the order of the scenario. */
 export function expectationValues({ expect, scenario }: SimulateResult, language: Language): Value[] {
   const format = formatIn(language);
   return expect.map(({ title, got, ok, line }) => ({
@@ -66,7 +66,7 @@ function sourceOf(path: string | undefined, line: number | undefined): Value['so
   return path === undefined || line === undefined ? undefined : { path, line };
 }
 
-/** `z2 fails`. Chinese has no space between two of its own words. */
+/** Joins an event's subject and verb, such as `z2 fails`. No space follows a Chinese character. */
 export function eventSentence({ name, what }: Pick<SimulatedEvent, 'name' | 'what'>): string {
   return /\p{Script=Han}$/u.test(name) ? name + what : `${name} ${what}`;
 }
@@ -166,7 +166,7 @@ function operationSection({ operations }: SimulateResult, language: Language): S
   };
 }
 
-/** `5:00:18`: late in a scenario, seconds still matter. */
+/** Formats a time as `5:00:18`, because seconds still matter late in a scenario. */
 function clockTime(ms: number): string {
   const seconds = Math.round(ms / 1000);
   const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');

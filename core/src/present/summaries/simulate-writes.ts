@@ -1,4 +1,4 @@
-/** The figures of a simulation in which data is written. */
+/** Builds the figures of a simulation in which data is written. */
 
 import {
   formatIn,
@@ -51,7 +51,7 @@ const limits: Readonly<Record<WriteLimit, Template>> = {
 
 type Name = 'accepted' | 'hottest' | 'disk' | 'regions' | 'catchUp';
 
-/** A figure that has nothing to say is undefined. */
+/** Returns the figures about writes. A figure with nothing to report is undefined. */
 export function writeFigures(
   result: SimulateResult,
   writes: WritesResult,
@@ -75,19 +75,19 @@ function acceptedValue({ series = [] }: SimulateResult, writes: WritesResult, la
   const bytes = { offered: printBytes(offeredBytes), accepted: printBytes(acceptedBytes) };
   if (limit === null) {
     const rate = printBytes(Math.max(0, ...series.map(({ written }) => written)));
-    // Most writes of a year replace rows, so their sum would pass for a growth that is far too large.
+    // Omit the total in a growth simulation. Most writes replace rows, so readers would mistake it for a huge growth.
     const note = format(writes.growth ? messages.rate : messages.all, { ...bytes, rate });
     return { text: render(printShare(1), language), note };
   }
   return {
     text: render(printShare(acceptedBytes / offeredBytes), language),
-    // The downtime has its own figure and its own goal.
+    // Downtime is not marked here, because it has its own figure and its own goal.
     status: limit === 'unavailable' ? undefined : limit === 'disk-space' ? 'failed' : 'warning',
     note: format(messages.part, bytes) + punctuation(language).semicolon + format(limits[limit]),
   };
 }
 
-/** The mean over the bytes written: a first minute in one Region does not stand for a whole day. */
+/** Returns the hottest store's share of writes, weighted by bytes so that a short hot spell does not dominate. */
 function hottestValue(
   { series = [], stores }: SimulateResult,
   { hot }: WritesResult,
@@ -146,7 +146,7 @@ function catchUpValue({ stores }: SimulateResult, language: Language): Value | u
   return { text: format(messages.doneAfter, { time }), note: format(messages.caughtUp, counts) };
 }
 
-/** From the first point to the last; one value where they read the same. */
+/** Formats the series' first and last point as `a → b`, or as one value if both print the same. */
 function change({ series = [] }: SimulateResult, print: (point: SeriesPoint) => string): string {
   return [...new Set([...series.slice(0, 1), ...series.slice(-1)].map(print))].join(' → ');
 }

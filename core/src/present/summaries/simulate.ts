@@ -1,4 +1,4 @@
-/** The summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
+/** Builds the summary of `simulate`: downtime, data lost, repair, and TiFlash or the peak load. */
 
 import { formatIn, type Language, render, type Template, tr, translate } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
@@ -71,17 +71,17 @@ const messages = {
   met: tr('{met} of {count} expectations are met.'),
 };
 
-/** Expectations that stay in view. */
+/** The most lines about expectations that are shown unfolded. */
 const expectationsMost = 4;
 const figuresMost = 4;
 
-/** A disk that fills by less than this share is as it was. */
+/** The smallest growth of a disk's fill, as a fraction, that is reported. */
 const leastGrowth = 0.005;
 
-/** The figures of the writes tell what became of these. */
+/** The operations that the write figures already cover. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
-/** Four figures of a simulated failure or scenario. All times count from its first event. */
+/** Returns the summary of a simulation, with up to four figures. All times count from the first event. */
 export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
@@ -113,7 +113,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
           ...(tiflash ? [figure(messages.tiflash, tiflash)] : []),
           ...(!tiflash || load.status ? [figure(messages.load, load)] : []),
         ];
-  // Of more than four, those with a status stay figures.
+  // Figures beyond the fourth become notes. Those with a status have priority.
   const rest = [...all.filter(({ status }) => status), ...all.filter(({ status }) => !status)].slice(
     figuresMost,
   );
@@ -140,7 +140,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
   });
 }
 
-/** The most important first, without those that say nothing. */
+/** Returns the non-empty figures of a simulation with writes, the most important first. */
 function figuresWithWrites(
   result: SimulateResult,
   writes: WritesResult,
@@ -152,7 +152,7 @@ function figuresWithWrites(
   const operations = result.operations.filter(({ what }) => !dataOperations.includes(what));
   const hasFailure = result.failure !== '';
   const loss = lossValue(result, language);
-  // The disks have a figure of their own.
+  // TiKV's disk space has a figure of its own, so it is left out of the load.
   const ofTikv = new Set([
     'tikv',
     ...result.stores.flatMap(({ role, address }) => (role === 'tikv' ? address : [])),
@@ -160,7 +160,7 @@ function figuresWithWrites(
   const loads = result.load.filter(({ scope, resource }) => resource !== 'disk-space' || !ofTikv.has(scope));
   const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
   const isDisturbed = hasFailure || operations.length > 0;
-  // Full disks refuse only writes, and may do so on and off. The figure of the accepted writes counts that.
+  // Full disks refuse only writes, possibly on and off. That counts against accepted writes, not as downtime.
   const hasDowntime = hasFailure || (isDisturbed && writes.fullMs === null);
   return [
     figure(messages.downtime, hasDowntime ? downtimeValue(result, language) : undefined),
@@ -180,7 +180,7 @@ function figuresWithWrites(
   ].filter((one) => one !== undefined);
 }
 
-/** The application's view, which is the one that `objectives.rto` limits. */
+/** Returns the downtime as the application sees it, which is what `objectives.rto` limits. */
 function downtimeValue(result: SimulateResult, language: Language): Value {
   const { client, verdict, unplaced, outage } = result;
   const format = formatIn(language);
@@ -196,7 +196,7 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
   const goal = verdict.objectives.find(({ name }) => name === 'rto');
   const isOne = usualDowntimeMs(result) !== undefined;
   const usual = printDuration(recoveredMs.mid);
-  // The headline of a missed goal names the longest time, and the curve shows the usual one.
+  // Show the usual time, as the curve does, unless the goal is missed. The headline then names the longest time.
   const isUsual = isOne && goal?.ok !== false;
   const text =
     longestMs === 0
@@ -253,13 +253,13 @@ function lossValue(result: SimulateResult, language: Language): Value {
     : { text: format(messages.none) };
 }
 
-/** The failure takes no copy. A store that is down or leaving already can still wait for its repair. */
+/** Returns the repair figure if the failure needs no repair. A store that was already down or leaving may need one. */
 function unplayedRepair(result: SimulateResult, language: Language): Value {
   const status = markOf(result, 'repair');
   return { text: formatIn(language)(status === undefined ? messages.notNeeded : messages.earlier), status };
 }
 
-/** Returns undefined where no copy had to be made. */
+/** Returns the repair figure, or undefined if no copy had to be made. */
 function repairValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { repair, healsMs, horizonMs, curve } = result;
@@ -320,7 +320,7 @@ function peakLoad({ load }: SimulateResult): LoadResult | undefined {
   );
 }
 
-/** The fullest disk, where it is nearly full or operations moved data, and another resource has the figure. */
+/** Returns a note on the fullest disk if it is nearly full or operations moved data, unless the load figure shows it. */
 function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
   const { load, stores, operations, writes } = result;
   const addresses = new Set(stores.map(({ address }) => address));

@@ -1,4 +1,4 @@
-/** The budgets of memory, disks and S3 in words: for the cells of a table, for lines and for bars. */
+/** Formats the budgets of memory, disks and S3 for table cells, summary lines and bars. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -34,7 +34,7 @@ const messages = {
   later: tr('In month {month}'),
 };
 
-/** The sum of a budget's parts of one name. */
+/** The sum of a budget's parts that have the same name. */
 export interface NamedPart {
   readonly name: PartName;
   readonly label: string;
@@ -42,16 +42,16 @@ export interface NamedPart {
   readonly text: string;
 }
 
-/** False where its largest part is not known: the data on a store's disk, or the cache of a TiKV of unknown memory. */
+/** Returns false if the budget's largest part is unknown: the data on a store's disk, or TiKV's block cache. */
 export function isSized({ resource, components, parts, neededBytes }: Budget): boolean {
   const has = (name: PartName) => parts.some((part) => part.name === name && part.bytes.mid > 0);
   if (resource === 'memory') return has('block-cache') || !components.includes('tikv');
-  // A store's disk gets its reserve only once the store's data is known.
+  // A store's disk has a `reserve` part only if the amount of its data is known.
   const isStores = resource === 'disk' && components.some((one) => one === 'tikv' || one === 'tiflash');
   return isStores ? has('reserve') : neededBytes.mid > 0;
 }
 
-/** The budget of a component that has the least room. */
+/** Returns the budget of a component that has the least room. */
 export function tightest(
   budgets: readonly Budget[],
   resource: Budget['resource'],
@@ -60,7 +60,7 @@ export function tightest(
   return tightestOf(budgets.filter((one) => one.resource === resource && one.components.includes(component)));
 }
 
-/** The worst of these budgets, and of those the fullest. */
+/** Returns the budget with the worst status. The fullest wins a tie. */
 export function tightestOf<One extends Omit<Budget, 'count'>>(budgets: readonly One[]): One | undefined {
   const share = ({ neededBytes, totalBytes }: One) => neededBytes.mid / (totalBytes ?? 1);
   const isTighter = (one: One, than: One) =>
@@ -68,7 +68,7 @@ export function tightestOf<One extends Omit<Budget, 'count'>>(budgets: readonly 
   return budgets.reduce((found, one) => (found && !isTighter(one, found) ? found : one), budgets[0]);
 }
 
-/** Without those that are empty. */
+/** Returns the budget's parts summed by name, without the empty ones. */
 export function namedParts(budget: Budget, language: Language): NamedPart[] {
   const order = Object.keys(partNames);
   return [...groupBy(budget.parts, ({ name }) => name)]
@@ -81,17 +81,17 @@ export function namedParts(budget: Budget, language: Language): NamedPart[] {
     });
 }
 
-/** Bytes in the unit that the budget's total is round in: 64 GiB of memory, a disk of 4 TB. */
+/** Formats bytes in the units, binary or decimal, in which the budget's total is round: 64 GiB, but 4 TB. */
 export function bytesOf(budget: Budget, bytes: number): string {
   return printBytes(bytes, familyOf(budget));
 }
 
-/** The same with two digits. */
+/** Formats bytes like `bytesOf`, with two significant digits. */
 export function roughBytesOf(budget: Budget, bytes: number): string {
   return printBytes(bytes, familyOf(budget), 'rough');
 }
 
-/** What a machine or disk of unknown size must have. A disk is rounded up, as in the headline. */
+/** Formats the least size for a machine or disk of unknown size. A disk is rounded up, as in the headline. */
 function leastOf(budget: Budget, bytes: number): string {
   return bytesOf(budget, budget.resource === 'disk' ? roundedUp(bytes) : bytes);
 }
@@ -101,12 +101,12 @@ function familyOf({ resource, totalBytes }: Budget): ByteFamily {
   return resource === 'memory' ? 'binary' : 'decimal';
 }
 
-/** Returns the bytes that are in use, without the room that a disk only keeps free. */
+/** Returns the bytes in use, without the space that a disk keeps free for repairs and as a reserve. */
 export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
   return sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid)));
 }
 
-/** `73 % of 64 GiB`, without the room that a disk only keeps free. Of an unknown total, what to buy for the horizon. */
+/** Returns a cell such as `73 % of 64 GiB`. If the total is unknown, it shows the size to buy for the horizon. */
 export function useCell(
   result: SizeGlance,
   resource: Budget['resource'],
@@ -126,7 +126,7 @@ export function useCell(
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
 }
 
-/** Some bytes against the total; where that is unknown, as a need. */
+/** Formats bytes as "used of total", or as the size needed if the total is unknown. */
 function amountOf(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
   const used = isSized(budget) ? bytesOf(budget, bytes) : '?';
@@ -137,23 +137,23 @@ function amountOf(budget: Budget, bytes: number, language: Language): string {
   return format(messages.of, { used: total.endsWith(` ${unit}`) ? number : used, total });
 }
 
-/** As a table or a title names it. Sentences count nodes, and take `componentNames`. */
+/** Returns a component's name for a table or a title. Sentences that count nodes use `componentNames` instead. */
 export function componentName(component: Component, language: Language): string {
   return component === 'monitoring' ? translate(messages.monitoring, language) : componentNames[component];
 }
 
-/** `Memory of TiKV + PD`. */
+/** Returns a title such as `Memory of TiKV + PD`. */
 export function budgetTitle({ resource, components }: Budget, language: Language): string {
   const names = components.map((component) => componentName(component, language)).join(' + ');
   return formatIn(language)(messages[resource], { names });
 }
 
-/** `10.0.1.1 and 8 more`. */
+/** Returns the machines or disks that a budget covers, such as `10.0.1.1 and 8 more`. */
 export function budgetScope({ scope, count }: Budget, language: Language): string {
   return count === 1 ? scope : formatIn(language)(messages.alike, { scope, count: count - 1 });
 }
 
-/** The same budget at the horizon. */
+/** Returns the budget for the same resource and scope in the last month of the horizon. */
 export function atHorizon(
   { budgets }: Pick<SizeResult, 'budgets'>,
   { resource, scope }: Budget,
@@ -161,7 +161,7 @@ export function atHorizon(
   return budgets.find((one) => one.resource === resource && one.scope === scope);
 }
 
-/** Every part of every budget with its range, today and, where anything grows, in the horizon's `month`. */
+/** Returns a table of all budgets with the ranges of their parts: today and, if anything grows, in `month`. */
 export function budgetSection(result: SizeResult, month: number, language: Language): Section {
   const format = formatIn(language);
   const grows = result.budgetsToday.some(

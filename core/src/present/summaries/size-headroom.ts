@@ -1,4 +1,4 @@
-/** What a cluster takes, as one sentence of the terminal and of the report. */
+/** Builds the sentence on the most data and QPS that a cluster can take, for the terminal and the report. */
 
 import { formatIn, type Language, message, type Template, tr } from '../../base/messages/message';
 import { joinList } from '../../base/messages/punctuation';
@@ -15,7 +15,7 @@ const messages = {
   about: tr('about {value}'),
 };
 
-/** Returns the most data and QPS, each with what limits it. Empty where neither is known. */
+/** Returns a note with the most data and QPS, each with its limiting resource. Empty if neither is known. */
 export function headroomNotes({ data, qps }: Headroom, language: Language): Value[] {
   const format = formatIn(language);
   const part = (limit: HeadroomLimit | null, template: Template, print: (value: number) => string) => {

@@ -1,4 +1,7 @@
-/** The lines below the table of `size`: how storage and memory add up, each beside the usual rule, then S3 and hot data. */
+/**
+ * Builds the lines below the table of `size`: storage, memory, S3 and hot data. The first two are compared with the
+ * usual rule of thumb.
+ */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -28,10 +31,10 @@ const messages = {
   computeCaches: tr('the caches of the Compute Nodes hold {share}'),
 };
 
-/** Of a machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
+/** The default block cache as a fraction of the machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
 const usualCacheShare = 0.45;
 
-/** A line that has nothing to say is undefined. Its `note` has the usual rule. */
+/** Returns the lines. A line with nothing to report is undefined. A line's `note` compares it with the rule of thumb. */
 export function sizeLines(
   result: SizeGlance,
   language: Language,
@@ -44,7 +47,7 @@ export function sizeLines(
   };
 }
 
-/** The last month that the answer looks at. */
+/** Returns the last month that the result covers. */
 export function horizonOf({ needs }: SizeGlance): number {
   return needs[0]?.byMonth.at(-1)?.month ?? 0;
 }
@@ -63,7 +66,7 @@ function storageLine(result: SizeGlance, language: Language): SummaryFigure | un
   const compression = find((isUsual ? other : own).derivation, 'compression_ratio');
   const usual = { factor: factorOf(other), bytes: middleOf(other), share: printShare(compression?.mid ?? 1) };
   const [estimated, given] = isUsual ? [messages.compressed] : [messages.usualFactor, messages.measured];
-  // Both profiles take what PD has counted, so the usual factor is in neither.
+  // If both profiles agree, both use PD's own count, so there is no usual factor to compare with.
   const template = compression ? estimated : other.value === own.value ? messages.counted : given;
   return {
     label: format(messages.storage),
@@ -81,9 +84,9 @@ function memoryLine({ budgetsToday }: SizeGlance, language: Language): SummaryFi
   const format = formatIn(language);
   const budget = tightest(budgetsToday, 'memory', 'tikv');
   if (budget === undefined || !isSized(budget)) return undefined;
-  // A part of less than a thousandth, such as the queries of an idle store, only lengthens the line.
+  // Omit parts below a thousandth of the total, such as the queries of an idle store, to keep the line short.
   const parts = namedParts(budget, language).filter(({ bytes }) => bytes > budget.neededBytes.mid / 1000);
-  // All parts are in the unit of the first.
+  // Print all parts in the unit of the first part, and name the unit only once.
   const [first] = parts;
   const unit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
   const texts = parts.map(
@@ -143,7 +146,7 @@ function figureNamed({ figures }: SizeGlance, name: string): Figure | undefined 
   return figures.find((figure) => figure.name === name);
 }
 
-/** The text without its range, in the units that the plan uses. */
+/** Returns a figure's text without its range, in the units that the plan uses. */
 function middleOf({ text }: Figure): string {
   return text.replace(/ \(.*/, '');
 }

@@ -1,4 +1,4 @@
-/** The summary of `size`: one row for each component. */
+/** Builds the summary of `size`, with one row for each component. */
 
 import { costIn, priceAfterOrder } from '../../answers/size/bill';
 import { monthName } from '../../answers/size/dates';
@@ -76,7 +76,7 @@ const messages = {
   meaning: tr('Meaning'),
 };
 
-/** What the cluster has and needs, with the cost where the plan has prices. */
+/** Returns what the cluster has and needs, with the cost if the plan has prices. */
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
@@ -103,7 +103,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   return summaryOf(result, options, {
     subject: [
       cluster,
-      // A tick names the months itself. Without a growth, nothing is known of them.
+      // Show the horizon only if there is growth. With a tick, the headline already names the months.
       ...(months > 0 && result.forecast.length > 0 && outcome.status !== 'ok'
         ? [format(messages.horizon, { months })]
         : []),
@@ -126,7 +126,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   });
 }
 
-/** Returns how likely the nodes last, where `design` would not recommend them and the headline does not say why. */
+/** Returns how likely the nodes are to last, if that is below what `design` recommends and the headline omits it. */
 function lastingNotes(result: SizeResult, format: Format): string[] {
   const { lasts, outcome } = result;
   if (lasts === null || lasts >= recommendedShare || isEnough(result.needs) === false) return [];
@@ -136,14 +136,14 @@ function lastingNotes(result: SizeResult, format: Format): string[] {
   return isSaid ? [] : [format(messages.lasts, { share: printLikelihood(lasts), months: horizonOf(result) })];
 }
 
-/** Tells whether the count of the nodes makes the headline of a verdict that is no tick. */
+/** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
 export function leadsWithOrder({ status, headline, conditions }: AnswerOutcome): boolean {
   const leading =
     conditions.find(({ reason }) => reason === headline) ?? conditions.find((one) => one.status === status);
   return status !== 'ok' && leading?.what === 'nodes';
 }
 
-/** Returns the second date of an order as a sentence, where the headline has the first. */
+/** Returns a sentence on the second date of an order, if the headline names the first. */
 function laterOrder({ additions, outcome }: SizeResult, language: Language): string | undefined {
   const [, due, more] = groupBy(additions, ({ month }) => month).values();
   if (due === undefined || !leadsWithOrder(outcome)) return undefined;
@@ -153,7 +153,7 @@ function laterOrder({ additions, outcome }: SizeResult, language: Language): str
   return formatIn(language)(more ? messages.latest : messages.later, { nodes, when: monthName(due[0]) });
 }
 
-/** Returns the month of a bill that grows, and the bill after an order. */
+/** Returns notes on the month that a growing bill refers to, and on the bill with the new nodes. */
 function billNotes(result: SizeResult, format: Format): string[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
@@ -166,7 +166,7 @@ function billNotes(result: SizeResult, format: Format): string[] {
   ];
 }
 
-/** Other plans find the durations among the figures. */
+/** Returns true if the plan is about backups or restores. Otherwise their durations appear only among the figures. */
 function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
   return (
     figures.some(({ name }) => name === 'backup.storage') ||
@@ -175,9 +175,9 @@ function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
   );
 }
 
-/** One limit has one date: the use with all nodes up is left out where a failure reaches the same limit sooner. */
+/** Returns the limits to mention, the earliest first. If both are about one resource, only the earlier is kept. */
 function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: string }[] {
-  // The headline and the table have the bytes of a machine whose memory is short today.
+  // The headline and the table already show a machine whose memory is short today.
   if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
   if (curve === null) return bottleneck === null ? [] : [bottleneck];
   if (bottleneck === null || bottleneck.month === null) return [curve];
@@ -186,7 +186,7 @@ function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: strin
   return isSame ? [bottleneck] : [bottleneck, curve];
 }
 
-/** Returns one row for each role, without prices. CPU, memory and disk are today's, of the node that has the least room. */
+/** Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node. */
 export function roleTable(result: SizeGlance, language: Language): Table & { components: Component[] } {
   const { needs, uses, budgetsToday } = result;
   const format = formatIn(language);
@@ -216,7 +216,7 @@ export function roleTable(result: SizeGlance, language: Language): Table & { com
   return { columns, rows: components.map(row), components };
 }
 
-/** Returns the table of the roles with the bill. */
+/** Returns the table of the roles, with their costs and the total. */
 function needsTable(result: SizeResult, language: Language): Table {
   const { needs, costPerMonth: total, currency = 'USD' } = result;
   const { columns, rows, components } = roleTable(result, language);
@@ -282,7 +282,7 @@ function nodeSection(needs: readonly Need[], language: Language): Section {
   return { id: 'nodes', title: format(messages.nodes), table: { columns, rows } };
 }
 
-/** Returns what a node has: `16 cores · 64 GiB · 2 TB`. */
+/** Formats the hardware of a node, such as `16 cores · 64 GiB · 2 TB`. */
 export function nodeWords({ cores, memoryBytes, diskBytes }: NodeMachine, language: Language): string {
   return [
     formatIn(language)(messages.cores, { cores: printNumber(cores) }),
@@ -290,12 +290,12 @@ export function nodeWords({ cores, memoryBytes, diskBytes }: NodeMachine, langua
   ].join(' · ');
 }
 
-/** In the unit that the size is round in: 64 GiB of memory, a disk of 4 TB. */
+/** Formats bytes in the units in which the size is round: 64 GiB, but 4 TB. */
 function printAsBought(bytes: number): string {
   return printBytes(bytes, bytes % 2 ** 29 === 0 ? 'binary' : 'decimal');
 }
 
-/** The judge has accepted these counts in these places. */
+/** Returns the next steps. The counts and locations of new nodes have already been checked by `size`. */
 function nextSteps(
   { needs, additions, measureNext, outcome, answer }: SizeResult,
   language: Language,
@@ -309,7 +309,7 @@ function nextSteps(
       const own = componentNames[need.component];
       const name = isStaged ? format(messages.inAll, { name: own }) : own;
       const args = { count: need.count.mid - need.present, name, places };
-      // The count takes the nodes that are out of service for present.
+      // The count assumes that the nodes that are out of service return.
       const out = need.outOfService?.count;
       if (out !== undefined) return format(messages.orMore, { ...args, all: args.count + out });
       return format(places === '' ? messages.add : messages.addAt, args);
@@ -327,7 +327,7 @@ function nextSteps(
   return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
 }
 
-/** Each figure beside its value by the other profile. */
+/** Returns the table of all figures, each next to its value under the other profile. */
 function figureSection(figures: readonly Figure[], language: Language): Section {
   const format = formatIn(language);
   const own = figures.filter(({ name }) => !name.includes('@'));

@@ -1,4 +1,4 @@
-/** The folded part of `survive`: every failure of every level, and the smallest sets that do harm. */
+/** Builds the folded sections of `survive`: all failures of each level, and the smallest sets that stop the service. */
 
 import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
@@ -36,7 +36,7 @@ const messages = {
 
 const pdStates = { quorum: messages.quorum, lost: messages.noQuorum, unknown: messages.unknown };
 
-/** The sections of the main data, then those of each kind of data under rules of its own. */
+/** Returns the sections for the default placement, and then for each class of data that has its own rules. */
 export function surviveSections(result: SurviveResult, language: Language): Section[] {
   const format = formatIn(language);
   const tables = ({ levels, cuts }: Pick<SurviveResult, 'levels' | 'cuts'>, owner?: string): Section[] =>
@@ -88,7 +88,7 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
   const load = overloaded
     .map((one) => render(overloadMessage(one), language))
     .filter((text) => !service.text.endsWith(text));
-  // Where Regions or servers are gone, the load is not what matters.
+  // Show the load only if the service stays up or fails from overload.
   const showsLoad = load.length > 0 && (service.status !== 'failed' || service.note !== undefined);
   const isPlain =
     healing.outcome === 'not-needed' || (healing.outcome === 'full' && recoveryOf(failure) === 'back');
@@ -109,12 +109,12 @@ function together(domains: readonly string[]): string {
   return domains.map((path) => partName(path)).join(' + ');
 }
 
-/** A range where some servers may or may not be in what fails. */
+/** Formats the share of TiDB servers left. It is a range if the location of some servers is unknown. */
 function tidbLeft({ service: { tidb, tidbUnknown = 0 } }: CutResult, language: Language): string {
   return render(shareRange(tidb, tidb + tidbUnknown), language);
 }
 
-/** Returns the bounds of a share, or one figure where they are equal. */
+/** Formats the bounds of a share, or one value if they are equal. */
 function shareRange(low: number, high: number): Message {
   return low === high
     ? printShare(low)

@@ -1,4 +1,4 @@
-/** The summary of `survive`: one row for each kind of failure. */
+/** Builds the summary of `survive`, with one row for each kind of failure. */
 
 import { listed } from '../../answers/conditions/name-lists';
 import { groupBy } from '../../base/collections/maps';
@@ -33,7 +33,7 @@ const messages = {
   why: tr('Find out why PD cannot repair the loss of {domain}.'),
 };
 
-/** The failures of one level, of all data. */
+/** The failures of one level across all classes of data, with the worst single failure and the worst pair. */
 interface Level {
   readonly name: string;
   readonly failures: readonly FailureResult[];
@@ -43,10 +43,10 @@ interface Level {
 
 const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
 
-/** More rows than this are no summary. The finest levels and the coarsest stay. */
+/** The most rows in the table. If there are more levels, the finest ones and the coarsest are kept. */
 const rowsMost = 8;
 
-/** What the worst failure of each level does, from the smallest level to the largest. */
+/** Returns the effect of the worst failure of each level, from the finest level to the coarsest. */
 export function surviveSummary(result: SurviveResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
@@ -84,7 +84,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
   });
 }
 
-/** Finest first. A host and a machine are the same to a reader, and so is a store that has a machine to itself. */
+/** Returns the levels, finest first. Hosts and machines are merged, and the store level is dropped if it adds nothing. */
 function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
   const kinds = groupBy([...levels].reverse(), ({ level }) => (isMachineLevel(level) ? 'machine' : level));
   const all = [...kinds.values()].map((alike): Level => {
@@ -97,7 +97,7 @@ function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
     return { name, failures, ...levelSummary({ ...own, failures }) };
   });
   const [finest, ...others] = all;
-  // The headline names the smallest harmful failure, so the table must have its figure.
+  // Keep the store level if its harm differs, because the headline names the smallest harmful failure.
   const harmOf = (level?: Level) => `${level?.one?.state} ${level?.one?.example.unavailable.toFixed(3)}`;
   const tellsMore = harmOf(others[0]) !== harmOf(finest);
   const isStore = finest?.name === 'store';
@@ -119,7 +119,7 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
     return [[format(template, { level: name }), service, repairCell(repair ?? example, language), names]];
   };
   const singles = levels.flatMap((level) => row(messages.one, level, level.one));
-  // Two failures matter only where one is survived: at the finest level, and wherever the cluster survives both.
+  // Show pairs only for levels that survive one failure: the finest such level, and those that survive two.
   const survived = levels.filter(
     ({ one, name }) => one?.bad === 0 && (name !== 'store' || levels.length === 1),
   );
@@ -134,14 +134,14 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
   return [...shown, ...pairs].slice(0, rowsMost);
 }
 
-/** Returns the worst pair that takes only data offline, if the worst of all pairs hides it by stopping PD or TiDB. */
+/** Returns the worst pair that only takes data offline, if the overall worst pair hides it by stopping PD or TiDB. */
 function worstOfStores({ name, failures, two }: Level): WorstFailure | undefined {
   if (two === undefined || two.example.lost > 0 || !stopsService(two.example.service)) return undefined;
   const ofData = failures.filter(({ unavailable, service }) => unavailable > 0 && !stopsService(service));
   return levelSummary({ level: name, count: 0, failures: ofData }).two;
 }
 
-/** A repair that waits has no mark, and still says more than one that ends. */
+/** Returns the failure with the worst repair. A repair that waits has no mark, but ranks as worse than one that ends. */
 function worstRepair(failures: readonly FailureResult[]): FailureResult | undefined {
   const rank = (failure: FailureResult) => {
     const { status = failure.heals ? 'not-needed' : 'waits' } = repairCell(failure, 'en');
@@ -150,7 +150,7 @@ function worstRepair(failures: readonly FailureResult[]): FailureResult | undefi
   return failures.reduce((worst, one) => (worst && rank(worst) >= rank(one) ? worst : one), failures[0]);
 }
 
-/** These steps only ask further questions, so nothing in them has to be tried first. */
+/** Returns the next steps. The commands built here only ask further questions, so they need no trial. */
 function nextSteps(
   result: SurviveResult,
   levels: readonly Level[],

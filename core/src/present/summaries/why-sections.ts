@@ -1,4 +1,4 @@
-/** The folded part of `why`: obstacles, rules, schedulers, and what PD tried. */
+/** Builds the folded sections of `why`: obstacles, rules, schedulers, and what PD tried. */
 
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -47,7 +47,7 @@ const messages = {
   targets: tr('Where a peer of {rule} could go'),
 };
 
-/** A share where no dump lists the Regions, because then their number may be assumed too. */
+/** Formats a number of Regions. Without a dump of the Regions their total may be assumed, so a share is shown. */
 export function regionAmount({ source, count }: RegionCounts, regions: number, language: Language): string {
   return source === 'made' ? render(printShare(regions / Math.max(1, count)), language) : String(regions);
 }

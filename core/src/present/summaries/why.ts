@@ -1,4 +1,4 @@
-/** The summary of `why`, for a cluster, a store or a Region. */
+/** Builds the summary of `why`, for a cluster, a store or a Region. */
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
@@ -27,7 +27,7 @@ const messages = {
   state: tr('State of the store'),
 };
 
-/** The figures of what was asked about, and the verdict with its reason. */
+/** Returns the figures for the cluster, store or Region in question, and the verdict with its reason. */
 export function whySummary(result: WhyResult, options: SummaryOptions): Summary {
   const { language } = options;
   const { cluster, failed, question, verdict, next, overall, store, region } = result;
@@ -87,7 +87,7 @@ function peerTable({ peers }: RegionWhy, language: Language): Table {
     rows: peers.map(({ address, role, isLeader, isDown, isPending, storeState }) => [
       address,
       {
-        // PD's own words, in every language.
+        // These are PD's own terms, so they are not translated.
         text: [role, isLeader && 'leader', isDown && 'down', isPending && 'pending']
           .filter(Boolean)
           .join(', '),

@@ -1,4 +1,4 @@
-/** The lines of `design` about money: what is paid besides the machines, and when to buy them. */
+/** Builds the lines of `design` about money: the costs besides machines, and when to buy the machines. */
 
 import { type Format, formatIn, type Language, type Template, tr } from '../../../base/messages/message';
 import { joinList, punctuation } from '../../../base/messages/punctuation';
@@ -28,14 +28,14 @@ const messages = {
   allCached: tr('The Compute Nodes can cache all of TiFlash’s data.'),
 };
 
-/** A line of the bill that is no machine, in words. `range` is empty where the cost is certain. */
+/** A formatted line of the bill that is not for machines. `range` is empty if the cost is certain. */
 export interface ServiceCost {
   readonly name: string;
   readonly range: string;
   readonly cost: string;
 }
 
-/** Returns the lines that belong to no component, as far as the bill has them. */
+/** Returns the bill's lines for traffic, S3, backups and other services. */
 export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): ServiceCost[] {
   return bill.flatMap(({ what, costPerMonth }) => {
     if (what !== 'traffic' && what !== 's3' && what !== 'backups' && what !== 'other') return [];
@@ -45,7 +45,7 @@ export function serviceCosts({ bill }: Pick<Design, 'bill'>, format: Format): Se
   });
 }
 
-/** What to buy now and what later, and what the Compute Nodes cache. Nothing where neither applies. */
+/** Returns notes on what to buy now and later, and on what the Compute Nodes cache. Empty if neither applies. */
 export function billNotes(design: Design, language: Language): string[] {
   return [...purchaseNotes(design, language), ...cacheNotes(design, language)];
 }

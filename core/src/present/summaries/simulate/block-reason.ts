@@ -1,4 +1,4 @@
-/** Whether the repair of a simulation is blocked, and why. */
+/** Determines whether the repair in a simulation is blocked, and why. */
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { SimulateResult } from '../../../model/results/results';
@@ -14,7 +14,7 @@ const noPd: Reason = { block: 'impossible', why: tr('PD has no majority') };
 const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum') };
 const other: Reason = { block: 'waits', why: tr('PD finds no store for the copies') };
 
-/** By `repair.blockedBy[].reason`. */
+/** The block and its explanation for each value of `repair.blockedBy[].reason`. */
 const reasons: Readonly<Record<string, Reason>> = {
   'isolation-level': { block: 'waits', why: tr('isolation-level allows no other place for the copies') },
   'too-few-stores': { block: 'waits', why: tr('no store is left for the missing copies') },
@@ -27,12 +27,12 @@ const reasons: Readonly<Record<string, Reason>> = {
   'no-pd': noPd,
 };
 
-/** The share of the Regions that are unavailable at the end. */
+/** Returns the fraction of the Regions that are unavailable at the end. */
 export function withoutQuorum({ unavailable }: SimulateResult): number {
   return unavailable.at(-1)?.share ?? 0;
 }
 
-/** Why some copies stay missing. Undefined where PD makes all of them, or may still do so. */
+/** Returns why some copies stay missing. Returns undefined if PD rebuilds all of them, or may still do so. */
 export function repairBlock(result: SimulateResult): (Reason & { isOfTiflash?: boolean }) | undefined {
   const { repair, healsMs } = result;
   if (repair === null) return healsMs === undefined ? noPd : undefined;

@@ -1,4 +1,4 @@
-/** What a simulated failure leaves of TiFlash. */
+/** Builds the figure for the effect of a simulated failure on TiFlash. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../../base/messages/message';
@@ -20,14 +20,14 @@ const messages = {
   ofKind: tr('{left} of {count} {nodes} left'),
 };
 
-/** How several nodes of a kind are called. */
+/** The plural name of each kind of TiFlash node. */
 export const tiflashNodes: Readonly<Record<Exclude<SimulatedStore['role'], 'tikv'>, Template>> = {
   tiflash: tr('TiFlash'),
   'tiflash-write': tr('Write Nodes'),
   'tiflash-compute': tr('Compute Nodes'),
 };
 
-/** At the time when most of its nodes are down. Nothing for a cluster without TiFlash. */
+/** Returns TiFlash's state at the time when most of its nodes are down. Returns undefined without TiFlash. */
 export function tiflashValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { stores, absences } = result;
