@@ -34,7 +34,7 @@ export const badUnit: Rule = {
   }),
 };
 
-/** Sizes that nobody means in bytes. */
+/** The size keys for which a small number without a unit is almost certainly a mistake. */
 const large = /(?:capacity|reserve-space|write-buffer-size|raft-entry-max-size|bytes-per-sec)$/;
 
 function fewBytes({ entry, key }: Setting, config: ConfigMap): Violation | undefined {

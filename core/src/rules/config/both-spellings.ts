@@ -16,7 +16,7 @@ export const bothSpellings: Rule = {
       if (entry.value?.kind === 'map') continue;
       const before = first.get(entry.key);
       if (before === undefined) first.set(entry.key, entry);
-      // The same key twice in one map is told by the reader of the text.
+      // The parser already reports a key that is spelled the same way twice in one map.
       else if (before.pair.key.text !== entry.pair.key.text || before.map !== entry.map) {
         yield {
           at: entry.pair.key,

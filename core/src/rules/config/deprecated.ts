@@ -14,7 +14,7 @@ export const deprecated: Rule = {
   title: tr('A deprecated configuration key'),
   check: eachSetting((setting, config) => {
     if (!hasRelease(config)) return undefined;
-    // Of a map in a manifest TiDB Operator keeps the old names and drops the new ones.
+    // If a manifest's configuration is a map and not TOML, TiDB Operator keeps the old keys and drops the new ones.
     if (config.deployer === 'operator' && tomlHostOf(config.map) === undefined) return undefined;
     const { entry, key } = setting;
     const since = key.deprecated(config.version);

@@ -1,4 +1,4 @@
-/** What the rules on configuration keys share: maps judged once, severity by reaction, words. */
+/** Provides what the rules on configuration keys share: cached iteration over maps, severities and program names. */
 
 import type { Severity } from '../../base/findings/finding';
 import { type ConfigMap, configMapsOf } from '../../input/config/maps';
@@ -10,13 +10,13 @@ import { sweeper } from '../sweep';
 
 const sweepMaps = sweeper<ConfigMap>();
 
-/** A rule that looks at one map at a time. */
+/** Returns a check that calls `judge` on each configuration map, and caches the results of unchanged maps. */
 export function eachMap(judge: (config: ConfigMap) => Iterable<Violation>): Rule['check'] {
   const judged = sweepMaps(judge);
   return (cluster) => judged(configMapsOf(cluster));
 }
 
-/** A rule that looks at one known setting at a time. */
+/** Returns a check that calls `judge` on each known setting. */
 export function eachSetting(
   judge: (setting: Setting, config: ConfigMap) => Violation | undefined,
 ): Rule['check'] {
@@ -24,8 +24,8 @@ export function eachSetting(
 }
 
 /**
- * A rule on values. TiKV does not read the value of a key that its version lacks, and other rules report the key. What a version
- * before the catalogue takes is not known.
+ * Returns a check that calls `judge` on each value. It skips TiKV keys that the version lacks, because TiKV ignores
+ * their values and other rules report the keys. It also skips versions that are older than the catalogue of keys.
  */
 export function eachValue(judge: Parameters<typeof eachSetting>[0]): Rule['check'] {
   return eachSetting((setting, config) => {
@@ -38,12 +38,12 @@ export function eachValue(judge: Parameters<typeof eachSetting>[0]): Rule['check
   });
 }
 
-/** What becomes of a key that this version does not have: an error where the program refuses it. */
+/** Returns the severity of a key that this version lacks: an error if the program rejects it, and otherwise a warning. */
 export function unknownSeverity(config: ConfigMap, key: string): Severity {
   return refusesUnknown(config, key) ? 'error' : 'warning';
 }
 
-/** A finding that depends on a version that nobody said is a guess. */
+/** Lowers an error or a warning to information if the version that it depends on is only assumed. */
 export function byVersion(config: ConfigMap, severity: Severity): Severity {
   return config.guessed && (severity === 'error' || severity === 'warning') ? 'information' : severity;
 }

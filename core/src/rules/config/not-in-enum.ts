@@ -69,11 +69,11 @@ const consequences = {
   ),
 };
 
-/** TiKV reads these in any case (`to_lowercase` in components/engine_rocks/src/config.rs and log_wrappers). */
+/** The keys whose values TiKV reads in any case (`to_lowercase` in components/engine_rocks/src/config.rs, log_wrappers). */
 const anyCase =
   /\.(?:compression-per-level|bottommost-level-compression|data-encryption-method|checksum|prepopulate-block-cache|redact-info-log)$/;
 
-/** Log levels go by several names and in any case everywhere. */
+/** Further names of log levels that are accepted for every component, in any case. */
 const levels = ['trace', 'warning', 'critical', 'fatal', 'panic', 'dpanic', 'off', 'notice'];
 
 function isOneOf(

@@ -5,7 +5,7 @@ import type { Rule } from '../rule';
 import { byVersion, eachSetting, programName, unknownSeverity } from './judge';
 import { removalFixes } from './value-fixes';
 
-/** Of Write and Compute Nodes `tiflash/s3-version` says as a whole from when on they are there. */
+/** The keys of disaggregated TiFlash. `tiflash/s3-version` reports the version for that feature as a whole. */
 const ofDisaggregation = /^(?:disaggregated-tiflash|storage\.remote\..+|use-autoscaler|autoscaler-.+)$/;
 
 const messages = {

@@ -24,7 +24,7 @@ const ofCatalogue = eachValue((setting, config) => {
     (key.min !== undefined || key.max !== undefined) && !isRangeValidated(config.component, key.key);
   if (entry.value === undefined || !(isBounded || isUnsigned(key))) return undefined;
   const amount = amountOf(entry, key, config);
-  // Programs in Go take zero for "not set".
+  // The Go programs treat zero as "not set".
   if (amount === undefined || (amount === 0 && !isRust(config))) return undefined;
   const isNegative = amount < 0 && isUnsigned(key);
   const isOutside = isBounded && !isWithin(amount, key, config);

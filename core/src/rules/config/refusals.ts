@@ -1,4 +1,4 @@
-/** The validation of the servers over all instances of a cluster. Each distinct configuration is judged once. */
+/** Runs TiKV's and PD's start-up validation on all instances of a cluster, once for each distinct configuration. */
 
 import { once, remembered } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
@@ -30,14 +30,14 @@ import type { Violation } from '../rule';
 import { programName } from './judge';
 import { changeFixes } from './value-fixes';
 
-/** What the servers refuse, as far as the rule with this code reports it. */
+/** Returns the validation failures that the rule with this code reports. */
 export function refusalsOf(code: string, cluster: Cluster, context: RuleContext): Violation[] {
   const all = byContext.get(context) ?? servers.flatMap((server) => judgeAll(server, cluster, context));
   byContext.set(context, all);
   return all.filter((found) => found.code === code).map(({ violation }) => violation);
 }
 
-/** A context belongs to one run over one cluster. */
+/** The cached failures for each context. A context belongs to one run over one cluster. */
 const byContext = new WeakMap<RuleContext, readonly Found[]>();
 
 interface Found {
@@ -52,16 +52,16 @@ interface Server {
   readonly linesOf: (map: MapNode) => Lines;
 }
 
-/** The lines of a map that some check reads. Maps with the same `text` are judged alike. */
+/** The entries of a map that the validation reads. Maps with the same `text` give the same result. */
 interface Lines {
   readonly map: MapNode;
   readonly entries: readonly ConfigEntry[];
   readonly text: string;
-  /** The last judgement of an instance with these lines, so that it outlives a keystroke. */
+  /** The cached result for these entries, which is reused across keystrokes. `given` is the cache key. */
   last?: { readonly given: string; readonly refused: readonly Refused[]; placed?: Placed };
 }
 
-/** Findings with their positions. They hold while the shared lines and the lines of the machine are the same nodes. */
+/** Findings with their positions. They stay valid while `nodes`, the shared settings and hardware values, are unchanged. */
 interface Placed {
   readonly nodes: readonly unknown[];
   readonly found: readonly Found[];
@@ -120,7 +120,7 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
   const shared = linesIn(sharedConfig(cluster, component));
   const judge = judgedBy(cluster, component);
   if (isBeforeCatalogue({ component, ...judge })) return [];
-  // A fragment and a group do not show the cluster's switch.
+  // A fragment or a TiDB Operator 2 group does not show whether the cluster has TLS.
   const mayHaveTls = cluster.fragment || cluster.kind === 'operator-v2' || hasTls(cluster);
   const ofShared = new Map<string, readonly Refused[]>();
   const judged = new Map<string, readonly Refused[]>();
@@ -138,7 +138,8 @@ function judgeAll(server: Server, cluster: Cluster, context: RuleContext): Found
     } else if (lines === before) continue;
     before = lines;
     const valuesOf = (ownEntries = own?.entries ?? []) => {
-      // With TLS the deployer sets the three paths. Without it, TiUP takes them out of an instance's own settings.
+      // With TLS, the deployer sets the three certificate paths. Without TLS, TiUP removes them from an instance's
+      // own map.
       const isReplaced = ({ key, map }: ConfigEntry) =>
         tlsKeys.includes(key) && (mayHaveTls || (judge.deployer === 'tiup' && map === own?.map));
       const entries = [...(shared?.entries ?? []), ...ownEntries].filter((entry) => !isReplaced(entry));
@@ -183,7 +184,7 @@ function isSameMachine(a: Member, b: Member): boolean {
   );
 }
 
-/** Later lines win. The server does not see an empty value, or a key that its version lacks. */
+/** Returns the effective settings. Later entries win. Empty values and keys that the version lacks are skipped. */
 function inForce(config: ConfigMap, machine: Machine, entries: readonly ConfigEntry[]): InForce {
   const set = new Map<string, ConfigEntry>();
   for (const entry of entries) {
@@ -227,7 +228,7 @@ function placed(refused: Refused, at: ConfigEntry, { values, member, mapOf }: Ju
       ],
       fixes: (refused.changes ?? []).flatMap((change) => {
         const entry = values.set.get(change.key);
-        // A shared line is changed for all instances, so only a finding on a shared line offers that.
+        // Changing a shared setting affects all instances, so offer that only if the finding is on a shared setting.
         if (entry !== undefined && mapOf(entry).map !== mapOf(at).map) return [];
         return changeFixes(change, entry, mapOf(at));
       }),

@@ -38,7 +38,7 @@ export const removed: Rule = {
   }),
 };
 
-/** Nothing changes where the file only repeats the default that the key had. */
+/** Returns information if the value equals the key's former default, because nothing changes, and else a warning. */
 function severityInTiDB({ entry, key }: Setting, { version }: ConfigMap): Severity {
   const isDefault = entry.value?.kind === 'scalar' && entry.value.text === String(key.fallback(version));
   return isDefault ? 'information' : 'warning';

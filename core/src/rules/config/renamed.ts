@@ -1,4 +1,4 @@
-/** The fix that both deprecated and removed keys have: the new name of the same setting. */
+/** Builds the fix that renames a deprecated or removed key to its replacement. */
 
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -21,14 +21,14 @@ const titles = {
   replace: tr('Replace {key} with {to}: {value}'),
 };
 
-/** Whether the file also sets the key that took this one's place. */
+/** Returns true if the map also sets the key's replacement. */
 export function isReplaced({ key }: Setting, config: ConfigMap): boolean {
   return configEntries(config.map).some((other) => other.key === key.replacedBy);
 }
 
 /**
- * Renames a key to the one that took its place, where the version has it and the file does not set it yet. The value is
- * converted if the new key says the same in another way.
+ * Returns a fix that renames a key to its replacement, if the version has the new key and the map does not set it.
+ * The value is converted if the new key has another unit or the opposite sense.
  */
 export function renameFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
   const { entry, key } = setting;
@@ -54,13 +54,13 @@ function isTurnedRound(old: ConfigKey, next: ConfigKey): boolean {
 
 function keepsValue(old: ConfigKey, next: ConfigKey): boolean {
   const isSameType = next.type === old.type || (old.type === 'string' && next.type === 'enum');
-  // Of `log.slow-threshold` only the new name states its milliseconds.
+  // `log.slow-threshold` is also in milliseconds, but the catalogue has that unit only for its replacement.
   const isSameUnit = next.unit === old.unit || (old.unit === undefined && next.unit === 'ms');
-  // A limit of one part that became a limit of the whole is no new name.
+  // A limit on one part that was replaced by a limit on the whole cannot keep its value.
   return isSameType && isSameUnit && !isTurnedRound(old, next) && !/block-cache|_size_limit/.test(old.key);
 }
 
-/** The opposite for a switch that turned round, a number for a size that is now given in MiB. */
+/** Returns the value for the new key: the negation of an inverted switch, or a size as a number of MiB. */
 function convertedValue(
   { entry, key }: Setting,
   next: ConfigKey,
@@ -74,7 +74,7 @@ function convertedValue(
   return Number.isInteger(mib) ? mib : undefined;
 }
 
-/** Takes a setting out of its section and writes it with its dotted key. Without `value` it keeps the one it has. */
+/** Returns edits that move a setting out of its section to the dotted key `to`. Without `value`, the old one is kept. */
 function moveEdits(
   entry: ConfigEntry,
   to: string,
@@ -105,7 +105,7 @@ function moveEdits(
   return removed.length === 0 || added.length === 0 ? [] : [...removed, ...added];
 }
 
-/** Edits that give a setting another key; none where the place cannot hold it. */
+/** Returns edits that rename a setting in place, or none if its map cannot hold the new key. */
 export function renameEdits(
   { key, above, pair }: ConfigEntry,
   to: string,
@@ -115,7 +115,7 @@ export function renameEdits(
   const host = tomlHostOf(config.map);
   if (host !== undefined) return renameTomlKey(host, key.split('.'), to.split('.'));
   const name = to.slice(prefix.length);
-  // In the maps of a manifest a dot does not stand for a section, and TiDB Operator drops keys that it does not know.
+  // In a manifest's map, a dot does not separate sections, and TiDB Operator drops keys that it does not know.
   const isLost = config.deployer === 'operator' && (name.includes('.') || !isKeptInMap(config.component, to));
   if (!to.startsWith(prefix) || isLost) return [];
   return [{ at: pair.key, newText: name }];

@@ -1,6 +1,6 @@
 /**
- * The fix for one size under a misspelt name of TiFlash's capacities. TiFlash wants a list of bytes there, and does not start
- * unless a list of directories of the same length stands beside it. Source: TiFlash, StorageConfigParser.cpp.
+ * Builds the fix for a single size under a misspelt TiFlash capacity key. TiFlash expects a list of bytes, and does
+ * not start without a list of directories of the same length. Source: TiFlash, StorageConfigParser.cpp.
  */
 
 import { tr } from '../../base/messages/message';
@@ -27,7 +27,7 @@ export function dirsOfCapacity(
   return isList && value?.kind === 'scalar' ? to.replace(/capacity$/, 'dir') : undefined;
 }
 
-/** Returns the fix that writes the name and the list. There is none unless the same map names exactly one directory. */
+/** Returns the fix that renames the key and writes a list. There is none unless the map has exactly one directory. */
 export function capacityFixes(
   entry: ConfigEntry,
   to: string,

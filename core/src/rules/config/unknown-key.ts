@@ -28,7 +28,7 @@ export const unknownKey: Rule = {
   check: eachMap(function* (config) {
     let section = '';
     for (const entry of configEntries(config.map)) {
-      // What stands below an unknown section is told with it.
+      // Keys below an unknown section are covered by the finding on that section.
       if (section !== '' && entry.key.startsWith(`${section}.`)) continue;
       if (isKnown(config.component, entry) || isFree(config, entry.key)) continue;
       if (isPdSectionWithValue(entry, config)) continue;
@@ -39,7 +39,7 @@ export const unknownKey: Rule = {
   }),
 };
 
-/** A key, or a section that has keys. A map that stands for a plain key is told as a wrong type. */
+/** Returns true for a known key or section. A map in place of a plain value counts: `config/wrong-type` reports it. */
 function isKnown(component: ConfigComponent, { key, value, above }: ConfigEntry): boolean {
   if (configKey(component, key) !== undefined) return true;
   if (above !== '' && configKey(component, above) !== undefined) return true;
@@ -78,13 +78,13 @@ const messages = {
   rename: tr('Rename {key} to {meant}'),
 };
 
-/** The one key that only lacks its section: `replication.max-replicas` for `max-replicas`. */
+/** Returns the only candidate that is `key` plus a section, such as `replication.max-replicas` for `max-replicas`. */
 function inSection(key: string, candidates: readonly string[]): string | undefined {
   const [only, ...others] = candidates.filter((candidate) => candidate.endsWith(`.${key}`));
   return others.length === 0 ? only : undefined;
 }
 
-/** Reports a key of a version before the catalogue only if it is one letter away from a known one. That version may have had it. */
+/** Reports a key only if it is one letter away from a known key. Versions before the catalogue may have had other keys. */
 function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undefined): Violation | undefined {
   const { key, pair } = entry;
   if (meant === undefined || !surely(key, meant)) return undefined;

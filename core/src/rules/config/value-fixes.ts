@@ -1,4 +1,4 @@
-/** Fixes that change a setting's value, in YAML and in the TOML of a manifest. */
+/** Builds fixes that change a setting's value, in YAML and in the TOML of a manifest. */
 
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -19,7 +19,7 @@ import type { Fix } from '../rule';
 
 const change = tr('Change it to {value}');
 
-/** The value that was meant, where its text leaves no doubt: quotes too many or too few, one item for a list. */
+/** Returns a fix if the intended value is obvious: missing or extra quotes, or a plain value in place of a list. */
 export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
   const { value } = setting.entry;
   if (value?.kind !== 'scalar') return [];
@@ -30,7 +30,7 @@ export function typeFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
     const newText = withPoint(meant);
     return safeFix(change, { value: newText }, [{ at: value, newText }]);
   }
-  // In YAML a string of digits needs quotes, so that it is always given some.
+  // Always quote a string, because YAML would read a string of digits as a number.
   const inYaml = (): readonly Edit[] =>
     typeof meant === 'string'
       ? [{ at: value, newText: JSON.stringify(meant) }]
@@ -76,13 +76,13 @@ function valueEdits({ map, pair }: ConfigEntry, node: ScalarNode, meant: Exclude
   return Array.isArray(meant) ? setValue(map, pair, meant) : replaceScalar(node, meant);
 }
 
-/** The edits of a value in the TOML of a manifest; nothing where the configuration is YAML. */
+/** Returns the edits that set a value in a manifest's TOML, or undefined if the configuration is YAML. */
 function inToml({ key }: ConfigEntry, { map }: ConfigMap, value: Meant): readonly Edit[] | undefined {
   const host = tomlHostOf(map);
   return host === undefined ? undefined : setTomlValue(host, key.split('.'), value);
 }
 
-/** The same amount in a unit that the program reads; a number without a unit is only asked about. */
+/** Returns a safe fix that respells the unit. For a duration without a unit, it returns a choice of units instead. */
 export function unitFixes({ entry, key }: Setting, config: ConfigMap): readonly Fix[] {
   const { value } = entry;
   if (value?.kind !== 'scalar') return [];
@@ -103,10 +103,10 @@ export function unitFixes({ entry, key }: Setting, config: ConfigMap): readonly 
     .flatMap((each) => choiceFix(change, { value: each }, edits(each)));
 }
 
-/** A duration this many times longer or shorter than the default was hardly meant. */
+/** The factor from the default beyond which a duration is unlikely to be intended. */
 const unlikelyFactor = 20;
 
-/** A bare number with each unit that may have been meant: the nearest to the default first. */
+/** Returns the number with each plausible unit, the nearest to the default first. */
 function likelyDurations(number: string, usualMs: number | undefined, config: ConfigMap): string[] {
   if (!usualMs || Number(number) === 0) return ['s', 'ms', 'm'].map((unit) => number + unit);
   const distance = (text: string) => Math.abs(Math.log((durationMs(text, config) ?? 0) / usualMs));
@@ -116,7 +116,7 @@ function likelyDurations(number: string, usualMs: number | undefined, config: Co
     .filter((text, index) => index === 0 || distance(text) < Math.log(unlikelyFactor));
 }
 
-/** `1gb`, `1 Gib`: capitals alone are wrong. */
+/** Returns spellings to try for a size whose unit may only have the wrong case, such as `1gb` or `1 Gib`. */
 function sizes(number: string, unit: string): string[] {
   const capital = unit.toUpperCase();
   return [`${number}${unit}`, `${number}${capital.replace('IB', 'iB')}`];
@@ -138,7 +138,7 @@ function durations(number: string, unit: string, hasDays: boolean): string[] {
   return unit === '' ? [] : [`${number}${lower}`, `${number}${words[lower] ?? lower}`];
 }
 
-/** The nearest value that keeps the bounds. */
+/** Returns a fix that sets the nearest value within the bounds. */
 export function boundFixes({ entry, key }: Setting, config: ConfigMap, amount: number): readonly Fix[] {
   const { value } = entry;
   if (value?.kind !== 'scalar') return [];
@@ -153,7 +153,10 @@ export function boundFixes({ entry, key }: Setting, config: ConfigMap, amount: n
   return choiceFix(change, { value: bound }, inToml(entry, config, bound) ?? replaceScalar(value, bound));
 }
 
-/** A value that mends a finding. `entry` is the line that has the key, if any; a new one goes into `config`. */
+/**
+ * Returns a fix that sets or removes a key. `entry` is the key's existing entry. Without one, the key is added to
+ * `config`.
+ */
 export function changeFixes(
   { key, value }: Change,
   entry: ConfigEntry | undefined,
@@ -163,14 +166,14 @@ export function changeFixes(
   const host = tomlHostOf(config.map);
   const inYaml = () => {
     if (entry !== undefined) return entry.value?.kind === 'scalar' ? replaceScalar(entry.value, value) : [];
-    // In the maps of a manifest a dot does not stand for a section.
+    // In a manifest's map, a dot does not separate sections, so a dotted key cannot be inserted.
     return config.deployer === 'tiup' ? insertKey(config.map, key, value) : [];
   };
   const edits = host === undefined ? inYaml() : setTomlValue(host, key.split('.'), value);
   return choiceFix(tr('Set {key} to {value}'), { key, value: String(value) }, edits);
 }
 
-/** Without the setting the default holds. */
+/** Returns a fix that removes the setting, so that its default applies. */
 export function removalFixes({ entry }: { readonly entry: ConfigEntry }, config: ConfigMap): readonly Fix[] {
   if (entry.value?.kind === 'map') return [];
   const host = tomlHostOf(config.map);
@@ -178,16 +181,16 @@ export function removalFixes({ entry }: { readonly entry: ConfigEntry }, config:
   return choiceFix(tr('Remove {key}'), { key: entry.key }, edits);
 }
 
-/** Of two settings of one key, the other one goes. */
+/** Returns a fix that keeps one of two entries for the same key, and removes the other. */
 export function keepFixes(kept: ConfigEntry, other: ConfigEntry, config: ConfigMap): readonly Fix[] {
-  // In TOML both have one path, which cannot tell them apart.
+  // There is no fix in TOML, where both entries have the same path.
   if (kept.value?.kind !== 'scalar' || other.value?.kind === 'map') return [];
   if (tomlHostOf(config.map) !== undefined) return [];
   const title = tr('Keep {value} and remove the other spelling');
   return choiceFix(title, { value: kept.value.text }, without(other, config));
 }
 
-/** TiDB Operator tells an empty `config` from none; TiUP does not. */
+/** Removes an entry. For TiUP, emptied parents go too. TiDB Operator treats an empty `config` differently from none. */
 function without({ map, pair }: ConfigEntry, { deployer }: ConfigMap): readonly Edit[] {
   return deployer === 'tiup' ? removeBranch(map, pair) : removePair(map, pair);
 }

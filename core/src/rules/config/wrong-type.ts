@@ -30,7 +30,7 @@ export const wrongType: Rule = {
 
 const withDecimalPoint = tr('a number with a decimal point and without quotes');
 
-/** Lists of a fixed shape. Source: TiKV, compression_type_level_serde and ReadableOffsetTime. */
+/** Checks the lists that have a fixed shape. Source: TiKV, compression_type_level_serde and ReadableOffsetTime. */
 function wrongList({ entry }: Setting, config: ConfigMap): Violation | undefined {
   const items = entry.value?.kind === 'sequence' ? entry.value.items.map(asScalar) : undefined;
   if (items === undefined || items.some((item) => item !== undefined && isPlaceholder(item)))
