@@ -1,4 +1,4 @@
-/** What PD's configuration says of DR auto-sync, for the rules that hold it against the stores. */
+/** Reads PD's settings for DR auto-sync, for the rules that compare them with the stores. */
 
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar } from '../../base/text/tree/walk';
@@ -28,7 +28,7 @@ export interface Count {
   readonly at: ScalarNode;
 }
 
-/** The settings where the mode is on; nothing where a template engine is still to fill one in. */
+/** Returns the settings if the mode is on. Returns undefined if it is off, or if a setting is a template placeholder. */
 export function drAutoSyncOf(cluster: Cluster, context: RuleContext): DrAutoSync | undefined {
   const scalar = (path: string) =>
     asScalar(findSetting(cluster, context, 'pd', `replication-mode.${path}`)[0]?.value);
@@ -49,7 +49,7 @@ export function drAutoSyncOf(cluster: Cluster, context: RuleContext): DrAutoSync
 
 const settings = ['label-key', 'primary', 'dr', 'primary-replicas', 'dr-replicas'] as const;
 
-/** PD compares the value of the label exactly, but looks its key up without case. */
+/** Returns the stores of a site. As in PD, the label's value is case-sensitive and its key is not. */
 export function storesOf(stores: readonly Instance[], key: string, site: string): Instance[] {
   return stores.filter((store) => labelOf(store, key)?.value === site);
 }

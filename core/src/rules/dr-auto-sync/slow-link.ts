@@ -4,7 +4,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { drAutoSyncOf } from './mode';
 
-/** What TiDB's documentation asks of the line between the two sites. */
+/** The limits for the link between the two sites. Source: TiDB's documentation. */
 const roundTripMaxMs = 1.5;
 const bandwidthMinBytes = 10e9 / 8;
 
