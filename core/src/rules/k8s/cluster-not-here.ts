@@ -10,7 +10,8 @@ export const clusterNotHere: Rule = {
   onFragments: true,
   check: function* (cluster) {
     const { joins, namespace } = cluster.kubernetes ?? {};
-    // Only what found its cluster is no fragment any more; one that joins itself has a finding of its own.
+    // `joins` remains only if the joined cluster was not found. `k8s/self-reference` reports a cluster that joins
+    // itself.
     const isSelf = joins?.name.value === cluster.name && joins.namespace === namespace;
     if (joins?.name.at !== undefined && !isSelf) {
       yield { at: joins.name.at, template: messages, args: { name: joins.name.value } };

@@ -17,7 +17,7 @@ export const dataOnContainer: Rule = {
       if (volumes.length === 0 || instances.length === 0 || dataVolume(pods) !== undefined) continue;
       const data = volumes.find(({ map }) => textOf(map, 'name') === 'data');
       const at = find(data?.map, 'mounts')?.key ?? find(data?.map, 'name')?.value;
-      // Without a volume of that name the API server refuses the group.
+      // Without a volume named `data`, the API server already rejects the group.
       if (at === undefined) continue;
       yield {
         at,

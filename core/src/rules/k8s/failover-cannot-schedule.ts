@@ -7,7 +7,7 @@ import { related, settingFix } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
-/** pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go */
+/** The default of `maxFailoverCount`. Source: pkg/apis/pingcap/v1alpha1/defaulting/tidbcluster.go. */
 const failoverByDefault = 3;
 
 export const failoverCannotSchedule: Rule = {
@@ -19,7 +19,7 @@ export const failoverCannotSchedule: Rule = {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tidb', 'tiflash')) {
       const zone = set.scheduling.spread.find(isZoneSpread);
       const written = scalarAt(set.pods, 'maxFailoverCount');
-      // Where nobody says a number, one finding for the cluster is enough.
+      // If `maxFailoverCount` is not set, report only TiKV: one finding for the cluster is enough.
       if (zone === undefined || (written === undefined && set.role !== 'tikv')) continue;
       const read = written === undefined ? undefined : readInteger(written, 'kubernetes');
       const count = read === undefined ? failoverByDefault : read.ok ? read.value : 0;
@@ -38,7 +38,7 @@ export const failoverCannotSchedule: Rule = {
   },
 };
 
-/** Three zones taken, one of the others may hold a Pod more though the zone that is down holds none. */
+/** Returns true if `maxSkew` lets a zone take one more Pod while another zone has none. Assumes three zones. */
 function hasRoom({ instances }: PodSet, maxSkew: number): boolean {
   return maxSkew > Math.ceil(instances.length / 3);
 }

@@ -37,7 +37,7 @@ export const hostNetwork: Rule = {
   },
 };
 
-/** Returns where these Pods are put on the network of their Nodes. */
+/** Returns the `hostNetwork` value of a non-empty set of Pods, if it is true. */
 function hostNetworkOf(set: PodSet): ScalarNode | undefined {
   const scalar = podSetting(set, 'hostNetwork');
   return set.instances.length > 0 && booleanOf(scalar?.text, 'kubernetes') === true ? scalar : undefined;

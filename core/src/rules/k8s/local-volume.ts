@@ -28,7 +28,7 @@ export const localVolume: Rule = {
   },
 };
 
-/** Of the data: a component's own, of its claims or volumes. */
+/** Returns the storage classes that are set on the component, on its claims and on its volumes. */
 function classesOf({ pods }: PodSet): ScalarNode[] {
   const maps = [
     pods,

@@ -37,7 +37,7 @@ export const noMemoryLimit: Rule = {
   },
 };
 
-/** By a limit or by the size of the cache. `memory-usage-limit` does not make the cache smaller. */
+/** Returns true if a memory limit or a cache size is set. `memory-usage-limit` does not make the cache smaller. */
 function isSized(set: PodSet): boolean {
   return (
     set.container.limits.memory !== undefined ||
@@ -51,9 +51,9 @@ const ownLimits = [
   'profiles.default.max_memory_usage_for_all_queries',
 ];
 
-/** By a limit, by a setting in bytes, or by Nodes that are picked for these Pods. */
+/** Returns true if the Pods have a memory limit, a limit in bytes in their configuration, or selected Nodes. */
 function isBounded(set: PodSet): boolean {
-  // A share is one of the Node's memory again, and 0 is no limit.
+  // A fraction or percentage would refer to the Node's memory again, and 0 means no limit.
   const isBytes = (key: string) =>
     /^[1-9][^%]+$/.test(asScalar(findPath(set.config, key)?.value)?.text ?? '');
   return (

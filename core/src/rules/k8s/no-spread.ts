@@ -31,11 +31,11 @@ export const noSpread: Rule = {
   },
 };
 
-/** Spreads PD and TiKV over Nodes, and over zones if PD isolates copies by them. */
+/** Returns a fix that spreads PD and TiKV over Nodes, and over zones if `location-labels` has a zone key. */
 function spreadFix(cluster: Cluster): Fix[] {
   if (cluster.kind !== 'tidbcluster') return [];
   const zone = cluster.replication.locationLabels.value.find(isZoneKey);
-  // TiDB Operator reads the short name from the well-known Node label.
+  // TiDB Operator maps the short name `zone` to the well-known Node label.
   const zoneKeys = zone === undefined ? [] : [zone === 'zone' ? 'topology.kubernetes.io/zone' : zone];
   const keys = [...zoneKeys, 'kubernetes.io/hostname'];
   const hasParts = podSetsOf(cluster, 'tikv').length > 1;
@@ -48,7 +48,7 @@ function spreadFix(cluster: Cluster): Fix[] {
   return choiceFix(tr('Spread {name} by {keys}'), { name, keys: listed(keys) }, edits);
 }
 
-/** Spread over zones that are named; or held to one, as a part of a cluster with a part for each. */
+/** Returns true if the Pods are spread over named zones, or pinned to one zone as one of several TiKV sets. */
 function isPlaced(zones: Zones | undefined, isPart: boolean): boolean {
   return zones?.even === true && (isPart || zones.values.length > 1);
 }

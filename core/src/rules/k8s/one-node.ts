@@ -35,7 +35,7 @@ function* membersTogether(members: readonly Instance[]): Iterable<Violation> {
   };
 }
 
-/** The other Nodes have too few stores for a majority of a Region's copies. */
+/** Reports each Node whose loss leaves too few stores for a majority of a Region's copies. */
 function* storesTogether({ replication }: Cluster, stores: readonly Instance[]): Iterable<Violation> {
   for (const [node, group] of groupBy(stores, nodeOf)) {
     if (node === undefined || group.length < 2) continue;

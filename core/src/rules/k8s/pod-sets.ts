@@ -1,4 +1,4 @@
-/** The sets of Pods of a cluster, and where their settings stand. */
+/** Finds the sets of Pods of a cluster, and the places of their settings. */
 
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find, resolve } from '../../base/text/tree/walk';
@@ -11,7 +11,7 @@ export function podSetsOf(cluster: Cluster, ...roles: readonly Role[]): readonly
   return roles.length === 0 ? sets : sets.filter(({ role }) => roles.includes(role));
 }
 
-/** A small token of the configuration, where something is missing in it; where there is none, the number of the Pods. */
+/** Returns a short place to report a missing setting at: the start of `config`, or else the number of Pods. */
 export function configPlace({ pods, countAt }: PodSet): Place {
   const value = resolve(find(pods, 'config')?.value);
   if (value === undefined) return countAt;
@@ -23,7 +23,7 @@ function textAt({ block, from, to }: Place): string {
   return block.text.slice(from, to);
 }
 
-/** Every place that says a setting of TidbClusters: a component's own, and the cluster's where it holds for one. */
+/** Returns every value of a setting, on the components and on their `spec`. Template placeholders are skipped. */
 export function settingPlaces(cluster: Cluster, key: string): readonly ScalarNode[] {
   const maps = new Set<MapNode>(podSetsOf(cluster).flatMap(({ pods, spec }) => [spec, pods]));
   return [...maps].flatMap((map) => {
@@ -32,7 +32,7 @@ export function settingPlaces(cluster: Cluster, key: string): readonly ScalarNod
   });
 }
 
-/** Returns a setting of these Pods: their own, else the cluster's. */
+/** Returns a setting of these Pods: the component's own value, or else the cluster's. */
 export function podSetting({ pods, spec }: PodSet, key: string): ScalarNode | undefined {
   return asScalar((find(pods, key) ?? find(spec, key))?.value);
 }

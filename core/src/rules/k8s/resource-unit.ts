@@ -7,7 +7,7 @@ import type { Rule, Violation } from '../rule';
 import { podSetsOf } from './pod-sets';
 import { hasTokenRequests, tokenRequests } from './token-requests';
 
-/** More than any machine has. */
+/** The number of cores from which an amount is taken to be millicores with a missing `m`. */
 const coresMost = 1000;
 
 export const resourceUnit: Rule = {
@@ -36,11 +36,11 @@ const messages = {
 
 type Resource = 'memory' | 'cpu';
 
-/** Kubernetes refuses a request above its limit, so the two are corrected together. */
+/** Reports wrong units. Kubernetes rejects a request above its limit, so one fix corrects both. */
 function* slipsOf(set: PodSet, resource: Resource): Iterable<Violation> {
   const { requests, limits } = set.container;
   const limit = limits[resource];
-  // A group of TiDB Operator v2 has one amount for both.
+  // A TiDB Operator 2 group has one amount for both the request and the limit.
   const request = requests[resource] === limit ? undefined : requests[resource];
   const [meantRequest, meantLimit] = [request, limit].map((at) => at && corrected(at.text, resource));
   const [wanted, most] = [meantRequest ?? request?.text, meantLimit ?? limit?.text];
@@ -60,13 +60,13 @@ function* slipsOf(set: PodSet, resource: Resource): Iterable<Violation> {
   }
 }
 
-/** The same number in the usual unit; nothing if the amount is plausible as it is. */
+/** Returns the same number with the usual unit, or undefined if the amount is plausible as it is. */
 function corrected(text: string, resource: Resource): string | undefined {
   const amount = parseKubernetesQuantity(text);
   const number = Number.parseFloat(text);
   if (amount === undefined || !(number > 0)) return undefined;
   if (resource === 'cpu') return amount < coresMost ? undefined : `${amount}m`;
   if (amount >= memoryLeast) return undefined;
-  // Nobody has a thousand gibibytes for one Pod.
+  // No Pod has a thousand GiB, so a large number must mean MiB.
   return `${number}${number < 1000 ? 'Gi' : 'Mi'}`;
 }

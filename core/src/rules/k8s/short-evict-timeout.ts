@@ -5,7 +5,7 @@ import { removalFix } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
-/** What TiUP waits by default; TiDB Operator waits a day. */
+/** The shortest accepted timeout, which is TiUP's default. TiDB Operator's default is about a day. */
 const timeoutMinMs = 10 * 60_000;
 
 export const shortEvictTimeout: Rule = {
@@ -14,7 +14,7 @@ export const shortEvictTimeout: Rule = {
   title: tr('Little time to move leaders before a restart'),
   onFragments: true,
   check: function* (cluster, context) {
-    // A single TiKV has nobody to give its leaders to, and would only wait longer.
+    // A single TiKV has no other store to move its leaders to, so a longer timeout would not help.
     if (!cluster.fragment && context.tikv.length === 1) return;
     for (const set of podSetsOf(cluster, 'tikv')) {
       const at = scalarAt(set.pods, 'evictLeaderTimeout');

@@ -6,7 +6,7 @@ import { choiceFix, related, relatedAll } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { podSetsOf } from './pod-sets';
 
-/** Short names of PD's location labels, which TiDB Operator translates there and nowhere else. */
+/** The Node label for each short name. TiDB Operator translates short names only in PD's location labels. */
 const meantBy: Readonly<Record<string, string>> = {
   host: 'kubernetes.io/hostname',
   hostname: 'kubernetes.io/hostname',
@@ -16,7 +16,7 @@ const meantBy: Readonly<Record<string, string>> = {
   region: 'topology.kubernetes.io/region',
 };
 
-/** What Kubernetes and the clouds put on every Node, of places (kubernetes.io/docs/reference/labels-annotations-taints). */
+/** The standard location labels of Nodes. Source: kubernetes.io/docs/reference/labels-annotations-taints. */
 const places = [
   'kubernetes.io/hostname',
   'topology.kubernetes.io/zone',
@@ -49,7 +49,7 @@ const messages = {
 };
 
 function* strangeKeys(keys: readonly TopologyKey[], template: Template): Generator<Violation> {
-  // What the cluster says holds for every component.
+  // A cluster-wide constraint appears once for each component, so remove the duplicates.
   const written = [...new Map(keys.map((key) => [key.at, key])).values()];
   for (const [key, [first, ...others]] of groupBy(written, ({ topologyKey }) => topologyKey)) {
     const meant = Object.hasOwn(meantBy, key) ? meantBy[key] : misspelt(key);
@@ -65,7 +65,7 @@ function* strangeKeys(keys: readonly TopologyKey[], template: Template): Generat
   }
 }
 
-/** A key of Kubernetes' own that it does not have; others may be anybody's. */
+/** Returns the standard label nearest to an unknown key under `kubernetes.io/`. Other keys may be custom labels. */
 function misspelt(key: string): string | undefined {
   if (places.includes(key) || !/^(?:[\w.-]+\.)?kubernetes\.io\//.test(key)) return undefined;
   return nearest(key, places);

@@ -24,7 +24,8 @@ export const storageLimit: Rule = {
       }
       const [stated, claimed] = [limit, request].map(({ text }) => parseKubernetesQuantity(text));
       if (stated === undefined || claimed === undefined || stated === claimed) continue;
-      // TiKV reports no more than its file system has, and a local volume may be larger than its claim.
+      // A higher limit is harmless: TiKV reports at most the size of its file system, and a local volume may exceed
+      // its claim.
       if (stated > claimed) continue;
       yield {
         at: limit,
@@ -38,7 +39,7 @@ export const storageLimit: Rule = {
   },
 };
 
-/** The class of the volumes, where its name tells that they are folders on a disk of the Node. */
+/** Returns the storage class if its name suggests that volumes are folders on a shared disk of the Node. */
 function sharedClass(set: PodSet): ScalarNode | undefined {
   const named = podSetting(set, 'storageClassName');
   return named !== undefined && /(?:^|-)(?:local-path|hostpath)(?:-|$)/i.test(named.text) ? named : undefined;

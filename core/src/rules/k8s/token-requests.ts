@@ -1,4 +1,4 @@
-/** Pods that request almost nothing on purpose, so that they fit on any Node. */
+/** Handles token requests: Pods that deliberately request almost no resources, so that they fit on any Node. */
 
 import { usualHorizon } from '../../answers/size/count-nodes';
 import { tr } from '../../base/messages/message';
@@ -21,7 +21,7 @@ const messages = {
   same: tr('{name} requests as little.'),
 };
 
-/** Says whether both requests are tiny. Nobody mistypes two units that way, so the small memory is no typo. */
+/** Returns true if both the CPU and the memory request are tiny. The small memory is then deliberate, not a typo. */
 export function hasTokenRequests({ container: { requests, limits } }: PodSet): boolean {
   const [cores, memory, limit] = [requests.cpu, requests.memory, limits.memory].map(
     (scalar) => quantityOf(scalar)?.value || Number.POSITIVE_INFINITY,
@@ -44,14 +44,14 @@ export function tokenRequests(
     const own = budgets.filter(({ scope }) => instances.includes(scope));
     if (own.length === 0) return [];
     const bytes = Math.max(...own.map(({ neededBytes }) => neededBytes.mid));
-    // A cache that is a share of an unknown Node is missing from the budget.
+    // The figure is a lower bound if the budget lacks a cache whose size depends on an unknown Node.
     const isLeast = own.some(({ isComplete }) => !isComplete);
     return [{ name, at, newText: `${Math.ceil(bytes / 2 ** 30)}Gi`, isLeast }];
   });
   const [first, ...others] = requests;
   if (first === undefined) return [];
   const sizes = requests.map(({ name, newText, isLeast }) => `${name} ${isLeast ? '≥ ' : ''}${newText}`);
-  // Sets that share their requests through an anchor get one figure, which must do for each of them.
+  // Sets that share their request through a YAML anchor get one value, so use the largest.
   const edits = requests
     .toSorted(
       (a, b) => Number(parseKubernetesQuantity(b.newText)) - Number(parseKubernetesQuantity(a.newText)),

@@ -1,4 +1,4 @@
-/** The codes that are reported about the step from one state of a manifest to the next. */
+/** Describes the codes that are reported for the change from one version of a manifest to the next. */
 
 import type { Described } from '../../base/findings/described';
 import { tr } from '../../base/messages/message';

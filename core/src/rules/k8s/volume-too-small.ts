@@ -47,8 +47,8 @@ function reservedSpace({ config }: PodSet, version: string): string {
 }
 
 /**
- * The claim of a local volume gets a disk or a folder of one, whatever it asks for; a limit of its own does count. Elsewhere
- * a limit below the volume is the matter of `k8s/storage-limit`.
+ * Returns true if this rule does not apply. A local volume gets a whole disk or folder whatever it requests, so only
+ * its limit counts. For other volumes only the request counts, because `k8s/storage-limit` reports a lower limit.
  */
 function ignoresSize(set: PodSet, store: Instance | undefined): boolean {
   const storageClass = podSetting(set, 'storageClassName');

@@ -14,7 +14,7 @@ export const zoneNotSpread: Rule = {
     const { locationLabels } = cluster.replication;
     const level = locationLabels.value.find(isZoneKey);
     const [set, ...others] = podSetsOf(cluster, 'tikv');
-    // Several sets may stand for a zone each, in ways that the manifest does not say.
+    // Several sets may each be pinned to a zone in ways that the manifest does not show.
     if (level === undefined || set === undefined || others.length > 0 || set.instances.length < 2) return;
     const { spread, apart, zones } = set.scheduling;
     const [first] = spread;
