@@ -10,29 +10,29 @@ import type { Description } from '../model/description/describe';
 import { type Located, type Locations, locate, locationsOf } from './locations';
 import { type RuleStore, ruleStoresOf } from './placement-stores';
 
-/** The cluster as it would run after these edits. Nothing where they bring a new error. Too slow for a keystroke. */
+/** Describes the cluster after the edits, or returns undefined if they add an error. Too slow to run on each keystroke. */
 export type Trial = (edits: readonly Edit[]) => Description | undefined;
 
-/** Indexes over a cluster that many rules share, each made at most once for a run. */
+/** The indexes over a cluster that many rules share. Each is built at most once in a run. */
 export interface RuleContext {
   readonly tikv: readonly Instance[];
   readonly byHost: Groups<Instance>;
   readonly ofRole: (role: Instance['role']) => readonly Instance[];
-  /** The TiKV stores by their location labels. */
+  /** The TiKV stores, grouped by their location labels. */
   readonly locations: Locations;
-  /** The stores of a role with their value for each level. */
+  /** Returns the stores of a role with their label value for each level. */
   readonly located: (role: 'tikv' | 'tiflash') => readonly Located[];
-  /** The stores as placement rules see them. */
+  /** Returns the stores in the form that placement rules are matched against. */
   readonly ruleStores: () => readonly RuleStore[];
-  /** Where an instance stands, PD and TiDB by the stores on their machines. */
+  /** Returns the location of an instance. PD and TiDB take that of the stores on their machine. */
   readonly standing: (instance: Instance) => Standing;
-  /** What TiUP makes of the cluster; on Kubernetes there are no instances in it. */
+  /** Returns the topology with TiUP's defaults filled in. On Kubernetes it has no instances. */
   readonly topology: () => EffectiveTopology;
   /** All clusters of this run, for rules across clusters. */
   readonly clusters: readonly Cluster[];
   /** The plan beside the cluster's file. */
   readonly plan: Plan | undefined;
-  /** Absent where the files are not at hand. */
+  /** Tries edits on copies of the files. Undefined if the files are not available. */
   readonly tryEdits: Trial | undefined;
 }
 

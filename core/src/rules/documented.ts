@@ -6,7 +6,7 @@ import { dumpDescribed } from '../input/formats/pd/codes';
 import { catalogue } from './catalogue';
 import { updateCodes } from './k8s/update-codes';
 
-/** The codes that are reported about several files together. */
+/** The codes of findings that involve several files. */
 export const acrossFiles: readonly Described[] = [
   {
     code: 'tiup/cross-cluster-conflict',
@@ -17,7 +17,7 @@ export const acrossFiles: readonly Described[] = [
   { code: 'regionwise/base-not-found', severity: 'warning', title: tr('A base that is not there') },
 ];
 
-/** Every code that has a page: the rules, and what is reported while a file is read. */
+/** All codes that have a page: those of the rules, and those reported while files are read or compared. */
 export const documented: readonly Described[] = [
   ...catalogue,
   ...updateCodes,

@@ -1,4 +1,4 @@
-/** The rules behind the findings. Each file is one rule. `docs/rules` has its reason and its examples. */
+/** Exports the rules behind the findings. Each rule has its own file, and a page with examples in `docs/rules`. */
 
 export { catalogue } from './catalogue';
 export { describedBy, documented } from './documented';
