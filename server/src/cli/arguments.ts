@@ -8,7 +8,7 @@ export interface Arguments {
   readonly flags: FlagValues;
 }
 
-/** Reads the words behind a command's name against its flags. The first slip is refused with a way out. */
+/** Parses the arguments after a command's name. Returns a refusal with advice for the first invalid one. */
 export function readArguments(
   command: string,
   flags: readonly Flag[],
@@ -29,7 +29,7 @@ export function readArguments(
   return { operands, flags: lookup(values) };
 }
 
-/** `strict: false`: the errors are ours, in the reader's language. */
+/** Splits the arguments into tokens. Strict mode is off, so that the caller can report errors in the user's language. */
 function tokens(flags: readonly Flag[], argv: readonly string[]) {
   const options = Object.fromEntries(
     flags.map(({ name, short, type }) => [
@@ -51,7 +51,7 @@ function check(flag: Flag, name: string, value: string | undefined, inline: bool
   if (flag.type === 'switch') {
     return value === undefined ? undefined : refuse(message(words.surplusValue, { flag: name, value }));
   }
-  // `--format --lang en`: the next flag is no value, unless it is glued on with `=`.
+  // In `--format --lang en`, the next flag is not a value. A value that starts with `--` must follow an `=`.
   if (value === undefined || value === '' || (!inline && value.startsWith('--'))) {
     const values = flag.values?.join(', ') ?? flag.placeholder ?? 'N';
     return refuse(message(words.missingValue, { flag: name, values }));

@@ -2,7 +2,7 @@ import { message, parseVersion } from '#core/base';
 import { type FlagValues, type Refusal, refuse } from './command';
 import { words } from './messages';
 
-/** The value of `--cluster-version` as the core's options take it: `v8.5.0`, also without the `v`; `nightly`. */
+/** Returns `--cluster-version` as an option of the core. Accepts `v8.5.0`, `8.5.0` and `nightly`. */
 export function clusterVersion(flags: FlagValues): { readonly clusterVersion?: string } | Refusal {
   const value = flags.text('cluster-version');
   if (value === undefined) return {};

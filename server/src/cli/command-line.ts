@@ -1,9 +1,9 @@
-/** An invocation as it can be typed into a shell. */
+/** Returns a `regionwise` command line that can be pasted into a shell. */
 export function commandLine(words: readonly string[]): string {
   return ['regionwise', ...words].map(quoted).join(' ');
 }
 
-/** POSIX quoting, only where it is needed. */
+/** Quotes a word for a POSIX shell if it has special characters. */
 function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

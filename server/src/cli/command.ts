@@ -3,33 +3,33 @@ import type { ExitCode } from './exit';
 import type { Style } from './style';
 import type { Terminal } from './terminal';
 
-/** One flag of a command: parsing, checking and help come from this row. */
+/** The definition of one flag. Parsing, validation and help are all derived from it. */
 export interface Flag {
   readonly name: string;
   readonly short?: string;
-  /** `switch`: there or not. `number`: a whole number from 1. */
+  /** A `switch` takes no value. A `number` is an integer of at least 1. */
   readonly type: 'switch' | 'text' | 'number';
-  /** May be given several times; else the last one counts. */
+  /** True if every occurrence of the flag counts. Otherwise only the last one does. */
   readonly repeatable?: boolean;
-  /** The only words allowed. */
+  /** The allowed values. */
   readonly values?: readonly string[];
-  /** What the help writes behind the flag. */
+  /** The word that the help shows for the value, such as `FILE`. */
   readonly placeholder?: string;
-  /** Its value is a list with commas, and repeating the flag adds to the list. */
+  /** True if the value is a comma-separated list, and repeating the flag extends the list. */
   readonly joined?: true;
   readonly about: Template;
-  /** Works, but is not listed. */
+  /** True if the flag works but is not listed in the help. */
   readonly hidden?: boolean;
 }
 
-/** What a command was called with, checked against its flags. */
+/** One invocation of a command, with its validated arguments. */
 export interface Call {
   readonly paths: readonly string[];
   readonly flags: FlagValues;
   readonly language: Language;
   readonly style: Style;
   readonly terminal: Terminal;
-  /** Says behind the answer what was not taken into it; the command then ends with exit code 2. */
+  /** Reports an input that the answer left out. The message is printed after the answer, and the exit code becomes 2. */
   readonly miss: (message: Message) => void;
 }
 
@@ -37,29 +37,29 @@ export interface FlagValues {
   readonly has: (name: string) => boolean;
   readonly text: (name: string) => string | undefined;
   readonly number: (name: string) => number | undefined;
-  /** Every value of a flag that may be repeated, in their order. */
+  /** Returns all values of a repeatable flag, in the order given. */
   readonly all: (name: string) => readonly string[];
 }
 
 export interface Command {
   readonly name: string;
-  /** What follows the name in the usage line. */
+  /** The text after the command's name in the usage line. */
   readonly operands: string;
   readonly about: Template;
-  /** A few lines of help below the flags: invocations and what they do. */
+  /** The example invocations that the help shows below the flags. */
   readonly examples: readonly { readonly line: string; readonly about: Template }[];
   readonly flags: readonly Flag[];
-  /** What its exit codes mean; a command without `findings` does not end with 1. */
+  /** The meanings of the exit codes 0 and 1. A command without `findings` never exits with 1. */
   readonly exits: { readonly clean: Template; readonly findings?: Template };
-  /** Left out of the list of commands. */
+  /** True if the help does not list the command. */
   readonly hidden?: boolean;
-  /** A refusal is said on standard error and ends with exit code 2. */
+  /** Runs the command. The caller prints a refusal on standard error and exits with code 2. */
   readonly run: (call: Call) => Promise<ExitCode | Refusal>;
 }
 
-/** Why arguments or input cannot be used, and the way out. A value, never thrown. */
+/** The reason why the arguments or the input cannot be used, with advice. It is returned, never thrown. */
 export interface Refusal {
-  /** A string is in the reader's language already. */
+  /** The message. A plain string is already in the user's language. */
   readonly refused: Message | string;
 }
 

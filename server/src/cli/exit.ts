@@ -1,10 +1,10 @@
-/** The exit codes of every command. A contract with pipelines: never changed. */
+/** The exit codes of all commands. CI pipelines depend on them, so they must never change. */
 export const exitCode = {
-  /** Nothing at or above `--fail-on`, no objective missed. */
+  /** No finding reaches `--fail-on`, and no objective is missed. */
   clean: 0,
-  /** Findings at or above `--fail-on`, or an objective missed. */
+  /** A finding reaches `--fail-on`, or an objective is missed. */
   findings: 1,
-  /** Arguments or input that cannot be used. */
+  /** The arguments or the input cannot be used. */
   unusable: 2,
 } as const;
 

@@ -28,7 +28,7 @@ export const commonFlags: readonly Flag[] = [
   },
 ];
 
-/** Flags of the program itself, before any command. */
+/** The flag `--version`, which is valid only without a command. */
 export const versionFlag: Flag = {
   name: 'version',
   short: 'V',

@@ -17,10 +17,10 @@ const words = {
   more: tr('`regionwise help COMMAND` describes one command.'),
 } as const;
 
-/** Columns that a line of help takes at most, unless one word is longer. */
+/** The maximum width of a help line in columns, unless a single word is longer. */
 const lineColumns = 110;
 
-/** The page of `regionwise --help`. */
+/** Returns the text of `regionwise --help`. */
 export function programHelp(commands: readonly Command[], style: Style, language: Language): string {
   const shown = commands.filter(({ hidden }) => hidden !== true);
   const lines = [
@@ -41,7 +41,7 @@ export function programHelp(commands: readonly Command[], style: Style, language
   return `${lines.join('\n')}\n`;
 }
 
-/** The page of `regionwise help COMMAND`. */
+/** Returns the text of `regionwise help COMMAND`. */
 export function commandHelp(command: Command, style: Style, language: Language): string {
   const flags = [...command.flags, ...commonFlags].filter(({ hidden }) => hidden !== true);
   const lines = [

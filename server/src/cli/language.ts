@@ -1,6 +1,9 @@
 import { type Language, languageOfTag, languages } from '#core/base';
 
-/** The language of `--lang`, wherever it stands: errors about the other arguments speak it too. */
+/**
+ * Returns the language of `--lang` or of the locale. Scans the raw arguments, so that argument errors are translated
+ * too.
+ */
 export function languageOf(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
@@ -10,7 +13,7 @@ export function languageOf(
   const asked = word === '--lang' ? argv[at + 1] : word.slice('--lang='.length);
   const known = languages.find((language) => language === asked?.toLowerCase());
   if (known !== undefined) return known;
-  // POSIX: the first that is set and not empty decides.
+  // As in POSIX, the first variable that is set and not empty decides.
   const locale = env.LC_ALL || env.LC_MESSAGES || env.LANG || '';
   return languageOfTag(locale);
 }

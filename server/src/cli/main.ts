@@ -10,7 +10,10 @@ const argv = process.argv.slice(2);
 
 const terminal = processTerminal((error) => fail(message(words.outputBroken, { reason: reasonOf(error) })));
 
-/** The worst code counts. Not `process.exit`: it would cut off what a pipe has not taken yet. */
+/**
+ * Records an exit code, keeping the highest. `process.exit` is avoided because it drops output still buffered for a
+ * pipe.
+ */
 function end(code: number): void {
   process.exitCode = Math.max(Number(process.exitCode ?? exitCode.clean), code);
 }
@@ -20,7 +23,7 @@ function fail(message: Message): void {
   end(exitCode.unusable);
 }
 
-/** Whatever slips through: said in a sentence, never as a stack trace, and never as a finding's exit code. */
+/** Reports an unexpected error with exit code 2. Prints the stack trace only if `REGIONWISE_DEBUG` is set. */
 function crashed(error: unknown): void {
   const reason = error instanceof Error ? error.message : String(error);
   fail(message(words.crashed, { reason }));

@@ -1,7 +1,7 @@
 import { tr } from '#core/base';
 import { fileMessages } from '../files/input-file';
 
-/** What the command line says about its own arguments and input. */
+/** The messages about the arguments and the input of the command line. */
 export const words = {
   unknownFlag: tr('unknown flag {flag}. `regionwise help {command}` lists the flags.'),
   unknownFlagNear: tr('unknown flag {flag}. Did you mean {near}?'),

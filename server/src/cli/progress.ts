@@ -1,9 +1,9 @@
 import type { Terminal } from './terminal';
 
-/** Nothing is said of what takes less. */
+/** The time after which the first progress line is printed. */
 const quietMs = 5000;
 
-/** Says on standard error how far something is that takes long: a plain line, and ever fewer of them. */
+/** Reports the progress of long work on standard error, as plain lines at doubling intervals. */
 export class Progress {
   private readonly startMs: number;
   private nextMs = quietMs;
@@ -16,7 +16,10 @@ export class Progress {
     this.startMs = terminal.nowMs();
   }
 
-  /** `told`: the share that is done, from 0 to 1; without it, as before. Where nobody knows how much is left, the time spent is told. */
+  /**
+   * Records the completed fraction, from 0 to 1, and prints it if a line is due. Without `stated`, the last fraction
+   * is kept. If no fraction is known, the elapsed time is printed.
+   */
   reached(stated?: number): void {
     const share = stated === undefined ? this.share : Math.max(stated, this.share ?? 0);
     this.share = share;

@@ -12,7 +12,7 @@ import { words } from './messages';
 import { type ColorChoice, style } from './style';
 import type { Terminal } from './terminal';
 
-/** Runs one invocation of `regionwise` and gives its exit code. `argv`: the words behind the program's name. */
+/** Runs one invocation of `regionwise` and returns its exit code. `argv` has the arguments after the program's name. */
 export async function run(argv: readonly string[], terminal: Terminal): Promise<ExitCode> {
   const language = languageOf(argv, terminal.env);
   const result = await dispatch(argv, terminal);
@@ -22,7 +22,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
   return exitCode.unusable;
 }
 
-/** A refusal may repeat an argument, and that may be an address with a password. */
+/** Prints an error. Passwords in URLs are masked, because an error may repeat an argument. */
 function complain(text: string, terminal: Terminal): void {
   terminal.err(`regionwise: ${withoutUrlSecrets(text)}\n`);
 }
@@ -31,7 +31,7 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<Ex
   const at = commandAt(argv);
   const name = argv[at];
   if (name === undefined) return program(argv, terminal);
-  // Flags may stand before the command: `regionwise --lang zh-cn check …`.
+  // Flags may come before the command: `regionwise --lang zh-cn check …`.
   const rest = [...argv.slice(0, at), ...argv.slice(at + 1)];
   if (name === 'help') return help(rest, terminal);
   const command = commands.find((known) => known.name === name);
@@ -39,7 +39,7 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<Ex
   return runCommand(command, rest, terminal);
 }
 
-/** The first word that is neither a flag nor the value of a common one. */
+/** Returns the index of the first word that is neither a flag nor the value of a common flag, or -1. */
 function commandAt(argv: readonly string[]): number {
   const takesValue = (word: string) =>
     commonFlags.some(({ name, type }) => type !== 'switch' && word === `--${name}`);
@@ -64,7 +64,7 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
   return missed.length > 0 && !isRefusal(ended) ? exitCode.unusable : ended;
 }
 
-/** `regionwise` without a command: its help or version. Alone it is a mistake, though a helpful one. */
+/** Handles `regionwise` without a command. Prints the version or the help, and exits with 2 if neither was requested. */
 function program(argv: readonly string[], terminal: Terminal): ExitCode | Refusal {
   const read = readArguments('', [...commonFlags, versionFlag], argv);
   if (isRefusal(read)) return read;
@@ -97,7 +97,7 @@ function unknownCommand(command: string): Refusal {
   return refuse(message(words.unknownCommandNear, { command, near }));
 }
 
-/** Checked against the flag's values before. */
+/** Converts the value of `--color`, which has already been validated. */
 function colorChoice(value: string | undefined): ColorChoice {
   return value === 'always' || value === 'never' ? value : 'auto';
 }

@@ -5,13 +5,13 @@ import { painter } from './text/colour';
 
 type Paint = (text: string) => string;
 
-/** Colour that carries meaning: how bad it is, and what is only a frame around the answer. */
+/** The colours of the output. They show severity, and distinguish the answer from its surroundings. */
 export interface Style {
   readonly severity: Readonly<Record<Severity, Paint>>;
   readonly good: Paint;
   readonly bad: Paint;
   readonly doubtful: Paint;
-  /** No colour without a status. */
+  /** Returns the colour of a status. Without a status, the text is unchanged. */
   readonly status: (status: OutcomeStatus | undefined) => Paint;
   readonly strong: Paint;
   readonly faint: Paint;
@@ -40,7 +40,7 @@ export function style(choice: ColorChoice, terminal: Terminal): Style {
   };
 }
 
-/** `NO_COLOR` as no-color.org has it: set and not empty. */
+/** Returns true if the output should be coloured. As no-color.org specifies, `NO_COLOR` counts only if it is not empty. */
 function wanted(choice: ColorChoice, { env, interactive }: Terminal): boolean {
   if (choice !== 'auto') return choice === 'always';
   return interactive && !env.NO_COLOR && env.TERM !== 'dumb';

@@ -4,30 +4,30 @@ import { today } from '../today';
 import { readStream } from './files/bounded';
 import { printable } from './text/colour';
 
-/** All that a command may know of the world outside, so that a test can hand it another world. */
+/** A command's view of the process: its environment, streams and clock. Tests supply their own implementation. */
 export interface Terminal {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Standard output is a terminal that a person looks at. */
+  /** True if standard output is an interactive terminal. */
   readonly interactive: boolean;
   readonly columns: number;
-  /** Print what is said. Whatever a user's file or a name puts into it, it is only shown. */
+  /** Print to standard output and standard error. Control characters from a user's files or names are made harmless. */
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** Prints the text of a file, which a program gets as it is. */
+  /** Prints the text of a file. The text is unchanged unless standard output is a terminal. */
   readonly copy: (text: string) => void;
-  /** Undefined if it has more than `bytesMost`. */
+  /** Reads standard input. Returns undefined if it has more than `bytesMost` bytes. */
   readonly readStdin: (bytesMost: number) => Promise<Uint8Array | undefined>;
-  /** The day where the user is: `2027-06-30`. */
+  /** Returns the local date, such as `2027-06-30`. */
   readonly today: () => string;
-  /** Milliseconds from any fixed moment. */
+  /** Returns the milliseconds since an arbitrary fixed moment. */
   readonly nowMs: () => number;
 }
 
-/** The terminal of this process. `failed` is told once if standard output cannot take what is printed. */
+/** Returns the terminal of this process. `failed` is called once if a write to standard output fails. */
 export function processTerminal(failed: (error: unknown) => void): Terminal {
   const print = printer(process.stdout, failed);
-  // There is nobody left to tell.
+  // An error on standard error cannot be reported anywhere.
   const complain = printer(process.stderr, () => undefined);
   const interactive = process.stdout.isTTY === true;
   return {
@@ -53,7 +53,7 @@ function isOpenFile(descriptor: number): boolean {
   }
 }
 
-/** Writes to a stream until it takes no more. A reader that went away (`| head`) had enough: that is no failure. */
+/** Returns a function that writes to a stream until a write fails. A closed pipe (`| head`) is not a failure. */
 function printer(
   stream: NodeJS.WriteStream & { readonly fd: number },
   failed: (error: unknown) => void,
@@ -68,7 +68,7 @@ function printer(
   return (text) => {
     if (isClosed) return;
     try {
-      // On a disk that is nearly full, the stream would write a part and call it done.
+      // On a nearly full disk, the stream would write only a part and report success.
       if (isFile) writeFileSync(stream.fd, text);
       else stream.write(text);
     } catch (error) {

@@ -18,7 +18,7 @@ export const horizonFlag: Flag = {
   about: tr('how far to look ahead (default: 1 year)'),
 };
 
-/** Months, begun ones counted. */
+/** Returns `--horizon` in months, rounded up, or undefined if the flag is absent. */
 export function horizonOf(call: Call): number | Refusal | undefined {
   const time = timeOf(call, 'horizon', messages.horizon);
   if (time === undefined || isRefusal(time)) return time;
@@ -26,7 +26,7 @@ export function horizonOf(call: Call): number | Refusal | undefined {
   return months > maxHorizonMonths ? refuse(message(messages.tooFar)) : months;
 }
 
-/** The milliseconds that a flag gives; nothing where it is not there. */
+/** Returns the duration of a flag in milliseconds, or undefined if the flag is absent. */
 export function timeOf(
   { flags, language }: Pick<Call, 'flags' | 'language'>,
   flag: string,

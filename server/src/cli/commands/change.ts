@@ -20,7 +20,7 @@ const needsTwo = tr(
   'change needs today’s topology and the wanted one, as in `regionwise change HEAD:topology.yaml topology.yaml`',
 );
 
-/** `regionwise change`: the steps from one state of a cluster to another. It runs none of them. */
+/** `regionwise change` prints the steps from one state of a cluster to another. It does not run the steps. */
 export const change: Command = {
   name: 'change',
   operands: 'OLD NEW',
@@ -100,7 +100,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   return result.ok ? exitCode.clean : exitCode.findings;
 }
 
-/** A file that cannot be read refuses the run: what it holds would seem to be removed. */
+/** Reads the old or the new files. Refuses if a file is unreadable, because its contents would look removed. */
 async function readSide(operand: string, { terminal, flags }: Call): Promise<readonly InputFile[] | Refusal> {
   const inGit = existsSync(resolve(terminal.cwd, operand)) ? undefined : revisionOf(operand);
   const input = await (inGit === undefined

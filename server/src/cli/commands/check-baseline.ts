@@ -1,4 +1,4 @@
-/** `check --baseline`: the findings that a project knows of. */
+/** This module implements `check --baseline`. A baseline is a file of findings that a project has accepted. */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
@@ -11,16 +11,16 @@ import type { InputSet } from '../files/read';
 import { writeText } from '../files/write-text';
 import { words } from '../messages';
 
-/** Why the arguments of a baseline do not go together. */
+/** Returns a refusal if `--write-baseline` is given without `--baseline`. */
 export function refuseBaseline({ flags }: Call): Refusal | undefined {
   const alone = flags.has('write-baseline') && !flags.has('baseline');
   return alone ? refuse(message(words.writeBaselineAlone)) : undefined;
 }
 
-/** A pipe or a device may never end. */
+/** The size limit of a baseline. It is needed because a pipe or a device may never end. */
 const baselineBytesMost = 256 * 2 ** 20;
 
-/** The baseline that is asked for; none where it is to be written. */
+/** Reads the file of `--baseline`. Returns undefined without that flag, or with `--write-baseline`. */
 export async function openBaseline({ flags, terminal }: Call): Promise<Baseline | Refusal | undefined> {
   const path = flags.text('baseline');
   if (path === undefined || flags.has('write-baseline')) return undefined;
@@ -33,7 +33,7 @@ export async function openBaseline({ flags, terminal }: Call): Promise<Baseline 
   }
 }
 
-/** The result without what the baseline knows. */
+/** Returns the result without the findings that the baseline accepts. */
 export function heldAgainst(
   baseline: Baseline | undefined,
   result: CheckResult,
@@ -47,7 +47,7 @@ export function heldAgainst(
   return withoutKnown(result, baseline, within(folder, input, terminal.cwd), isGone);
 }
 
-/** What the baseline counts and the files no longer have, a message each. */
+/** Returns one message for each baseline entry whose findings no longer occur. */
 export function staleEntries({ baseline }: CheckResult, { flags }: Call): readonly Message[] {
   const file = flags.text('baseline') ?? '';
   const stale = baseline?.stale ?? [];
@@ -56,7 +56,7 @@ export function staleEntries({ baseline }: CheckResult, { flags }: Call): readon
   );
 }
 
-/** Writes all findings of a result to the baseline, and says so. */
+/** Writes all findings of a result to the baseline file, and returns a confirmation message. */
 export async function writeBaseline(
   result: CheckResult,
   input: InputSet,
@@ -72,7 +72,7 @@ export async function writeBaseline(
   return message(words.baselineWritten, { path, findings, files });
 }
 
-/** A path of the result, seen from the folder of the baseline: the same wherever the command runs. */
+/** Returns a function that makes paths relative to `folder`, so that a baseline works from any working directory. */
 function within(folder: string, { locations }: InputSet, cwd: string): (path: string) => string {
   return (path) => relative(folder, locations.get(path) ?? resolve(cwd, path)).replaceAll('\\', '/');
 }

@@ -1,4 +1,4 @@
-/** `check --fix`: the safe fixes, made in the files, shown as a diff, or printed. */
+/** This module implements `check --fix`. It writes the safe fixes to the files, shows a diff, or prints the fixed text. */
 
 import { type Message, message } from '#core/base';
 import { type AnalysisOptions, type FixedFiles, fixAll } from '#core/check';
@@ -10,21 +10,21 @@ import { words } from '../messages';
 import { unifiedDiff } from '../output/diff';
 
 export interface Fixing {
-  /** The files as they are now. */
+  /** The files after the fixes. */
   readonly input: InputSet;
   readonly fixed: readonly FixedResult[];
-  /** Standard output has the diff or the text; all else is said on standard error. */
+  /** True if standard output carries the diff or the fixed text. All other output then goes to standard error. */
   readonly printed: boolean;
 }
 
-/** Why the arguments of a fix do not go together. */
+/** Returns a refusal if `--dry-run` lacks `--fix`, or if `--fix` gets both standard input and files. */
 export function refuseFix({ flags, paths }: Call): Refusal | undefined {
   if (flags.has('dry-run') && !flags.has('fix')) return refuse(message(words.dryRunAlone));
   const mixes = paths.includes('-') && paths.length > 1;
   return flags.has('fix') && mixes ? refuse(message(words.fixMixes)) : undefined;
 }
 
-/** Fixes what was read. Standard input is printed; a file that cannot be written stays and is refused. */
+/** Applies the safe fixes. Fixed standard input is printed. A file that cannot be written is added to the refusals. */
 export async function fix(input: InputSet, options: AnalysisOptions, call: Call): Promise<Fixing> {
   const made = fixAll(input.files, options);
   const files = { ...input, files: made.files };

@@ -26,7 +26,7 @@ import { printWarnings } from '../output/warnings';
 import { heldAgainst, openBaseline, refuseBaseline, staleEntries, writeBaseline } from './check-baseline';
 import { type Fixing, fix, refuseFix } from './check-fix';
 
-/** `regionwise check`: the mistakes in topologies, plans and scenarios. */
+/** `regionwise check` reports the mistakes in topologies, plans and scenarios. */
 export const check: Command = {
   name: 'check',
   operands: 'PATH…',
@@ -129,7 +129,7 @@ function refuseArguments(call: Call): Refusal | undefined {
   return refuseFix(call) ?? refuseBaseline(call);
 }
 
-/** Each file has its own threshold, where the flag does not set one for all. */
+/** Returns true if a finding reaches the failure threshold: `--fail-on`, or else the setting for its file. */
 function fails(
   result: CheckResult,
   input: InputSet,
@@ -143,7 +143,7 @@ function fails(
   });
 }
 
-/** One run speaks one language: that of the first file whose settings have one. */
+/** Returns the language of the first file whose settings specify one. A run uses only one language. */
 function languageOf(files: readonly InputFile[], settings: SettingsByPath): Language | undefined {
   for (const { governed = [] } of files) {
     const found = settled(governed, settings, ({ language }) => language);
@@ -164,7 +164,7 @@ function withFixed(result: CheckResult, fixing: Fixing | undefined): CheckResult
   return fixing === undefined ? result : { ...result, fixed: fixing.fixed };
 }
 
-/** `threshold` is a severity or `never`: the flag's values are checked before. */
+/** Returns true if a finding is at least as severe as `threshold`, which is a validated severity or `never`. */
 function failsAt(findings: readonly FindingResult[], threshold: string): boolean {
   if (threshold === 'never') return false;
   return findings.some(({ severity }) => atLeast(severity, threshold as Severity));

@@ -9,7 +9,7 @@ import { collectText } from '../output/collect-text';
 
 const defaultFolder = 'state';
 
-/** `regionwise collect`: a script that fills a folder for `--state`. It is printed, never run. */
+/** `regionwise collect` prints a script that fills a folder for `--state`. It never runs the script. */
 export const collect: Command = {
   name: 'collect',
   operands: '[PATH…]',
@@ -45,7 +45,7 @@ export const collect: Command = {
 async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode | Refusal> {
   const versions = clusterVersion(flags);
   if (isRefusal(versions)) return versions;
-  // Old dumps have no part in taking new ones.
+  // Existing dumps are not read, because they do not affect how new dumps are taken.
   const input = await readInput(paths, terminal, undefined, false);
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);

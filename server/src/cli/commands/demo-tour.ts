@@ -1,4 +1,7 @@
-/** `demo --tour`: one cluster's mistake, its fix, a failure and its size. The fix is made in memory only. */
+/**
+ * This module implements `demo --tour`, which shows a cluster's mistake, its fix, a failure and its size. The fix is
+ * applied only in memory.
+ */
 
 import { formatIn, message, type Template, tr } from '#core/base';
 import { analyse, fixAll } from '#core/check';

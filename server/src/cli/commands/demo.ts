@@ -16,8 +16,8 @@ import { reportTitle, writtenTo } from '../output/messages';
 import { tour } from './demo-tour';
 
 /**
- * `regionwise demo FOLDER --html FILE`: the verdict of every cluster of a folder. Findings do not fail it.
- * `npm start` runs it with `--tour`.
+ * `regionwise demo FOLDER --html FILE` prints the verdict of every cluster in a folder. Findings do not affect the
+ * exit code. `npm start` runs this command with `--tour`.
  */
 export const demo: Command = {
   name: 'demo',

@@ -25,10 +25,10 @@ const messages = {
   noSafer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
 } as const;
 
-/** The name that the result has for the design of `--choose recommended`. */
+/** The name, in the result, of the design that `--choose recommended` selects. */
 const recommendedName = 'least-regret';
 
-/** The flags that say what is wanted. */
+/** The flags that state the requirements for the design. */
 const wishFlags: readonly Flag[] = [
   {
     name: 'data',
@@ -96,7 +96,7 @@ const wishFlags: readonly Flag[] = [
   },
 ];
 
-/** `regionwise design`: the cluster to order for a workload, and its files. */
+/** `regionwise design` recommends a cluster for a workload and writes its files. */
 export const design: Command = {
   name: 'design',
   operands: '[PLAN]',
@@ -159,7 +159,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const info = path === '-' ? undefined : await stat(resolve(terminal.cwd, path));
   if (paths.length > 1 || info?.isDirectory())
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
-  // Of a long file that does not look like ours, only the beginning was read.
+  // Refuse an oversized file here, because the reader returns only the beginning of one that it does not recognise.
   if (info !== undefined && info.size > limits.fileLength) {
     const [size, limit] = [Math.ceil(info.size / 2 ** 20), limits.fileLength / 2 ** 20];
     return refuse(message(words.tooLarge, { path, size, limit }));
@@ -194,7 +194,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   );
   const answer = toEnd(steps, (share, preview?: DesignResult) => {
     progress.reached(share);
-    // A file that cannot be written refuses the command, and nothing may be printed before that.
+    // Print no preview if files will be written: a failed write must refuse the command before any output.
     if (preview !== undefined && (output ?? page) === undefined) printer.preview(preview);
   });
   if (!answer.ok) return refuse(answer.problem);
@@ -202,7 +202,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const at = result.designs.findIndex(({ name }) => name === chosen);
   if (output !== undefined) {
     if (result.ok && at < 0 && chosen === 'safer') return refuse(message(messages.noSafer));
-    // Where the cheapest design is recommended, it is listed only as the cheapest.
+    // If the recommended design is also the cheapest, it is listed only as the cheapest, at index 0.
     const files = (answer.result.files[Math.max(0, at)] ?? []).map(({ path, text }) => ({
       path: pathIn(output, path),
       text,

@@ -10,7 +10,7 @@ import { words } from '../messages';
 import { markdownText } from '../output/markdown-text';
 import { table } from '../text/table';
 
-/** `regionwise explain CODE`: the page of a finding's code; without a code, the list of all. */
+/** `regionwise explain CODE` prints the page of a finding's code. Without a code, it lists all codes. */
 export const explain: Command = {
   name: 'explain',
   operands: '[CODE]',
@@ -70,7 +70,10 @@ function list({ language, style }: Call): string {
   return `${table(columns, rows, style.faint).join('\n')}\n`;
 }
 
-/** Also by the part behind the slash, which is what people remember. */
+/**
+ * Refuses an unknown code and suggests a similar one. The part after the slash matches too, as users often type only
+ * that.
+ */
 function unknownCode(code: string): Refusal {
   const codes = documented.map((rule) => rule.code);
   const near =

@@ -21,7 +21,7 @@ const messages = {
   ),
 };
 
-/** `regionwise import`: a topology, its plan and its state from what people have. */
+/** `regionwise import` creates a topology, a plan and dumps from saved output or from a running cluster. */
 export const importCluster: Command = {
   name: 'import',
   operands: '[FILE…]',

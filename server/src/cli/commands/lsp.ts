@@ -4,7 +4,7 @@ import { tr } from '#core/base';
 import type { Command } from '../command';
 import { exitCode } from '../exit';
 
-/** `regionwise lsp --stdio`: the language server, for any editor. It lives in a bundle of its own. */
+/** `regionwise lsp --stdio` starts the language server, which is a separate bundle. */
 export const lsp: Command = {
   name: 'lsp',
   operands: '--stdio',
@@ -28,7 +28,7 @@ export const lsp: Command = {
     findings: tr('the connection was lost'),
   },
   run: async () => {
-    // The server reads its transport from the process's own arguments, and lives until the editor ends it.
+    // The server reads its transport from `process.argv`, and runs until the editor stops it.
     if (!process.argv.includes('--stdio')) process.argv.push('--stdio');
     createRequire(__filename)(join(__dirname, '../server/bin/server.cjs'));
     return exitCode.clean;

@@ -24,7 +24,7 @@ import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
 import { words } from '../messages';
 
-/** One flag a question, by its name; what is not given is answered as suggested. */
+/** One flag for each question of `new`, named after the question. A missing flag selects the suggested answer. */
 const answerFlags: readonly Flag[] = [
   {
     name: 'platform',
@@ -68,7 +68,7 @@ const answerFlags: readonly Flag[] = [
   },
 ];
 
-/** `regionwise new`: a topology to begin with, and its plan. */
+/** `regionwise new` creates a starter topology and its plan. */
 export const newCluster: Command = {
   name: 'new',
   operands: '',
@@ -119,7 +119,10 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   return exitCode.clean;
 }
 
-/** Answers every question by its flag, or as is suggested. A workload without --machines goes to the search of `design`. */
+/**
+ * Returns the new files, answering each question from its flag or with the suggested value. If a workload is given
+ * without `--machines`, the search of `design` chooses the machines.
+ */
 function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refusal {
   const given = answerFlags.map(({ name }) => [name, flags.text(name)]);
   const counted = countedStart(Object.fromEntries(given), options);

@@ -39,7 +39,7 @@ const messages = {
   several: tr('only one scenario can be simulated at a time: choose one of {names}'),
 } as const;
 
-/** `regionwise simulate`: a failure or a scenario, played to its end. */
+/** `regionwise simulate` simulates a failure or a scenario. */
 export const simulate: Command = {
   name: 'simulate',
   operands: 'PATH… --fail DOMAIN',
@@ -179,7 +179,7 @@ function answerOf(
   return play(input.files, { ...options, scenario });
 }
 
-/** The file of `--scenario`, else the scenarios among the operands; not those that only stand beside a topology. */
+/** Returns the path of `--scenario`, or else the scenarios among the operands. Scenarios that were not named are ignored. */
 function scenariosOf({ flags, paths, terminal }: Call, { files, locations, stdin }: InputSet): string[] {
   const flagged = flags.text('scenario');
   const named = new Set(
@@ -196,7 +196,7 @@ function scenariosOf({ flags, paths, terminal }: Call, { files, locations, stdin
     .map(({ path }) => path);
 }
 
-/** The report of the files with the played failure in it. Where it is goes to standard error: the answer alone is output. */
+/** Writes the HTML report with the simulation. Its path goes to standard error, so standard output has only the answer. */
 async function writePage(
   { paths, flags, language, terminal, style }: Call,
   files: readonly InputFile[],

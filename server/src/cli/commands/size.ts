@@ -19,7 +19,7 @@ const messages = {
   near: tr('. Did you mean {near}?'),
 } as const;
 
-/** `regionwise size`: what a workload needs of a cluster, and what the cluster has. */
+/** `regionwise size` compares the resources that a workload needs with the resources of a cluster. */
 export const size: Command = {
   name: 'size',
   operands: 'PATH…',
@@ -91,7 +91,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { result } = answer;
   if (name !== undefined) {
     printWarnings(result, call);
-    // A component alone stands for the number of its nodes.
+    // A bare component name such as `tikv` is short for `tikv.count`.
     const wanted = [name, `${name}.count`].map((one) => one.toLowerCase());
     const figures = result.figures.filter((figure) => wanted.includes(figure.name.toLowerCase()));
     if (figures.length === 0)

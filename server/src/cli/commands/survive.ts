@@ -10,7 +10,7 @@ import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
 
-/** `regionwise survive`: what every failure domain, and every pair of them, takes along. */
+/** `regionwise survive` shows the effect of losing each failure domain and each pair of domains. */
 export const survive: Command = {
   name: 'survive',
   operands: 'PATH…',

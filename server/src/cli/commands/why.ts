@@ -9,7 +9,7 @@ import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, 
 import { words } from '../messages';
 import { printAnswer } from '../output/print-answer';
 
-/** `regionwise why`: what PD does with a store or a Region, and why it does nothing. */
+/** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
 export const why: Command = {
   name: 'why',
   operands: 'PATH…',

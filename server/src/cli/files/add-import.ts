@@ -1,4 +1,4 @@
-/** `import FILE --update`: saved output goes into the folder of an earlier import. */
+/** This module implements `import FILE --update`, which adds saved output to the folder of an earlier import. */
 
 import { readFile, rename } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -19,7 +19,7 @@ import { pathIn } from './spelling';
 
 const noImport = tr('{folder} has no earlier import. Leave out --update for the first one.');
 
-/** Nothing is replaced until all new files are on the disk. */
+/** Adds the given files to the import in `folder`. No file is replaced until all added files are on the disk. */
 export async function addToFolder(
   call: Call,
   folder: string,
@@ -33,7 +33,7 @@ export async function addToFolder(
     try {
       files.push({ path, text: decode(await readFile(absoluteOf(path))) });
     } catch (error) {
-      // A file that is there and cannot be read must not be written anew.
+      // An existing file that cannot be read must not be overwritten.
       const reason = reasonOf(error);
       if (reason !== 'ENOENT')
         return refuse(message(words.cannotWrite, { path: pathIn(folder, path), reason }));

@@ -1,4 +1,4 @@
-/** Reading that stops at a limit. A pipe or a device has no size, and may never end. */
+/** This module reads input up to a size limit, because a pipe or a device has no size and may never end. */
 
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
@@ -8,7 +8,7 @@ const endless = tr(
   '{path} has more than the {limit} MiB that an input may have. For a schema, use `mysqldump --no-data`.',
 );
 
-/** All bytes of a stream. Undefined as soon as there are more than `bytesMost`; the stream is closed then. */
+/** Returns all bytes of a stream. If there are more than `bytesMost`, closes the stream and returns undefined. */
 export async function readStream(
   stream: AsyncIterable<Uint8Array>,
   bytesMost: number,
@@ -23,14 +23,14 @@ export async function readStream(
   return Buffer.concat(chunks);
 }
 
-/** The same for a file, a pipe or a device. Throws the system's error. */
+/** Reads a file, a pipe or a device. Returns undefined if it has more than `bytesMost` bytes. Throws on I/O errors. */
 export async function readAtMost(absolute: string, bytesMost: number): Promise<Buffer | undefined> {
   const info = await stat(absolute);
   if (!info.isFile()) return readStream(createReadStream(absolute), bytesMost);
   return info.size > bytesMost ? undefined : readFile(absolute);
 }
 
-/** The refusal of an input whose size is not known. */
+/** Returns the message for an input of unknown size that exceeds the limit. */
 export function beyondLimit(path: string, bytesMost: number): Message {
   return message(endless, { path, limit: bytesMost / 2 ** 20 });
 }

@@ -1,13 +1,13 @@
-/** Which files of a folder are read at all, so that nobody waits for data that is none of ours. */
+/** This module selects the files of a folder that are worth reading, so that unrelated data does not slow a run. */
 import { open, readFile, stat } from 'node:fs/promises';
 import { limits } from '#core/base';
 import { mayBeOurs } from '#core/input';
 import { decode } from '../../files/decode';
 
-/** The first keys of PD's rules stand in the first lines of a file. */
+/** The number of bytes sampled from a JSON file. PD's placement rules can be recognised from their first lines. */
 const headBytes = 4096;
 
-/** YAML always; JSON and SQL where a look at them finds our words, and they are not longer than we read. */
+/** Returns true for any YAML file, and for a JSON or SQL file within the size limit whose text looks like an input. */
 export async function isCandidate(absolute: string): Promise<boolean> {
   if (/\.ya?ml$/i.test(absolute)) return true;
   const isJson = /\.json$/i.test(absolute);
@@ -21,7 +21,7 @@ export async function isCandidate(absolute: string): Promise<boolean> {
   }
 }
 
-/** The first bytes of a file. */
+/** Returns the first `length` bytes of a file. */
 export async function headOf(absolute: string, length: number): Promise<Uint8Array> {
   const file = await open(absolute);
   try {

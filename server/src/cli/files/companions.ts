@@ -1,4 +1,4 @@
-/** The files that belong to those of a run and were not named themselves. */
+/** This module finds companion files: the plans, dumps and other files that belong to a file named on the command line. */
 
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -26,16 +26,19 @@ export interface LocatedFile {
   readonly absolute: string;
 }
 
-/** The text of a file under the name that the core looks for; as `companionFile` gives it. */
+/** Reads the file at `absolute` and names it `path`. The result is that of `companionFile`. */
 export type ReadBeside = (absolute: string, path: string) => Promise<InputFile | undefined>;
 
 export class Companions {
   private readonly known: Map<string, InputFile | undefined>;
   private readonly folders = new Map<string, Promise<readonly string[]>>();
-  /** Folders of which every file that may belong to another is known, or that have too many. */
+  /** The folders that need no further search, because all their candidates are known or there are too many. */
   private readonly settled = new Set<string>();
 
-  /** `given`: the files of the run. `withDumps`: whether dumps are looked for, as nobody named a folder of them. */
+  /**
+   * `given` has the files of the run by absolute path. `withDumps` enables the search for dumps, and is false if
+   * `--state` names their folder.
+   */
   constructor(
     given: ReadonlyMap<string, InputFile | undefined>,
     private readonly read: ReadBeside,
@@ -44,7 +47,7 @@ export class Companions {
     this.known = new Map(given);
   }
 
-  /** What belongs to a file of the run and is not known yet. */
+  /** Returns the companion files of `own` that have not been found before. */
   async of(own: LocatedFile): Promise<LocatedFile[]> {
     if (!mayBeOurs(own.file.path, own.file.text)) return [];
     const found = [...(await this.byName(own)), ...(await this.byContent(own))];
@@ -52,7 +55,7 @@ export class Companions {
     return found;
   }
 
-  /** The topologies that a scenario names, and what belongs to them. */
+  /** Returns the topologies that a scenario names, and their companion files. */
   private async ofScenario({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {
     const scenario = scenarioIn(file);
     const found: LocatedFile[] = [];
@@ -70,7 +73,7 @@ export class Companions {
     for (const { name } of neighboursOf(path, findDirectives({ path, text, start: 0 }, []))) {
       const isDump = isDumpName(name);
       if (isDump && !this.withDumps) continue;
-      // Most names are of the same folder, and most of these are not there.
+      // Most candidate names do not exist, so check the folder listing before trying to read the file.
       const [first = ''] = name.split('/');
       if (
         !first.startsWith('.') &&
@@ -88,7 +91,7 @@ export class Companions {
     return found;
   }
 
-  /** Of the rest of the folder, what the core finds to belong to the file. */
+  /** Returns the other files of the folder that belong to this file, judged by their content. */
   private async byContent({ file, absolute }: LocatedFile): Promise<LocatedFile[]> {
     const folder = dirname(absolute);
     if (this.settled.has(folder)) return [];

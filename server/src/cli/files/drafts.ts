@@ -1,4 +1,7 @@
-/** Several files that appear together. Each is written under another name first, and renamed when all are whole. */
+/**
+ * This module writes several files together. Each file is first written as a draft under a temporary name, and the
+ * drafts are renamed once all are complete.
+ */
 
 import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -9,14 +12,14 @@ import { makeFolder } from './put';
 import { holdingSignals } from './signals';
 
 export interface NewFile {
-  /** As messages name it. */
+  /** The path as shown in messages. */
   readonly path: string;
   readonly text: string | Iterable<string>;
 }
 
 export interface Draft {
   readonly path: string;
-  /** Absolute paths: where the text is, and where it belongs. */
+  /** The absolute paths of the temporary file and of its destination. */
   readonly draft: string;
   readonly target: string;
 }
@@ -24,8 +27,8 @@ export interface Draft {
 const draftName = /^\.regionwise-(\d+)-\d+$/;
 
 /**
- * Writes the drafts, and lets `commit` move them into place. Gives what went wrong, if anything. Ctrl-C stops the
- * writing, but waits for `commit`. No draft stays, and no new folder that is empty.
+ * Writes the drafts, then calls `commit` to move them into place. Returns an error message, or undefined on success.
+ * Ctrl-C interrupts the writing but not `commit`. Leftover drafts and new empty folders are always removed.
  */
 export function withDrafts(
   files: readonly NewFile[],
@@ -58,13 +61,13 @@ export function withDrafts(
   });
 }
 
-/** Removes the files of a folder whose names pass the test, as far as it can. */
+/** Removes the files of a folder whose names satisfy `isMeant`. Errors are ignored. */
 export async function removeNamed(folder: string, isMeant: (name: string) => boolean): Promise<void> {
   const names = await readdir(folder).catch(() => []);
   for (const name of names.filter(isMeant)) await rm(join(folder, name)).catch(() => undefined);
 }
 
-/** A process that was killed could not remove its drafts. In a container, it may have had the id of this one. */
+/** Removes the drafts of killed processes. In a container, a killed process may have had the same pid as this one. */
 function removeAbandoned(folder: string): Promise<void> {
   return removeNamed(folder, (name) => {
     const pid = Number(draftName.exec(name)?.[1] ?? 0);

@@ -3,15 +3,15 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { reasonOf } from '../../files/read-text';
 
-/** What a folder has that can be read to an end. */
+/** A subfolder or a regular file in a folder. */
 export interface Entry {
   readonly name: string;
   readonly isFolder: boolean;
 }
 
 /**
- * The files and folders in a folder, in the order of names. Passed over are pipes, sockets and devices, which
- * could keep a reader waiting for ever, and links to them, to folders, or to nowhere, as editors leave them.
+ * Returns the files and subfolders of a folder, sorted by name. Skips pipes, sockets and devices, which could block a
+ * reader forever. Also skips links that do not lead to a file, such as the dangling links that editors leave.
  */
 export async function entriesOf(folder: string): Promise<Entry[]> {
   const found = await readdir(folder, { withFileTypes: true });
@@ -27,7 +27,7 @@ async function leadsToFile(folder: string, entry: Dirent): Promise<boolean> {
   if (!entry.isSymbolicLink()) return entry.isFile();
   return stat(join(folder, entry.name)).then(
     (info) => info.isFile(),
-    // A file may be there that must not be seen: whoever reads it says so.
+    // Keep the entry on other errors, such as denied access, so that the reader reports the problem.
     (error: unknown) => !['ENOENT', 'ENOTDIR', 'ELOOP'].includes(reasonOf(error)),
   );
 }

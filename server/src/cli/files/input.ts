@@ -4,8 +4,8 @@ import { type InputSet, readInput } from './read';
 import { readStateFiles } from './state';
 
 /**
- * The files that an answer is made of. What was asked for and cannot be read refuses it: half of the files could
- * give half of a cluster. What merely stands beside them is told, and the answer is given.
+ * Reads the input files of an answer. Refuses if a named file is unreadable, because partial input could describe a
+ * partial cluster. An unreadable file that was only found in a folder is reported after the answer.
  */
 export async function readForAnswer({ paths, flags, terminal, miss }: Call): Promise<InputSet | Refusal> {
   const input = await readWithState(paths, terminal, flags.text('state'));
@@ -15,7 +15,7 @@ export async function readForAnswer({ paths, flags, terminal, miss }: Call): Pro
   return input;
 }
 
-/** The files of a command, with the dumps of the folder `state` where it names one. */
+/** Reads the files of a command and, if `state` names a folder, the dumps in that folder. */
 export async function readWithState(
   paths: readonly string[],
   terminal: Terminal,

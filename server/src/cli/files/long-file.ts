@@ -6,19 +6,19 @@ const mostBytes = 512 * 1024;
 
 const byteOrderMark = Buffer.from('\ufeff');
 
-/** Where a piece began that was read: its byte in the file, and its place in the text. */
+/** A known position in the file, as a byte offset (`byte`) and as an offset in the decoded text (`at`). */
 interface Mark {
   readonly byte: number;
   readonly at: number;
 }
 
 /**
- * A file in UTF-8 that is read piece by piece, as the text that `decode` would make of it. Whoever starts in its middle
- * mostly wants a few hundred bytes: the first piece is small, and the next are longer. `onRead` is told how many bytes
- * a long pass has behind it.
+ * A UTF-8 file that is read in pieces and yields the same text as `decode`. The pieces start small and grow, because
+ * most reads from the middle need only a few hundred bytes. During a long read, `onRead` receives the current byte
+ * offset.
  */
 export class LongFile implements LongText {
-  /** As far as the file was read, in order. Between two of them the text is ASCII if both differ by the same. */
+  /** The positions reached so far, in order. The text between two marks is ASCII if both offsets grow by the same amount. */
   private readonly marks: Mark[];
 
   constructor(
@@ -47,7 +47,7 @@ export class LongFile implements LongText {
     }
   }
 
-  /** The nearest place before an offset of which both are known. */
+  /** Returns the nearest position at or before a text offset whose byte offset is known. */
   private before(offset: number): Mark {
     const { marks } = this;
     let [low, high] = [0, marks.length - 1];
@@ -72,7 +72,7 @@ export class LongFile implements LongText {
   }
 }
 
-/** How many bytes hold no part of a character only; all of them where they are no UTF-8 at all. */
+/** Returns the length of `bytes` without an incomplete character at the end, or the full length for invalid UTF-8. */
 function wholeCharacters(bytes: Uint8Array): number {
   for (let back = 1; back <= Math.min(4, bytes.length); back++) {
     const byte = bytes[bytes.length - back] ?? 0;

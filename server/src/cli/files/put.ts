@@ -19,15 +19,15 @@ import { reasonOf } from '../../files/read-text';
 import { holdingSignals } from './signals';
 
 /**
- * Gives a file a new content, whole or not at all: written beside it and moved over it, with its mode and owner,
- * behind its links. What is no file, such as a pipe, just gets the bytes. Folders are made as needed. Throws what
- * the system says; the file is as it was then.
+ * Replaces the content of a file atomically, by writing a temporary file and renaming it. Keeps the mode and the
+ * owner, follows symbolic links, and creates missing folders. A pipe or a device is written directly. Throws on I/O
+ * errors, and leaves the file unchanged in that case.
  */
 export async function putFile(path: string, content: string | Uint8Array): Promise<void> {
   const old = await stat(path).catch(() => undefined);
   if (old !== undefined && !old.isFile()) return writeFile(path, content);
   const output = old === undefined ? undefined : ownOutput(path);
-  // `/dev/stdout` behind `> FILE`: another file in its place would get nothing of what is printed later.
+  // With `> FILE`, `/dev/stdout` is that file. Replacing the file would lose everything that is printed later.
   if (output !== undefined) return writeFileSync(output, content);
   const target = await behindLinks(path);
   await makeFolder(dirname(target));
@@ -45,17 +45,17 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
 }
 
 /**
- * A file that may be written, in a folder that may not be; a file of somebody else's; a file that is mounted by itself
- * into a container.
+ * The errors after which a file is overwritten in place. They occur if its folder is read-only, if another user owns
+ * the file, or if the file is mounted on its own into a container.
  */
 const mayStandAlone = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
-/** What is open for writing already, where it goes into this very file: standard output, or as `/dev/fd/5` names it. */
+/** Returns the descriptor that already writes to this file: standard output, standard error, or N for `/dev/fd/N`. */
 function ownOutput(path: string): number | undefined {
   const named = /\/fd\/(\d{1,4})$/.exec(path)?.[1];
   return [1, 2, ...(named === undefined ? [] : [Number(named)])].find((output) => {
     try {
-      // The ids of files on Windows have 64 bits, and as numbers those of two files can be equal.
+      // File ids on Windows have 64 bits, so two different ids can be equal as JavaScript numbers.
       const [file, opened] = [statSync(path, { bigint: true }), fstatSync(output, { bigint: true })];
       return file.dev === opened.dev && file.ino === opened.ino;
     } catch {
@@ -64,10 +64,10 @@ function ownOutput(path: string): number | undefined {
   });
 }
 
-/** As many links as the system follows. */
+/** The maximum number of symbolic links to follow, as in Linux. */
 const linksMost = 40;
 
-/** Where the content belongs: behind links, also behind one to a file that is still to be made. */
+/** Follows symbolic links and returns the final path, which need not exist yet. */
 async function behindLinks(path: string): Promise<string> {
   let target = path;
   for (let links = 0; links < linksMost; links++) {
@@ -78,7 +78,10 @@ async function behindLinks(path: string): Promise<string> {
   return target;
 }
 
-/** Not by `recursive`, which tries for ever where a folder like /proc takes none. Adds the new folders to `made`. */
+/**
+ * Creates a folder and its parents, and appends the new folders to `made`. Node's `recursive` option is avoided,
+ * because it loops forever below a folder such as /proc.
+ */
 export async function makeFolder(folder: string, made: string[] = []): Promise<void> {
   const isThere = () =>
     stat(folder).then(
@@ -95,17 +98,17 @@ export async function makeFolder(folder: string, made: string[] = []): Promise<v
   }
 }
 
-/** On the disk for certain before it takes the place of another. */
+/** Writes a new file and flushes it to the disk. Copies the owner and the mode of `like`. */
 async function writeNew(path: string, content: string | Uint8Array, like: Stats | undefined): Promise<void> {
   await writeFile(path, content, { flag: 'wx', flush: true });
   if (like === undefined) return;
   const { uid, gid, mode } = like;
-  // The mode goes last, as a new owner takes bits from it.
+  // Set the mode last, because `chown` clears some mode bits.
   await chown(path, uid, gid);
   await chmod(path, mode);
 }
 
-/** In place, where there is no other way. The old bytes still have their room on the disk if the new ones find none. */
+/** Overwrites a file in place, as a fallback. If the write fails, for example on a full disk, restores the old bytes. */
 async function overwrite(path: string, content: string | Uint8Array): Promise<void> {
   const old = await readFile(path);
   const file = await open(path, 'r+');

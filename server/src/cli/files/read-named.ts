@@ -15,11 +15,11 @@ const address = tr(
   'An address was given in place of a file. Read a running cluster with --pd URL or --prometheus URL, and put a password into REGIONWISE_PD_PASSWORD or REGIONWISE_PROMETHEUS_PASSWORD.',
 );
 
-/** A schema of 100,000 tables is smaller. A larger file is a dump with its data. */
+/** The size limit of an input. A schema of 100,000 tables is smaller, so a larger file is probably a dump with data. */
 const mebibytesMost = 256;
 const bytesMost = mebibytesMost * 2 ** 20;
 
-/** Reads these files whole, whatever they hold, and nothing beside them. `-` is standard input. */
+/** Reads exactly the named files in full, without their companion files. The path `-` means standard input. */
 export async function readNamed(
   paths: readonly string[],
   terminal: Terminal,

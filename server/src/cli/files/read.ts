@@ -18,31 +18,31 @@ import { asListed } from './spelling';
 
 const mebibyte = 1024 * 1024;
 
-/** Of a file that is too long: enough to tell whether it is ours. */
+/** The number of bytes read from an oversized file, which is enough to recognise its format. */
 const headBytes = 64 * 1024;
 
-/** Longer output is for `import`, or for `--state`. */
+/** The size limit of pasted output. Longer output must go through `import` or `--state`. */
 const pastedBytes = 64 * mebibyte;
 
 export interface InputSet {
   readonly files: readonly InputFile[];
-  /** Where the files are, by their paths; what came from standard input is nowhere. */
+  /** The absolute path of each file, by its display path. */
   readonly locations: ReadonlyMap<string, string>;
-  /** What was asked for and cannot be read. */
+  /** The errors for explicitly requested inputs that cannot be read. */
   readonly refusals: readonly Message[];
-  /** What stands in the folders that were asked for and cannot be read: nobody may have meant it. */
+  /** The errors for unreadable entries inside the requested folders. These entries may be unrelated to the run. */
   readonly unread: readonly Message[];
-  /** The path of what came from standard input, where something did. */
+  /** The path given to standard input, if it was read. */
   readonly stdin?: string;
 }
 
-/** The name of standard input where nobody says what file it stands for. */
+/** The name of standard input if `--stdin-filename` is not given. */
 const anonymous = '<stdin>';
 
 /**
- * Reads files, folders (with all that is below) and `-` (standard input), each file once. `stdinFilename`: the
- * file that standard input stands for, so that what belongs to it is found; on the disk it is not looked at.
- * `withDumps`: read those beside a topology, too.
+ * Reads files, folders (recursively) and `-` (standard input), each file once. Standard input replaces the file
+ * `stdinFilename`, whose companion files are then found as usual. If `withDumps` is true, the dumps beside a topology
+ * are read too.
  */
 export async function readInput(
   paths: readonly string[],
@@ -53,7 +53,7 @@ export async function readInput(
   const files: InputFile[] = [];
   const refusals: Message[] = [];
   const unread: Message[] = [];
-  /** Of every file read, where it is. */
+  /** The files read so far, by absolute path. The value is undefined if the file was unreadable. */
   const seen = new Map<string, InputFile | undefined>();
   const listed = new Map<string, string>();
   for (const path of paths) listed.set(path, await asListed(resolve(terminal.cwd, path)));
@@ -90,14 +90,14 @@ export async function readInput(
       seen.set(file, 'text' in read ? read : undefined);
       if ('text' in read) files.push(operands.has(file) ? read : { ...read, inFolder: true });
       else (found.isFolder ? unread : refusals).push(read);
-      // Other clusters of the folder get their answers, but not the one of this plan.
+      // Keep an unreadable plan, so that only its own cluster is refused and the other clusters are answered.
       if (!('text' in read) && found.isFolder && isPlanName(file))
         files.push({ path: shown(file), text: '', unreadable: read, companion: true });
     }
     unread.push(...found.locked.map(({ folder, error }) => unreadable(shown(folder), error)));
   }
   const companions = await readCompanions(seen, withDumps);
-  // The core decides whether the plan of a topology that was itself only found beside these matters.
+  // If a plan's topology was itself only found as a companion file, the core decides whether the plan matters.
   refusals.push(
     ...companions.flatMap(({ file }) => (file.companion && !file.state ? [] : (file.unreadable ?? []))),
   );
@@ -109,7 +109,7 @@ export async function readInput(
   return { ...governed, refusals, unread, ...(stdin === undefined ? {} : { stdin }) };
 }
 
-/** Adds the settings over the files, and says of each file which they are. Unreadable ones refuse nothing. */
+/** Adds the settings files that apply, and records them in each file's `governed`. Skips unreadable settings. */
 async function underSettings(
   files: readonly InputFile[],
   located: ReadonlyMap<string, string>,
@@ -137,7 +137,7 @@ async function underSettings(
   return { files: [...out, ...added], locations };
 }
 
-/** Reads what belongs to the files and was not named itself. */
+/** Reads the companion files of the files in `seen`. */
 async function readCompanions(
   seen: ReadonlyMap<string, InputFile | undefined>,
   withDumps: boolean,
@@ -152,11 +152,11 @@ async function readCompanions(
   return found;
 }
 
-/** What an operand names, in absolute paths. */
+/** The files that one operand expands to, as absolute paths. */
 interface Named {
   readonly isFolder: boolean;
   readonly files: string[];
-  /** Folders below that cannot be looked into. */
+  /** The subfolders that cannot be listed. */
   readonly locked: { readonly folder: string; readonly error: unknown }[];
 }
 
@@ -169,7 +169,7 @@ async function filesAt(path: string, absolute: string): Promise<Named | Message>
       const isEmpty = found.files.length + found.locked.length === 0;
       return isEmpty ? message(words.emptyFolder, { path }) : found;
     }
-    // A pipe is a file to `regionwise check <(generate)`.
+    // Accept a pipe, as in `regionwise check <(generate)`.
     if (info.isFile() || info.isFIFO()) return { isFolder: false, files: [absolute], locked: [] };
     return message(words.notAFile, { path });
   } catch (error) {
@@ -177,7 +177,7 @@ async function filesAt(path: string, absolute: string): Promise<Named | Message>
   }
 }
 
-/** Finds what may be ours below a folder, in the order of names. */
+/** Adds the candidate files below a folder to `found`, sorted by name. */
 async function walk(folder: string, entries: readonly Entry[], found: Named): Promise<void> {
   for (const { name, isFolder } of entries) {
     const path = join(folder, name);
@@ -202,10 +202,10 @@ async function readOne(absolute: string, path: string, isNamed = false): Promise
       return bytes === undefined ? beyondLimit(path, pastedBytes) : { path, ...decodeText(bytes) };
     }
     if (info.size > bytesMost) {
-      // What is none of ours may be as long as it likes.
+      // The size limit does not apply to files in a format that Regionwise does not read.
       const head = decode(await headOf(absolute, headBytes));
       const isForeign = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
-      // The beginning of pasted output would be a part of its cluster.
+      // Pasted output must be read in full, because its beginning would describe only a part of the cluster.
       if (isForeign && !(isNamed && looksPasted(head))) return { path, text: head };
       if (isForeign) bytesMost = pastedBytes;
     }
@@ -217,17 +217,17 @@ async function readOne(absolute: string, path: string, isNamed = false): Promise
   }
 }
 
-/** Relative to where the user stands (an absolute operand elsewhere stays absolute); always with `/`. */
+/** Returns a path relative to `cwd`, with forward slashes. An absolute operand outside `cwd` stays absolute. */
 export function displayPath(absolute: string, cwd: string, givenAbsolute: boolean): string {
   const path = relative(cwd, absolute);
   return (givenAbsolute && path.startsWith('..') ? absolute : path).replaceAll('\\', '/');
 }
 
-/** Names the neighbour that was probably meant. */
+/** Returns the message for a missing path, and suggests a similar name from the same folder. */
 async function missing(path: string, absolute: string): Promise<Message> {
   const name = basename(absolute);
   const neighbours = await readdir(dirname(absolute)).catch(() => []);
-  // A link to nowhere stands beside itself.
+  // A dangling link appears in the listing, and must not be suggested for itself.
   const near = nearest(
     name,
     neighbours.filter((other) => other !== name),

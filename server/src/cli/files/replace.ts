@@ -5,7 +5,7 @@ import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import { putFile } from './put';
 
-/** A file to be given a new text; `path` is its name in messages. */
+/** A file and its new text. `path` is the name shown in messages. */
 export interface Replacement {
   readonly path: string;
   readonly absolute: string;
@@ -14,14 +14,14 @@ export interface Replacement {
 }
 
 /**
- * Gives a file its new text in its old encoding, unless it is no longer what was checked. Gives what went wrong, if
- * anything; the file is as it was then.
+ * Writes the new text in the file's original encoding, unless the file has changed since it was read. Returns an
+ * error message and leaves the file unchanged on failure.
  */
 export async function replaceFile(replacement: Replacement): Promise<Message | undefined> {
   const { path, absolute, oldText, newText } = replacement;
   try {
     const original = (await stat(absolute)).isFile() ? await readFile(absolute) : undefined;
-    // A pipe cannot be read twice, let alone replaced.
+    // A pipe can be neither read twice nor replaced.
     if (original === undefined) return message(words.notReplaceable, { path });
     if (decode(original) !== oldText) return message(words.changedMeanwhile, { path });
     const bytes = encodeLike(newText, original);
@@ -34,8 +34,8 @@ export async function replaceFile(replacement: Replacement): Promise<Message | u
 }
 
 /**
- * Text as bytes in the encoding of `original`, with its byte order mark where it had one. Nothing where the
- * original does not come through unharmed (bytes that are no text): writing it would lose them.
+ * Encodes text in the encoding of `original`, and keeps its byte order mark. Returns undefined if `original` does not
+ * survive decoding and encoding, because writing would then lose bytes.
  */
 function encodeLike(text: string, original: Uint8Array): Uint8Array | undefined {
   const encode = encoderOf(original);

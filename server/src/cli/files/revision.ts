@@ -1,4 +1,4 @@
-/** `HEAD:topology.yaml`: a file or a folder as git has it, with what belonged to it then. */
+/** This module reads an operand such as `HEAD:topology.yaml` from git, with the companion files of that revision. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -17,7 +17,10 @@ const lostLink = tr(
   '{operand} is a symbolic link to a file that this revision does not have. Give the old file itself.',
 );
 
-/** One letter before the colon is a drive of Windows. A revision never begins with `-`, so git takes it for no option. */
+/**
+ * Splits `REVISION:PATH`, or returns undefined for any other operand. A single letter before the colon is a Windows
+ * drive. A revision must not begin with `-`, which git would read as an option.
+ */
 export function revisionOf(
   operand: string,
 ): { readonly revision: string; readonly path: string } | undefined {
@@ -26,8 +29,9 @@ export function revisionOf(
 }
 
 /**
- * The path counts from the current folder, else from the top of the repository. The files are read through a scratch
- * folder, so that their neighbours are found as on the disk. Dumps are left out: old ones say nothing of today.
+ * Reads a file or a folder at a revision. The path is relative to the current folder, or else to the repository root.
+ * The files are copied to a temporary folder, so that companion files are found as usual. Dumps are skipped, because
+ * old dumps do not describe the running cluster.
  */
 export async function readRevision(
   revision: string,

@@ -1,23 +1,26 @@
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 
-/** Both spellings of YAML's ending; the first that is there counts. */
+/** The names of a settings file. If both exist, the first is used. */
 const names = ['.regionwise.yaml', '.regionwise.yml'];
 
-/** Settings over a file: where they are, and the file as seen from their folder. */
+/** A settings file that applies to a file. `within` is that file's path, relative to the folder of the settings. */
 export interface SettingsOver {
   readonly absolute: string;
   readonly within: string;
 }
 
-/** Looks for settings from a file's folder upwards to the root of its repository; each folder is read once. */
+/** Finds the settings files between a file's folder and the root of its repository. Folder listings are cached. */
 export class SettingsLookup {
   private readonly folders = new Map<string, Promise<FolderLook>>();
 
-  /** `tops`: folders that stand for the project outside a repository: where the command runs, and what it was given. */
+  /** `tops` are the project roots outside a repository: the working directory and the operands. */
   constructor(private readonly tops: readonly string[]) {}
 
-  /** Nearest first. Outside a repository, up to a top, or the file's own folder alone: what lies above is not the project's. */
+  /**
+   * Returns the settings that apply to a file, nearest first. Outside a repository, only the file's own folder and
+   * folders inside `tops` count, because higher folders do not belong to the project.
+   */
   async over(file: string): Promise<SettingsOver[]> {
     const own = dirname(file);
     const found: { readonly folder: string; readonly absolute: string }[] = [];

@@ -1,8 +1,8 @@
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Runs `work` to its end even after Ctrl-C, so that it can finish or clean up. `stopped` is aborted when a signal comes,
- * and the process ends by that signal afterwards. Repeated signals change nothing: `npx` passes each one on again.
+ * Runs `work` to completion even after Ctrl-C, so that it can finish or clean up. A signal aborts `stopped`, and is
+ * raised again once `work` ends. Repeated signals are ignored, because `npx` forwards each signal a second time.
  */
 export async function holdingSignals<Result>(
   work: (stopped: AbortSignal) => Promise<Result>,

@@ -1,10 +1,10 @@
-/** Paths that Windows and macOS spell in other ways: wildcards, letter case and backslashes. */
+/** This module handles how paths differ on Windows and macOS: wildcards, letter case and backslashes. */
 import { lstat, readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 
 /**
- * Returns the operands with `*` and `?` expanded, in the order of names. The shells of Windows leave that to the program.
- * An operand stays as it is if it names a file, or if nothing matches it.
+ * Returns the operands with `*` and `?` expanded and sorted by name, because Windows shells do not expand them. An
+ * operand is unchanged if it names a file or matches no file.
  */
 export async function expandWildcards(operands: readonly string[], cwd: string): Promise<string[]> {
   const expanded: string[] = [];

@@ -17,7 +17,7 @@ export interface StateFiles {
   readonly refusals: readonly Message[];
 }
 
-/** Reads the dumps of `--state`: every `*.json` of the folder, none below. What cannot be read refuses the run. */
+/** Reads the dumps of `--state`: every `*.json` directly in the folder. Each unreadable file becomes a refusal. */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
   const { cwd } = terminal;
   const base = resolve(cwd, folder);

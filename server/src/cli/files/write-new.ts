@@ -4,13 +4,13 @@ import { reasonOf } from '../../files/read-text';
 import { words } from '../messages';
 import { type NewFile, withDrafts } from './drafts';
 
-/** Writes files that are not there yet, all or none, also after Ctrl-C. Gives what went wrong, if anything. */
+/** Creates all files or none, even after Ctrl-C, and never overwrites a file. Returns an error message on failure. */
 export function writeNewFiles(files: readonly NewFile[], cwd: string): Promise<Message | undefined> {
   return withDrafts(files, cwd, async (drafts) => {
     const written: string[] = [];
     for (const { path, draft, target } of drafts) {
       try {
-        // A rename would replace a file, so the name is taken first.
+        // A rename would replace an existing file, so first reserve the name with an exclusive create.
         await writeFile(target, '', { flag: 'wx' });
         written.push(target);
         await rename(draft, target);

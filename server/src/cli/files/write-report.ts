@@ -5,24 +5,24 @@ import type { ReportData } from '#core/model';
 import { reportPage, withNonce } from '../../report/page';
 import { writeText } from './write-text';
 
-/** Writes the report to a file of its own, folders made as needed. Gives what went wrong, if anything. */
+/** Writes the HTML report to `file`, and creates missing folders. Returns an error message on failure. */
 export async function writeReport(data: ReportData, file: string, cwd: string): Promise<Message | undefined> {
   const target = resolve(cwd, file);
   const page = reportPage(data, { hrefOf: (path) => hrefOf(resolve(cwd, path), dirname(target)) });
   return writePage(page, file, cwd);
 }
 
-/** The same for any page whose nonce is still to be filled in. */
+/** Fills in the nonce of a page and writes the page to `file`. Returns an error message on failure. */
 export async function writePage(page: string, file: string, cwd: string): Promise<Message | undefined> {
-  // From the content: the same input gives the same bytes. The page holds no secret that a nonce would guard.
+  // Derive the nonce from the content, so that the output is reproducible. A static page needs no secret nonce.
   const nonce = createHash('sha256').update(page).digest('base64url').slice(0, 22);
   return writeText(withNonce(page, nonce), file, cwd);
 }
 
-/** The way from the report to a source file; none to standard input, or to another drive. */
+/** Returns the relative link from the report to a source file, or undefined for standard input or another drive. */
 function hrefOf(source: string, folder: string): string | undefined {
   const way = relative(folder, source);
   if (isAbsolute(way) || source.endsWith('<stdin>')) return undefined;
-  // Beginning with `./`, no name can be taken for a scheme.
+  // The prefix `./` keeps a name from being read as a URL scheme.
   return `./${way.split(/[\\/]/).map(encodeURIComponent).join('/')}`;
 }

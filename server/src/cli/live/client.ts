@@ -1,4 +1,7 @@
-/** The only code of Regionwise that uses a network. It sends GET requests to one address, one at a time. */
+/**
+ * This HTTP client is the only code of Regionwise that uses a network. It sends GET requests to one address, one at a
+ * time.
+ */
 
 import type { Agent, IncomingMessage } from 'node:http';
 import { type Arguments, type Message, message, printBytes, type Template } from '#core/base';
@@ -17,11 +20,11 @@ export interface Reply {
 export interface ClientOptions {
   /** The contents of PEM files. */
   readonly tls: { readonly ca?: Buffer; readonly cert?: Buffer; readonly key?: Buffer };
-  /** For each request, to the end of its reply. */
+  /** The time limit of each request, up to the end of its reply. */
   readonly timeoutSeconds: number;
 }
 
-/** Ends the reading of a server. `readLive` turns it into a value. */
+/** The error that aborts reading from a server. `readLive` catches it and returns its problem as a value. */
 export class LiveError extends Error {
   constructor(readonly problem: Message) {
     super(problem.template.en);
@@ -33,12 +36,12 @@ const passingStatuses = [429, 502, 503, 504];
 const passingReasons = ['ECONNRESET', 'EPIPE', 'EAI_AGAIN'];
 const replyBytesMost = 64e6;
 const excerptLength = 200;
-/** Far more than an excerpt, so that no secret in it is cut before it is masked. */
+/** The number of characters that are masked. It is far longer than an excerpt, so that no secret is cut before masking. */
 const maskedLength = 2 ** 20;
-/** The longest delay of a timer. */
+/** The longest delay that a Node timer supports. */
 const timeoutMsMost = 2 ** 31 - 1;
 
-/** The message for an error code of the system, of TLS or of HTTP. Any other error is the program's own, and has none. */
+/** Returns the message for a system, TLS or HTTP error code. Returns undefined for any other error, which is a bug. */
 export function connectionProblem(code: string): Template | undefined {
   if (!/^[A-Z][A-Z\d_]+$/.test(code)) return undefined;
   if (/CERT|SSL|TLS|SIGNATURE|_CA$|_PURPOSE$/.test(code)) return messages.tls;
@@ -55,7 +58,10 @@ export class Client {
     private readonly options: ClientOptions,
   ) {}
 
-  /** The reply, whatever its status. Tries three times if a fault may pass. Throws `LiveError` if there is no reply. */
+  /**
+   * Returns the reply, whatever its status. Tries three times on transient errors. Throws `LiveError` if there is no
+   * reply.
+   */
   async get(path: string): Promise<Reply> {
     for (let attempt = 0; ; attempt++) {
       const delayMs = retryDelaysMs[attempt];
@@ -72,12 +78,12 @@ export class Client {
     }
   }
 
-  /** An error about this server: `{address}` is filled in. */
+  /** Returns an error about this server, with `{address}` filled in. */
   error(template: Template, args: Arguments = {}): LiveError {
     return new LiveError(message(template, { address: this.endpoint.address, ...args }));
   }
 
-  /** The error for a reply that is not what `server` would send. */
+  /** Returns the error for a reply that `server` (PD or Prometheus) would not normally send. */
   unexpected({ path: whole, status, text }: Reply, server: string): LiveError {
     const { prefix } = this.endpoint;
     const path = whole.replace(/\?.*/, '');
@@ -87,7 +93,7 @@ export class Client {
     return this.error(messages.status, { path, status, text: this.excerpt(text) });
   }
 
-  /** The start of a text from the server, fit to be printed. */
+  /** Returns the beginning of a text from the server, with secrets masked. */
   excerpt(text: string): string {
     return masked(text.trim().slice(0, maskedLength), this.endpoint.secrets).slice(0, excerptLength);
   }
@@ -99,9 +105,9 @@ export class Client {
   private async send(path: string): Promise<Reply> {
     const { address, authorization } = this.endpoint;
     const { tls, timeoutSeconds: seconds } = this.options;
-    // Loaded only now, so that no other command pays for them.
+    // Load these modules lazily, so that they do not slow the start of other commands.
     const http = address.startsWith('https:') ? await import('node:https') : await import('node:http');
-    // Node's global agent may obey proxy variables, and a variable may turn its check of certificates off.
+    // Use a private agent: environment variables can give Node's global agent a proxy, or disable certificate checks.
     this.agent ??= new http.Agent({ keepAlive: true, maxSockets: 1, rejectUnauthorized: true, ...tls });
     const signal = AbortSignal.timeout(Math.min(seconds * 1000, timeoutMsMost));
     const options = {

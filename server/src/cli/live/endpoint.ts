@@ -1,24 +1,24 @@
-/** An address from the command line, with what it takes to be let in there. */
+/** This module reads the address of a server from the command line, and its credentials from the environment. */
 
 import { type Message, message } from '#core/base';
 import type { Terminal } from '../terminal';
 import { messages } from './messages';
 
 export interface Endpoint {
-  /** Without a user and without a slash at its end: fit to be printed. */
+  /** The URL without a user name or a trailing slash. It is safe to print. */
   readonly address: string;
-  /** How its environment variables begin. */
+  /** The prefix of this server's environment variables, such as `REGIONWISE_PD`. */
   readonly prefix: string;
   readonly authorization: string | undefined;
-  /** What must never be printed, even if a reply repeats it. */
+  /** The strings that must never be printed, even if a reply repeats them. */
   readonly secrets: readonly string[];
 }
 
 const examples = { pd: 'http://10.0.1.1:2379', prometheus: 'http://10.0.1.1:9090' } as const;
 
 /**
- * Reads the value of `--pd` or `--prometheus`. Each has its own variables, so that one server never gets the other's
- * secret. A message does not repeat the value, which may hold one.
+ * Parses the value of `--pd` or `--prometheus`. Each server has its own variables, so it never receives the secret of
+ * the other. Error messages do not repeat the value, because it may contain a secret.
  */
 export function readEndpoint(
   flag: keyof typeof examples,

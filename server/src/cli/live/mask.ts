@@ -8,13 +8,13 @@ const namedEntities: Readonly<Record<string, string>> = {
   "'": 'apos',
 };
 
-/** A server's text without these secrets, also where it repeats them escaped for an address, JSON or HTML. */
+/** Returns a server's text with the secrets masked, including their URL, JSON and HTML escapes. */
 export function masked(text: string, secrets: readonly string[]): string {
   const patterns = secrets.map((secret) => new RegExp([...secret].map(spellings).join(''), 'gi'));
   return withoutUrlSecrets(patterns.reduce((rest, pattern) => rest.replace(pattern, '***'), text));
 }
 
-/** A pattern for one character. No encoding changes letters and digits. */
+/** Returns a regular expression for all escaped forms of a character. Letters and digits are never escaped. */
 function spellings(character: string): string {
   if (/[a-z\d]/i.test(character)) return character;
   const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0');

@@ -1,15 +1,18 @@
-/** All Regions of a PD, page by page. */
+/** This module reads all Regions from PD, page by page. */
 
 import type { Client } from './client';
 import { messages } from './messages';
 import { pdApi, pdJson } from './pd-api';
 
-/** PD allows 10,240. Smaller pages hold its lock for less time, and need less memory here. */
+/**
+ * The number of Regions per request. PD allows 10,240, but smaller pages hold PD's lock for less time and use less
+ * memory.
+ */
 const pageSize = 2048;
-/** Their pages take about 1 GB of memory. */
+/** The maximum number of Regions. Their compressed pages take about 1 GB of memory. */
 const regionsMost = 20_000_000;
 
-/** Keys are hexadecimal, in capitals. */
+/** The key range of a Region. Keys are in upper-case hexadecimal. */
 interface Region {
   readonly start_key: string;
   readonly end_key: string;
@@ -17,21 +20,21 @@ interface Region {
 
 interface Page {
   readonly regions: readonly Region[];
-  /** The items of the list, without its brackets. */
+  /** The JSON of `regions`, without the enclosing brackets. */
   readonly text: string;
 }
 
 export interface RegionList {
   readonly count: number;
-  /** Whether the Regions cover all keys. */
+  /** True if the Regions cover all keys. */
   readonly isComplete: boolean;
-  /** As `pd-ctl region` prints it. It can be read more than once. */
+  /** The JSON in the format of `pd-ctl region`. It can be iterated more than once. */
   readonly text: Iterable<string>;
 }
 
 /**
- * `counted` is PD's own count before the first page. Pages are kept compressed: a million Regions take tens of MB, and
- * leave no temporary file. Throws `LiveError`.
+ * Reads all Regions. `counted` is the number of Regions that PD reported beforehand. Pages are compressed in memory,
+ * so a million Regions take tens of MB and need no temporary file. Throws `LiveError`.
  */
 export async function readRegions(
   client: Client,
@@ -40,7 +43,7 @@ export async function readRegions(
 ): Promise<RegionList> {
   if (counted > regionsMost)
     throw client.error(messages.tooManyRegions, { count: counted, most: regionsMost });
-  // Regions split while they are read, but not this many.
+  // Regions may split while they are read, but more than this means that the paging does not end.
   const most = 2 * counted + 1000;
   let received = 0;
   const { deflateRawSync, inflateRawSync } = await import('node:zlib');
@@ -54,7 +57,7 @@ export async function readRegions(
       isComplete &&= start_key <= packedEnd;
       packedEnd = end_key;
     }
-    // The copy frees the rest of zlib's buffer.
+    // Copy the result, so that zlib's larger buffer can be freed.
     packed.push(Buffer.from(deflateRawSync((count === 0 ? '' : ',\n') + text, { level: 1 })));
     count += regions.length;
     onPage(count);
@@ -69,7 +72,7 @@ export async function readRegions(
     if (first === undefined || last === undefined) break;
     const isBehind = first.end_key !== '' && first.end_key <= key;
     if (isBehind || (last.end_key !== '' && last.end_key <= key)) throw client.error(messages.stuckPages);
-    // Pages are no snapshot. A Region that merged since the last page replaces those that it now covers.
+    // The pages are not a snapshot. A Region that merged since the last page replaces the Regions that it now covers.
     const kept = previous.regions.filter(({ start_key }) => start_key < first.start_key);
     pack(kept.length === previous.regions.length ? previous : pageOf(kept));
     previous = page;
@@ -85,7 +88,7 @@ export async function readRegions(
 }
 
 async function readPage(client: Client, hexKey: string): Promise<Page> {
-  // The key goes as raw bytes, because PD before v8.5 ignores `format=hex`.
+  // Send the key as raw bytes, because PD before v8.5 ignores `format=hex`.
   const reply = await client.get(
     `${pdApi}/regions/key?key=${hexKey.replace(/../g, '%$&')}&limit=${pageSize}`,
   );
@@ -99,14 +102,14 @@ async function readPage(client: Client, hexKey: string): Promise<Page> {
         : regions?.every(({ start_key, end_key }) => isHex(start_key) && isHex(end_key)) === true,
   );
   const regions = page.regions ?? [];
-  // Writing the Regions again would take as long as reading them. PD's own text serves where the list is all it has.
+  // Reuse PD's text if the reply has no other list, because serialising the Regions takes as long as parsing them.
   const { text } = reply;
   return Object.keys(page).join() === 'count,regions' && regions.length > 0
     ? { regions, text: text.slice(text.indexOf('[') + 1, text.lastIndexOf(']')) }
     : pageOf(regions);
 }
 
-/** A page of some of the Regions, written anew. */
+/** Returns a page with these Regions, serialised again. */
 function pageOf(regions: readonly Region[]): Page {
   return { regions, text: JSON.stringify(regions).slice(1, -1) };
 }

@@ -1,4 +1,4 @@
-/** A running cluster as its PD describes it. */
+/** This module reads the state of a running cluster from its PD. */
 
 import { message } from '#core/base';
 import type { DumpKind, ImportedDump, Inventory } from '#core/input';
@@ -16,7 +16,7 @@ export interface PdInventory {
 /** Reads the dumps that `--state` takes. Throws `LiveError`. */
 export async function readPd(client: Client, progress: Progress): Promise<PdInventory> {
   const dumps: ImportedDump[] = [];
-  // A dump keeps PD's text, because its ids are too large for numbers.
+  // A dump keeps PD's original text, because PD's ids are too large for JavaScript numbers.
   async function read<Json>(
     path: string,
     isExpected: (json: Json) => boolean,
@@ -42,7 +42,7 @@ export async function readPd(client: Client, progress: Progress): Promise<PdInve
   await read('/health', isList, 'health');
   await read<object>('/config', (json) => 'replication' in json, 'config');
   const rules = await client.get(`${pdApi}/config/placement-rule`);
-  // With 412 the text says that placement rules are off, which `--state` understands.
+  // Status 412 means that placement rules are disabled. `--state` understands that reply.
   if (rules.status !== 412) pdJson(client, rules, isList);
   dumps.push({ kind: 'rules', text: rules.text });
   const running = (await read('/schedulers', isList)) ?? [];

@@ -1,4 +1,4 @@
-/** `import --pd URL --prometheus URL`. */
+/** This module implements `import --pd URL --prometheus URL`. */
 
 import { resolve } from 'node:path';
 import { message, render } from '#core/base';
@@ -26,12 +26,12 @@ import { readPd } from './pd';
 
 type LiveCall = Pick<Call, 'flags' | 'language' | 'terminal'>;
 
-/** Ten years: a longer history would only be many empty queries. */
+/** The limit of `--days`: ten years. A longer history would only send many empty queries. */
 const daysMost = 3650;
-/** The bundle of all public CAs has some 200 KB. */
+/** The size limit of a certificate file. The bundle of all public CAs is about 200 KB. */
 const certificateBytesMost = 8 * 2 ** 20;
 
-/** Reads the servers that the flags name. Without such a flag it gives no parts, and touches no network. */
+/** Reads the servers of `--pd` and `--prometheus`. Without these flags, returns an empty list and uses no network. */
 export async function readLive(call: LiveCall, files: readonly InputFile[]): Promise<NonNullable<Read>> {
   const { flags, language, terminal } = call;
   try {
@@ -69,7 +69,7 @@ export async function readLive(call: LiveCall, files: readonly InputFile[]): Pro
   }
 }
 
-/** Pasted output has the SQL ports of the TiDB servers, which Prometheus lacks. */
+/** Returns true if a file lists TiDB servers. Pasted output has their SQL ports, which Prometheus lacks. */
 function hasTidb({ text }: InputFile): boolean {
   const read = readPasted(text);
   return (
@@ -77,7 +77,7 @@ function hasTidb({ text }: InputFile): boolean {
   );
 }
 
-/** A flag, and those of which it needs one. */
+/** The dependencies between flags. Each flag requires at least one of the flags in its list. */
 const needs = [
   ['cluster', ['prometheus']],
   ['days', ['prometheus']],

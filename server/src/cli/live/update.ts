@@ -1,4 +1,7 @@
-/** `import --update`: a new reading goes into the folder of an earlier one. The topology is left alone. */
+/**
+ * This module implements `import --update`, which refreshes the plan and the dumps of an earlier import. The topology
+ * is not changed.
+ */
 
 import { lstat, readFile, rename, rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -17,10 +20,13 @@ import { printWarnings } from '../output/warnings';
 import { messages } from './messages';
 
 const planName = 'topology.plan.yaml';
-/** What earlier releases left in `state` after Ctrl-C. */
+/** Matches the temporary files that earlier releases left in `state` after Ctrl-C. */
 const oldDraftName = /^[a-z-]+\.json\.[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
-/** Nothing is replaced until all new dumps are on the disk. From then on, Ctrl-C waits until all is replaced. */
+/**
+ * Updates the import in `folder`. No file is replaced until all new dumps are on the disk. After that point, Ctrl-C
+ * waits until all files are replaced.
+ */
 export async function updateFolder(
   call: Call,
   folder: string,

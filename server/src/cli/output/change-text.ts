@@ -4,7 +4,7 @@ import { changeSummary, changeWords, stepFacts } from '#core/present';
 import type { Print } from './check-text';
 import { summaryText } from './summary-text';
 
-/** The summary, what is refused or risky, then the steps. Commands are not indented, so that they can be pasted. */
+/** Formats a change plan: the summary, refusals and risks, then the steps. Commands are not indented, for easy pasting. */
 export function changeText(result: ChangeResult, { style, language }: Print): string {
   const { colon } = punctuation(language);
   const word = (key: keyof typeof changeWords) => translate(changeWords[key], language);

@@ -28,13 +28,13 @@ export interface Print {
   readonly language: Language;
 }
 
-/** Other places that a finding names; more hide the next finding, and are all in the JSON. */
+/** The maximum number of related places printed per finding. The JSON has all of them. */
 const relatedShown = 4;
 
-/** Data that is offline now comes before all other findings. */
+/** The code of the finding that data is offline now. It is printed before all other findings. */
 const outageCode = 'state/offline-now';
 
-/** The findings as a person reads them, file by file. `texts`: path to text, for the source lines. */
+/** Formats the findings for a terminal, file by file. `texts` maps each path to its text, for the source excerpts. */
 export function checkText(result: CheckResult, texts: ReadonlyMap<string, string>, print: Print): string {
   const blocks = result.fixed === undefined ? [] : fixedLines(result.fixed, print);
   const outages: string[] = [];
@@ -53,7 +53,7 @@ export function checkText(result: CheckResult, texts: ReadonlyMap<string, string
   return `${[...outages, ...blocks, summary.join('\n')].join('\n\n')}\n`;
 }
 
-/** Names the files that were not understood, and says what is read. */
+/** Returns lines that name the unrecognised files and list the supported formats. */
 export function notUnderstoodLines(
   { notUnderstood = [] }: CheckResult,
   language: Language,
@@ -75,12 +75,12 @@ export function notUnderstoodLines(
     .concat(translate(words.whatIsRead, language).split('\n'));
 }
 
-/** How many files a summary speaks for. */
+/** Returns the number of files that were checked, without those that were not understood. */
 export function checkedCount({ summary, notUnderstood = [] }: CheckResult): number {
   return summary.files - notUnderstood.length;
 }
 
-/** Of files with nothing in them, “no findings” would hide that an export failed. */
+/** Returns a note for each empty file, because “no findings” alone would hide a failed export. */
 function emptyFiles(
   { files }: CheckResult,
   texts: ReadonlyMap<string, string>,
@@ -103,19 +103,19 @@ function fixedLines(fixed: readonly FixedResult[], { style, language }: Print): 
   return [lines.join('\n')];
 }
 
-/** `path:line:column`, counted from 1, as terminals and editors link it. */
+/** Returns `path:line:column`, counted from 1, which terminals and editors show as a link. */
 export function where(path: string, range: Range): string {
   return `${sanitizeLine(path)}:${range.start.line + 1}:${range.start.character + 1}`;
 }
 
-/** Place, severity, code and message in one line. */
+/** Returns one line with the place, severity, code and message of a finding. */
 export function findingTitle(path: string, finding: FindingResult, { style, language }: Print): string {
   const { range, severity, code, message: said } = finding;
   const name = style.severity[severity](severityName(severity, language));
   return `${style.strong(where(path, range))}  ${name}  ${style.faint(code)}  ${sanitizeLine(said)}`;
 }
 
-/** The title, the source line, other places and fixes. `lines` come from `sourceLines`. */
+/** Returns the title, source line, related places and fixes of a finding. `lines` comes from `sourceLines`. */
 export function findingLines(
   path: string,
   finding: FindingResult,
@@ -146,7 +146,7 @@ export function findingLines(
   return out;
 }
 
-/** How many of each severity, in how many files. */
+/** Returns the closing lines, which count the findings of each severity and the files. */
 export function summaryLines(result: CheckResult, { style, language }: Print): string[] {
   const { notUnderstood = [] } = result;
   if (notUnderstood.length > 0 && checkedCount(result) === 0)

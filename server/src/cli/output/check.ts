@@ -17,7 +17,7 @@ export function isCheckFormat(word: string): word is CheckFormat {
   return checkFormats.some((format) => format === word);
 }
 
-/** The result of `check` in a format. `texts`: path to text, for the source lines. */
+/** Formats the result of `check`. `texts` maps each path to its text, for the source excerpts. */
 export function printCheck(
   format: CheckFormat,
   result: CheckResult,
@@ -58,12 +58,12 @@ const level: Readonly<Record<Severity, string>> = {
   hint: 'notice',
 };
 
-/** Workflow commands that GitHub shows on the lines of a pull request; one line a finding. */
+/** Returns one GitHub workflow command per finding. GitHub shows them as annotations in a pull request. */
 function checkGithub(result: CheckResult): string {
   return result.files
     .flatMap(({ path, findings }) =>
       findings.map(({ severity, code, message, range: { start, end } }) => {
-        // GitHub takes columns only where start and end share a line.
+        // GitHub accepts columns only if the range is on one line.
         const columns =
           start.line === end.line
             ? `,col=${start.character + 1},endColumn=${Math.max(end.character, start.character + 1)}`
@@ -77,7 +77,7 @@ function checkGithub(result: CheckResult): string {
     .join('');
 }
 
-/** As GitHub's toolkit escapes the text behind `::`. */
+/** Escapes the message of a workflow command, as GitHub's toolkit does. */
 function data(text: string): string {
   return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }
@@ -86,7 +86,7 @@ function property(text: string): string {
   return data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
 }
 
-/** A summary and one table a file, for a comment below a pull request. */
+/** Returns a summary and one table per file, for a comment on a pull request. */
 function checkMarkdown(result: CheckResult, language: Language): string {
   const counts = severities
     .map((severity) => [severity, countOf(result.summary, severity)] as const)

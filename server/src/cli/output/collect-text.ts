@@ -8,7 +8,7 @@ const messages = {
   fill: tr('No file gives these: set them first, such as {name}=….'),
 };
 
-/** A script for a POSIX shell, with what each dump is for. */
+/** Returns a POSIX shell script that takes the dumps, with a comment on the purpose of each. */
 export function collectText({ cluster, folder, dumps }: CollectResult, language: Language): string {
   const about = cluster ?? translate(messages.any, language);
   const comment = (text: string) => `# ${sanitizeLine(text)}`;

@@ -8,15 +8,15 @@ import type { Terminal } from '../terminal';
 import { type CheckFormat, checkFormats, isCheckFormat, printCheck } from './check';
 import type { Print } from './check-text';
 
-/** Where a result goes, and in which format. `-` is standard output. */
+/** An output file and its format. The file `-` is standard output. */
 export interface Destination {
   readonly format: CheckFormat;
   readonly file: string;
 }
 
 /**
- * What `--format` and `--output FORMAT=FILE` ask for. Standard output has text unless it is told otherwise, by
- * `--format` or by an output to `-`.
+ * Returns the destinations of `--format` and `--output FORMAT=FILE`. Standard output gets text, unless `--format` or
+ * an output to `-` selects another format.
  */
 export function destinations(flags: FlagValues): readonly Destination[] | Refusal {
   const outputs: Destination[] = [];
@@ -34,15 +34,15 @@ export function destinations(flags: FlagValues): readonly Destination[] | Refusa
 }
 
 interface Delivery {
-  /** Path to text, for the source lines. */
+  /** The text of each file by its path, for the source excerpts. */
   readonly texts: ReadonlyMap<string, string>;
   readonly print: Print;
   readonly terminal: Terminal;
-  /** Standard output, or what stands in for it where the text of a file is printed there. */
+  /** Writes to standard output, or to standard error if standard output carries a fixed file or a diff. */
   readonly write: (text: string) => void;
 }
 
-/** Hands the result to all that asked for it, files without colour. Gives what could not be written. */
+/** Writes the result to every destination, without colour in files. Returns the errors of the failed writes. */
 export async function deliver(
   result: CheckResult,
   targets: readonly Destination[],

@@ -17,10 +17,10 @@ const messages = {
   size: tr('what to buy'),
 };
 
-/** With the title, the commands and the path of the report, so many fit on one screen. */
+/** The number of clusters that fit on one screen with the title, the commands and the path of the report. */
 const clustersMost = 17;
 
-/** One line for each cluster, and four commands to go on with. */
+/** Formats the demo: one line per cluster, and up to four commands to try next. */
 export function demoText({ clusters }: ReportData, print: Print): string {
   const { style, language } = print;
   const format = formatIn(language);
@@ -46,14 +46,14 @@ export function demoText({ clusters }: ReportData, print: Print): string {
   return `${[style.strong(format(messages.title)), '', ...table, '', style.strong(format(messages.next)), ...commands].join('\n')}\n`;
 }
 
-/** Errors and warnings. */
+/** Returns the number of errors and warnings. */
 function mistakesOf({ file }: ClusterReport): number {
   return file.findings.filter(({ severity }) => atLeast(severity, 'warning')).length;
 }
 
 type Suggestion = readonly [ClusterReport, 'check' | 'survive' | 'simulate' | 'size', ...flags: string[]];
 
-/** For each command, a cluster of which it has something to say. */
+/** Chooses, for each command, a cluster that demonstrates the command well. */
 function suggestions(clusters: readonly ClusterReport[]): Suggestion[] {
   const faulty = clusters.toSorted((a, b) => mistakesOf(b) - mistakesOf(a))[0];
   const healthy = clusters.findLast(

@@ -5,8 +5,8 @@ import { coveredText, sanitizeLine } from '#core/base';
 const maxEditLength = 4000;
 
 /**
- * Returns the change to a file as a unified diff that `git apply` and `patch -p1` take. It has fewer lines of context where that
- * leaves a secret out. If a secret is still in it, that is covered, and the diff then no longer applies.
+ * Returns the change to a file as a unified diff for `git apply` or `patch -p1`. The context is shortened if that
+ * leaves out a secret. A secret that remains is masked, and the diff then no longer applies.
  */
 export function unifiedDiff(path: string, before: string, after: string): string {
   if (before === after) return '';
@@ -25,7 +25,7 @@ function patchOf(before: string, after: string, context: number): StructuredPatc
   );
 }
 
-/** Returns the patch with the lines of the covered texts in place of its own. */
+/** Returns the patch with the secrets in its lines masked. */
 function covered(patch: StructuredPatch, path: string, before: string, after: string): StructuredPatch {
   const [old = [], fresh = []] = [before, after].map((text) => coveredText(path, text).split('\n'));
   const hunks = patch.hunks.map((hunk) => {
@@ -34,7 +34,7 @@ function covered(patch: StructuredPatch, path: string, before: string, after: st
       if (line.startsWith('-')) return `-${old[oldAt++]}`;
       if (line.startsWith('+')) return `+${fresh[newAt++]}`;
       if (!line.startsWith(' ')) return line;
-      // A fix of the syntax may show that an unchanged line has a secret.
+      // A syntax fix can reveal a secret in an unchanged line, so use whichever version of the line is masked.
       const [was, is] = [` ${old[oldAt++]}`, ` ${fresh[newAt++]}`];
       return is === line ? was : is;
     });
@@ -43,7 +43,7 @@ function covered(patch: StructuredPatch, path: string, before: string, after: st
   return { ...patch, hunks };
 }
 
-/** Only the lines that go (`-`) and come (`+`), safe to print. */
+/** Returns only the removed (`-`) and added (`+`) lines, made safe to print. */
 export function changedLines(path: string, before: string, after: string): string[] {
   return covered(patchOf(before, after, 0), path, before, after)
     .hunks.flatMap(({ lines }) => lines)
@@ -51,7 +51,7 @@ export function changedLines(path: string, before: string, after: string): strin
     .map((line) => sanitizeLine(line.trimEnd()));
 }
 
-/** One hunk that removes all old lines and adds all new ones. */
+/** Returns a patch with one hunk that removes all old lines and adds all new lines. */
 function wholeFile(before: string, after: string): StructuredPatch {
   const removal = structuredPatch('', '', before, '');
   const [removed] = removal.hunks;
@@ -61,7 +61,7 @@ function wholeFile(before: string, after: string): StructuredPatch {
   return { ...removal, hunks: [{ oldStart: 1, oldLines, newStart: 1, newLines, lines }] };
 }
 
-/** A path as git writes it: in quotes, with numbers for bytes, where it would not end with its line or not be seen. */
+/** Quotes a path as git does, with octal escapes, if it has control characters, quotes or backslashes. */
 function named(path: string): string {
   if (sanitizeLine(path) === path && !/[\t"\\]/.test(path)) return path;
   const bytes = [...Buffer.from(path)].map((byte) =>

@@ -1,6 +1,6 @@
 import type { Style } from '../style';
 
-/** A rule's page for a terminal: Markdown reads well as it is; headings stand out, fences and their words step back. */
+/** Formats a rule's Markdown page for a terminal: headings become bold, and code fences become faint. */
 export function markdownText(markdown: string, style: Style): string {
   let fenced = false;
   return markdown

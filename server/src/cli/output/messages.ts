@@ -4,7 +4,7 @@ export const reportTitle = tr('Regionwise report');
 
 export const writtenTo = tr('The report is in {path}: {url}');
 
-/** Words of the printed answers. */
+/** The messages in the printed answers. */
 export const words = {
   also: tr('also'),
   moreRelated: tr('further places: {count}'),

@@ -4,7 +4,7 @@ import type { Call } from '../command';
 import { summaryHead, summaryText } from './summary-text';
 import { printWarnings } from './warnings';
 
-/** The flags that say which cluster is meant. */
+/** The flags that select the cluster. Suggested commands repeat them. */
 const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version'];
 
 type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
@@ -19,7 +19,7 @@ export function printAnswer<Result extends Warned>(
   new AnswerPrinter(call, summarize, all).finish(result);
 }
 
-/** The same in two parts: the head of the summary while the extras are worked out, and then the rest. */
+/** Prints an answer in two parts: the head of the summary as soon as it is known, and the rest when the work ends. */
 export class AnswerPrinter<Result extends Warned> {
   private head = '';
 
@@ -29,7 +29,7 @@ export class AnswerPrinter<Result extends Warned> {
     private readonly all = call.flags.has('all'),
   ) {}
 
-  /** JSON waits for the whole result. Later previews have the same head. */
+  /** Prints the head of the summary. Does nothing for JSON, or after the first call, because the head does not change. */
   preview(result: Result): void {
     const { call, all } = this;
     if (call.flags.text('format') === 'json' || this.head !== '') return;

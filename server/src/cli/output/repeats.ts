@@ -2,10 +2,10 @@ import { type Language, message, render } from '#core/base';
 import type { FindingResult } from '#core/model';
 import { words } from './messages';
 
-/** More line numbers than this do not fit in one line. */
+/** The maximum number of line numbers that fit on one line. */
 const linesShown = 12;
 
-/** Returns `the same in lines 12, 18` for a finding that stands for several places, and otherwise undefined. */
+/** Returns `the same in lines 12, 18` for a finding that occurs in several places, and otherwise undefined. */
 export function repeatsLine({ related }: FindingResult, language: Language): string | undefined {
   const lines = [...new Set(related.flatMap(({ repeat, range }) => (repeat ? range.start.line + 1 : [])))];
   if (lines.length === 0) return undefined;

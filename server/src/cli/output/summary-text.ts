@@ -1,4 +1,4 @@
-/** Draws the summary of any answer in a terminal. */
+/** This module formats the summary of any answer for a terminal. */
 
 import { formatIn, joinList, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { type NextStep, padEnd, width } from '#core/model';
@@ -20,18 +20,18 @@ const messages = {
 
 type Block = readonly string[];
 
-/** Lines that the notes may take of a screen; `notesLeast` even where the steps want them. */
+/** The number of screen lines for notes. `notesLeast` lines are reserved even if the steps need them. */
 const [notesLeast, notesMost] = [3, 8];
 
-/** Lines for the rows of a table and the figures below it. */
+/** The number of lines that a table's rows and the figures below the table share. */
 const bodyLines = 16;
 
-/** One screen, or with `all` everything. Only commands are longer than a line of the screen. */
+/** Formats a summary to fit one screen, or in full if `all` is true. Only commands may exceed the screen's width. */
 export function summaryText(summary: Summary, print: Print & { readonly all: boolean }): string {
   return textOf(print.all ? everything(summary, print) : oneScreen(summary, print));
 }
 
-/** The blocks of `summaryText` up to the main table, which extras do not change. */
+/** Returns the beginning of `summaryText` up to the main table. Later parts of the result do not change this text. */
 export function summaryHead(
   { comparison: _, ...summary }: Summary,
   print: Print & { readonly all: boolean },
@@ -53,12 +53,12 @@ function everything(summary: Summary, print: Print): Block[] {
   ];
 }
 
-/** Steps are shown whole or not at all, because half of a procedure may do harm. */
+/** Fits a summary into one screen. A step's commands are shown all or none, because half of a procedure may do harm. */
 function oneScreen(summary: Summary, print: Print): Block[] {
   const head = top(summary, print, false);
   const size = (blocks: readonly Block[]) =>
     blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
-  // The last line says what is left out.
+  // Reserve the last line for the footer, which says what is left out.
   const room = screen.lines - 1 - size(head);
   const kept = size([noteLines(summary, print, notesLeast)]);
   const all = summary.next.map((step, at) => stepLines(step, at, print));
@@ -137,7 +137,7 @@ function stepLines(
   ];
 }
 
-/** `shown`: how many steps fitted, where not all did. */
+/** Returns the line that says what `--all` adds. `shown` is the number of steps that fitted, or undefined if all did. */
 function footer(
   { next, sections }: Summary,
   shown: number | undefined,
@@ -164,7 +164,7 @@ function sectionLines({ title, text, items = [], table }: Section, print: Print)
   ];
 }
 
-/** An item stays on one line, so that `grep` finds it. */
+/** Formats a list item and its children. Items are not wrapped, so that `grep` finds them. */
 function itemLines(item: ListItem, depth: number, print: Print): string[] {
   const { text, status, items = [] } = toValue(item);
   const bullet = status === undefined ? '- ' : '';

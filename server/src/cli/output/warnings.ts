@@ -3,7 +3,7 @@ import type { Warned } from '#core/model';
 import type { Call } from '../command';
 import { words } from './messages';
 
-/** Says what an answer leaves out, on standard error and before the answer; the JSON has it too. */
+/** Prints the warnings about what an answer leaves out, on standard error. The JSON result has them too. */
 export function printWarnings(
   { warnings = [] }: Pick<Warned, 'warnings'>,
   { terminal, language }: Call,

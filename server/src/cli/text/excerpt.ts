@@ -2,22 +2,22 @@ import { coveredText, isBinary, type Range, remembered, sanitizeLine } from '#co
 import { padStart, width } from '#core/model';
 
 export interface Excerpt {
-  /** `  39 | ` and the line. */
+  /** The source line with its number, such as `  39 | host: a`. */
   readonly source: string;
-  /** Blank up to the underline, which follows it. */
+  /** The blank prefix that is printed before the underline. */
   readonly margin: string;
   readonly underline: string;
 }
 
-/** Columns of the source line that are shown; of a longer one, the part around the range. */
+/** The maximum number of columns shown of a source line. A longer line is clipped around the range. */
 const widest = 160;
 
-/** Returns the lines of a file for `excerpt`, with its secrets covered. */
+/** Returns the lines of a file for `excerpt`, with its secrets masked. */
 export function sourceLines(path: string, text: string): string[] {
   return coveredText(path, text).split(/\r\n|\n|\r/);
 }
 
-/** A source line and the carets below a range of it; of a range over several lines, its first line. */
+/** Returns a source line with carets below the range. For a range over several lines, returns the first line. */
 export function excerpt(lines: readonly string[], range: Range): Excerpt | undefined {
   const whole = shownLine(lines, range.start.line);
   if (whole === undefined || areBinary(lines)) return undefined;
@@ -29,13 +29,13 @@ export function excerpt(lines: readonly string[], range: Range): Excerpt | undef
   const number = padStart(String(range.start.line + 1), 5);
   return {
     source: `${number} | ${shown}`,
-    // Tabs stay tabs, so that the carets stand below the text however wide the terminal makes them.
+    // Keep tabs, so that the carets line up with the text at any tab width.
     margin: `${' '.repeat(number.length)} | ${before.replace(/[^\t]/gu, (at) => ' '.repeat(width(at)))}`,
     underline: '^'.repeat(Math.max(1, width(marked))),
   };
 }
 
-/** A line may be the whole file and have thousands of findings: it is made fit to be shown once. */
+/** Returns a sanitised line. The result is cached, because one line can be a whole file with thousands of findings. */
 function shownLine(lines: readonly string[], at: number): string | undefined {
   const made = shownLines(lines);
   const line = lines[at];

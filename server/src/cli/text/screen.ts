@@ -1,11 +1,11 @@
-/** The screen that an answer must fit, and text cut to it. */
+/** This module defines the screen that an answer must fit, and wraps text to its width. */
 
 import { sanitizeLine } from '#core/base';
 import { shortened, wrapped } from '#core/model';
 
 export const screen = { lines: 30, columns: 100 };
 
-/** A text in lines that leave room for `indent` columns. What needs more than `lines` ends with an ellipsis. */
+/** Wraps a text, leaving room for `indent` columns. A text that needs more than `lines` lines ends with an ellipsis. */
 export function paragraph(text: string, { indent = 0, lines = Number.POSITIVE_INFINITY } = {}): string[] {
   if (lines <= 0) return [];
   const columns = screen.columns - indent;

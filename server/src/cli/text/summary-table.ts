@@ -1,4 +1,4 @@
-/** The tables of a summary, in a terminal. */
+/** This module formats the tables of a summary for a terminal. */
 
 import { punctuation, sanitizeLine } from '#core/base';
 import { shortened, width } from '#core/model';
@@ -7,7 +7,7 @@ import type { Print } from '../output/check-text';
 import { screen } from './screen';
 import { table } from './table';
 
-/** Notes stand in their cells. The widest columns are cut until the table fits the screen. */
+/** Formats a table with notes inside their cells. The widest columns are shortened until the table fits the screen. */
 export function fittedTable(
   { columns, rows }: Table,
   { style, language }: Print,
@@ -33,7 +33,7 @@ export function fittedTable(
   return lines.map((line) => `  ${line}`);
 }
 
-/** Nothing is cut. Notes stand below the table, each once. */
+/** Formats a table in full, with each distinct note as a footnote. */
 export function fullTable({ columns, rows }: Table, { style }: Print): string[] {
   const notes = new Map<string, number>();
   const painted = rows.map((row) =>

@@ -1,7 +1,7 @@
 import { padEnd, padStart, width } from '#core/model';
 import type { Column } from '#core/present';
 
-/** A table of plain columns, two spaces apart. Cells may hold colour codes and wide characters. */
+/** Formats a table with columns two spaces apart. Cells may contain colour codes and wide characters. */
 export function table(
   columns: readonly Column[],
   rows: readonly (readonly string[])[],
