@@ -1,25 +1,24 @@
-/** Bytes to text, whatever the program that wrote them took for ordinary. */
+/** This module detects the encoding of a file and decodes it. */
 
-/** An encoding that no mark names and that the deployers cannot read. */
+/** An encoding that has no byte order mark, and that the deployment tools cannot read. */
 export type Legacy = 'GB18030' | 'UTF-16';
 
 export interface Decoded {
   readonly text: string;
-  /** Where the bytes are not in UTF-8, what they were read as. */
+  /** The guessed encoding, if the bytes are not UTF-8 and have no byte order mark. */
   readonly encoding?: Legacy;
 }
 
 /**
- * Bytes to text as YAML's readers do it: UTF-8, or UTF-16 where a byte order mark says so (PowerShell's `>`
- * writes that). The mark itself is no part of the text; editors do not show it either. What is neither is read as
- * what its bytes look like, and the answer says so. Bytes that are no text become U+FFFD, and the core says that the
- * file is binary.
+ * Decodes bytes as YAML parsers do: as UTF-8, or as UTF-16 after a byte order mark (which PowerShell's `>` writes).
+ * The mark is removed. Any other encoding is guessed from the bytes and returned in `encoding`. Undecodable bytes
+ * become U+FFFD, and the core then reports the file as binary.
  */
 export function decodeText(bytes: Uint8Array): Decoded {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return { text: new TextDecoder('utf-16le').decode(bytes) };
   if (first === 0xfe && second === 0xff) return { text: new TextDecoder('utf-16be').decode(bytes) };
-  // A text begins with a letter or a sign of ASCII, which UTF-16 gives a byte of zero.
+  // A text file begins with an ASCII character, and UTF-16 pairs that character with a zero byte.
   const utf16 = (order: string): Decoded => ({
     text: new TextDecoder(order).decode(bytes),
     encoding: 'UTF-16',
@@ -51,8 +50,8 @@ function strictly(encoding: string, bytes: Uint8Array): string | undefined {
 }
 
 /**
- * Whether the bytes beyond ASCII come in the pairs of common Chinese characters. Those of European code pages stand between
- * letters of ASCII, with which GB18030 would make rare characters of them.
+ * Returns true if most non-ASCII bytes form pairs that encode common Chinese characters. In a European code page,
+ * such a byte is followed by an ASCII letter, and GB18030 would decode that pair as a rare character.
  */
 function looksChinese(bytes: Uint8Array): boolean {
   let common = 0;

@@ -1,4 +1,4 @@
-/** Turns what the reader found into a file for the core. */
+/** This module converts the result of `readText` into an input file for the core. */
 
 import { limits, type Message, message, tr } from '#core/base';
 import { type InputFile, isDumpName, isPlanName } from '#core/workspace';
@@ -6,7 +6,7 @@ import type { FileRead, Unreadable } from './read-text';
 
 const mebibyte = 1024 * 1024;
 
-/** Only a dump of Regions is ever longer, and `--state` reads that piece by piece. */
+/** The size limit of a dump. Only a dump of Regions can be longer, and `--state` reads that dump in pieces. */
 export const dumpBytesMost = 64 * mebibyte;
 
 export const fileMessages = {
@@ -31,7 +31,7 @@ export function companionFile(path: string, read: FileRead | undefined): InputFi
   return { path, text: '', unreadable: whyUnreadable(path, read, bytesMostOf(path)) };
 }
 
-/** Names the file and the cause. `bytesMost` is the limit that it was read with. */
+/** Returns the message that names an unreadable file and the cause. `bytesMost` is the size limit that applied. */
 export function whyUnreadable(path: string, { unreadable, bytes }: Unreadable, bytesMost: number): Message {
   if (bytes !== undefined)
     return message(fileMessages.tooLarge, {

@@ -1,7 +1,7 @@
 import { lstat, readFile, stat } from 'node:fs/promises';
 import type { Disk } from './read-text';
 
-/** The file system as Node sees it, by absolute paths. */
+/** The `Disk` that uses Node's file system, with absolute paths. */
 export const nodeDisk: Disk<string> = {
   stat: async (path) => {
     const info = await stat(path).catch(() => lstat(path));

@@ -1,17 +1,20 @@
-/** The file reader of the command line, the language server and the extension. It imports neither Node nor the core. */
+/**
+ * This module reads files for the command line, the language server and the extension. It imports neither Node nor
+ * the core.
+ */
 
 import { type Decoded, decodeText } from './decode';
 
-/** What the reader needs of a file system. `At` is its way to name a file. Errors have a `code` such as `EACCES`. */
+/** The file system operations that the reader needs. `At` identifies a file. Errors have a `code` such as `EACCES`. */
 export interface Disk<At> {
-  /** A link that leads nowhere counts as a file. `other` is a pipe, a socket or a device. */
+  /** Returns the kind and size of an entry. A dangling link counts as a file. `other` is a pipe, a socket or a device. */
   stat(at: At): Promise<{ readonly kind: 'file' | 'folder' | 'other'; readonly bytes: number }>;
   read(at: At): Promise<Uint8Array>;
 }
 
-/** A file that exists, but gives no text. */
+/** A file that exists but cannot be read. */
 export interface Unreadable {
-  /** The system's name of the cause, such as `EACCES`, `EISDIR` or `EFBIG`. */
+  /** The system's error code, such as `EACCES`, `EISDIR` or `EFBIG`. */
   readonly unreadable: string;
   /** The size of a file that is too large. */
   readonly bytes?: number;
@@ -22,8 +25,8 @@ export type FileRead = Decoded | Unreadable;
 const noSuchFile = ['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'];
 
 /**
- * Reads a file and decodes it. Returns undefined if there is no such file. Pipes and devices count as none, because
- * reading them may never end. Never throws.
+ * Reads and decodes a file, and never throws. Returns undefined if the file does not exist. A pipe or a device counts
+ * as missing, because reading it may never end.
  */
 export async function readText<At>(disk: Disk<At>, at: At, bytesMost: number): Promise<FileRead | undefined> {
   let exists = false;
@@ -39,7 +42,7 @@ export async function readText<At>(disk: Disk<At>, at: At, bytesMost: number): P
   }
 }
 
-/** Returns the system's short name of what went wrong, such as `EACCES`. */
+/** Returns the system's error code, such as `EACCES`, or else the error's message. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return 'code' in error && typeof error.code === 'string' ? error.code : error.message;
