@@ -3,11 +3,11 @@ import type { Door } from './host';
 import { lifeCycle } from './life-cycle';
 import { type FromWorker, type ToWorker, workerName } from './work/messages';
 
-/** The part of a web worker's global scope that the connection speaks through. */
+/** The part of a web worker's global scope that the connection uses. */
 declare const self: ConstructorParameters<typeof BrowserMessageReader>[0] &
   ConstructorParameters<typeof BrowserMessageWriter>[0] & { readonly location: { readonly href: string } };
 
-/** The part of a worker of our own that is used here. */
+/** The part of the browser's `Worker` API that this file uses. */
 declare const Worker: new (
   url: string,
 ) => {
@@ -17,7 +17,7 @@ declare const Worker: new (
   terminate(): void;
 };
 
-/** The language server as a web worker, for VS Code in a browser. */
+/** Returns the connection and the host for a language server that runs as a web worker, for VS Code in a browser. */
 export function open(): Door {
   return {
     connection: createConnection(new BrowserMessageReader(self), new BrowserMessageWriter(self), {

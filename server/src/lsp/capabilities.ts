@@ -5,7 +5,7 @@ import { fixAllKind } from './methods/code-action';
 import { completionTriggers } from './methods/completion';
 import { CodeActionKind, TextDocumentSyncKind } from './protocol-values';
 
-/** What the server offers. Formatting and folding are left to the editor, which does both well for YAML. */
+/** Returns the server's capabilities. Formatting and folding are left to the editor, which does both well for YAML. */
 export function capabilities(client: Client): ServerCapabilities {
   return {
     positionEncoding: 'utf-16',

@@ -3,58 +3,58 @@ import { type Language, languageOfTag } from '#core/base';
 import type { InitializationOptions } from '../protocol/requests';
 import { CompletionItemTag, InsertTextMode } from './protocol-values';
 
-/** What the client can do, as far as an answer of ours depends on it. */
+/** The client's capabilities that affect the server's answers. */
 export interface Client {
   /**
-   * Asks for diagnostics, and again when it is told to. One that does only the first, as Neovim 0.11, is sent them: it would not
-   * learn what an edit of the plan changes in the topology.
+   * True if the client pulls diagnostics and supports refresh requests. A client without refresh, such as Neovim
+   * 0.11, is sent diagnostics instead, because it would miss the effect of a plan's edit on the topology.
    */
   readonly pullsDiagnostics: boolean;
   readonly refreshesCodeLenses: boolean;
   readonly refreshesInlayHints: boolean;
   readonly hasConfiguration: boolean;
-  /** Tells of changed settings only to a server that asks for it. */
+  /** True if the server must register to be notified of changed settings. */
   readonly registersSettings: boolean;
-  /** Watches files for a server that asks for it. */
+  /** True if the server can register file watchers. */
   readonly watchesFiles: boolean;
-  /** Also watches a folder that the server names, which may be outside the workspace. */
+  /** True if a watcher can also cover a given folder, which may be outside the workspace. */
   readonly watchesFolders: boolean;
-  /** Answers `regionwise/readFile`. */
+  /** True if the client answers `regionwise/readFile`. */
   readonly readsFiles: boolean;
-  /** Answers `regionwise/listFolder`. */
+  /** True if the client answers `regionwise/listFolder`. */
   readonly listsFolders: boolean;
-  /** Runs the commands of lenses and quick fixes itself. */
+  /** True if the client itself runs the commands of lenses and quick fixes. */
   readonly runsCommands: boolean;
-  /** The user did not trust the workspace at the start. */
+  /** True if the workspace was not trusted when the server started. */
   readonly isUntrusted: boolean;
-  /** Opens a file, in itself or in the browser, when the server asks for it. */
+  /** True if the client can open a file on request, in the editor or in a browser. */
   readonly showsDocuments: boolean;
   readonly resolvesCodeActionEdits: boolean;
   readonly hasVersionedEdits: boolean;
-  /** An edit may create a file. */
+  /** True if a workspace edit may create a file. */
   readonly createsFiles: boolean;
   readonly hasRelatedInformation: boolean;
   readonly hasHierarchicalSymbols: boolean;
   readonly completion: CompletionClient;
-  /** Where the client has the pages of the rules; absent where only the published ones are to be had. */
+  /** The location of the client's own copy of the rule pages, or undefined if it has none. */
   readonly rulePages: string | undefined;
-  /** Says when folders are opened and closed. */
+  /** True if the client reports added and removed workspace folders. */
   readonly sendsFolders: boolean;
   readonly language: Language;
 }
 
-/** How a client wants its completion. */
+/** The client's completion capabilities. */
 export interface CompletionClient {
   readonly hasSnippets: boolean;
-  /** Can replace the rest of a word, beside inserting before it. */
+  /** True if an item can have separate ranges for inserting and for replacing the rest of a word. */
   readonly replacesWords: boolean;
-  /** Takes one range for all items. */
+  /** True if the list can give one default range for all items. */
   readonly sharesRange: boolean;
-  /** Takes one datum for all items. */
+  /** True if the list can give one default `data` value for all items. */
   readonly sharesData: boolean;
   readonly adjustsIndentation: boolean;
   readonly hasTags: boolean;
-  /** Shows a few words beside each label, not only beside the one that is selected. */
+  /** True if the client shows details beside every label, and not only beside the selected label. */
   readonly hasLabelDetails: boolean;
 }
 
@@ -102,7 +102,7 @@ function readCompletion(completion: CompletionClientCapabilities | undefined): C
   };
 }
 
-/** The options come from outside: what has not the promised type is as if it were not there. */
+/** Validates the client's initialization options. An option of the wrong type is ignored. */
 function readOptions(given: unknown): InitializationOptions {
   if (typeof given !== 'object' || given === null) return {};
   const text = (name: string): string | undefined => {

@@ -1,7 +1,7 @@
 import type { Position, Range } from 'vscode-languageserver';
 import { absolute, type LineIndex, type Place } from '#core/base';
 
-/** The one way from a place in the core's tree to a range of the protocol: both count UTF-16 units. */
+/** Converts a place of the core to an LSP range. Both count UTF-16 code units. No other code does this conversion. */
 export function toRange(place: Place, lines: LineIndex): Range {
   const { from, to } = absolute(place);
   return lines.range(from, to);
@@ -11,12 +11,12 @@ export function isBefore(one: Position, other: Position): boolean {
   return one.line < other.line || (one.line === other.line && one.character < other.character);
 }
 
-/** Ranges that share a character, or touch: a cursor right behind a token still means the token. */
+/** Returns true if two ranges overlap or touch, so that a cursor directly after a token counts as on the token. */
 export function touches(one: Range, other: Range): boolean {
   return !isBefore(one.end, other.start) && !isBefore(other.end, one.start);
 }
 
-/** The smallest range that holds both. */
+/** Returns the smallest range that contains both ranges. */
 export function hull(one: Range, other: Range): Range {
   return {
     start: isBefore(other.start, one.start) ? other.start : one.start,
@@ -25,13 +25,12 @@ export function hull(one: Range, other: Range): Range {
 }
 
 /**
- * The path of a document, as the core names files and people read them: decoded, with `/`, from the workspace's
- * folder on. It is only ever led back to a URI by the documents that are open, so that no spelling of a URI
- * is lost on the way.
+ * Returns the path that the core uses for a URI: decoded, with `/`, and relative to the workspace folder. The reverse
+ * is always a lookup among the known documents, so that the original spelling of the URI is kept.
  */
 export function toPath(uri: string, folders: readonly string[]): string {
   const folder = folders.find((candidate) => uri.startsWith(`${candidate}/`));
-  // Of several folders the name belongs to the path, else two files could share one.
+  // With several workspace folders, the path includes the folder's name, so that two files cannot share a path.
   const from = folders.length > 1 ? folder?.lastIndexOf('/') : folder?.length;
   try {
     return decodeURIComponent(from === undefined ? new URL(uri).pathname : uri.slice(from + 1));

@@ -1,11 +1,14 @@
-/** The questions of *Simulate Failure…* as messages with buttons, which every editor can show. */
+/** This module asks the questions of *Simulate Failure…* as messages with buttons, which every editor can show. */
 import { clustersIn, type FailureMenu, type FailurePart, kindsFor } from '../../protocol/failure-menu';
 import { readFailure } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
 import type { Session } from '../session';
 import { choose, pick, shownMost, titleOf } from './choose';
 
-/** One part crashes at once. Several parts and the kind of failure are behind an entry of their own. */
+/**
+ * Asks what should fail. A single part crashes without further questions. A separate entry lets the user choose
+ * several parts and the kind of failure.
+ */
 export async function chooseFailure(
   session: Session,
   menu: FailureMenu,
@@ -40,7 +43,7 @@ async function chooseSeveral(
   }
 }
 
-/** A part, or one of the `others`. Where the list is longer than a screen, the reader first chooses a group. */
+/** Asks for a part or for one of `others`. If the list is longer than a screen, the user first chooses a group. */
 async function choosePart(
   session: Session,
   question: string,

@@ -4,12 +4,12 @@ import type { TopologyQuestion } from '../../protocol/requests';
 import { messages } from '../messages';
 import { languageOfAll, type Session } from '../session';
 
-/** More answers than this fill the screen of a terminal; the rest is behind *More…*. */
+/** The number of choices that fit a terminal's screen. Further choices are shown after *More…*. */
 export const shownMost = 15;
 
 /**
- * Has the reader pick one of several titles; nothing where they pick none. The only one is taken unasked. Fails in a
- * client that cannot ask.
+ * Asks the user to choose a title, and returns undefined if the user cancels. A single title is returned without
+ * asking. Rejects if the client cannot show questions.
  */
 export async function choose(
   session: Session,
@@ -33,12 +33,12 @@ interface Choice {
   readonly detail: string;
 }
 
-/** A choice on one line. */
+/** Returns the label and the detail of a choice on one line. */
 export function titleOf({ label, detail }: Choice): string {
   return detail === '' ? label : `${label} · ${detail}`;
 }
 
-/** As `choose`, for choices with a label and a detail. */
+/** Asks the user to choose among items with a label and a detail. Otherwise behaves like `choose`. */
 export async function pick<T extends Choice>(
   session: Session,
   question: string,
@@ -49,7 +49,7 @@ export async function pick<T extends Choice>(
   return choices.find((_, at) => titles[at] === title);
 }
 
-/** The value of the choice that the reader picks for a question. The suggested one comes first. */
+/** Asks a question and returns the chosen value. The suggested choice is listed first. */
 export async function ask(session: Session, { title, choices, suggested }: TopologyQuestion) {
   const likeliest = [...choices].sort(
     (one, other) => Number(other.value === suggested) - Number(one.value === suggested),

@@ -17,7 +17,7 @@ const messages = {
   ),
 };
 
-/** `regionwise.compareDeployed [uri, deployed]`: opens the change plan as Markdown. */
+/** Runs `regionwise.compareDeployed [uri, deployed]`, which opens the change plan as Markdown. */
 export async function compareDeployed(
   session: Session,
   [named, given]: readonly unknown[],
@@ -31,7 +31,7 @@ export async function compareDeployed(
   const answer = await changePlan(session, { uri, deployed }, token);
   if (answer === null) return showNoResult(session, token);
   if ('problem' in answer) return showMessage(session, 'error', answer.problem);
-  // A name of its own: an earlier plan may have ticks in it.
+  // Use a unique name, because the user may have ticked off steps in an earlier plan.
   const name = `${fileStem(path)}-change-${crypto.randomUUID().slice(0, 8)}.md`;
   await showPage(session, { name, text: answer.markdown, external: false });
 }

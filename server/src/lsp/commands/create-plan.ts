@@ -8,7 +8,7 @@ import { showMessage } from './show-message';
 import { openFile } from './show-page';
 import { topologyOf } from './topology';
 
-/** `regionwise.createPlan [uri]`: creates the plan of a topology beside it, and opens it; one that is there is only opened. */
+/** Runs `regionwise.createPlan [uri]`, which opens the plan of a topology and first creates it if it is missing. */
 export async function createPlan(session: Session, [uri]: readonly unknown[]): Promise<void> {
   const document = await topologyOf(session, uri);
   if (document === undefined) return;

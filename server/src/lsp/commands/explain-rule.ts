@@ -9,7 +9,7 @@ import { showPage } from './show-page';
 
 const codes = new Set(documented.map(({ code }) => code));
 
-/** `regionwise.explainRule [code]`: the page of a rule; without a code, of one that was found in an open file. */
+/** Runs `regionwise.explainRule [code]`, which opens a rule's page. Without a code, offers the codes found in open files. */
 export async function explainRule(session: Session, [given]: readonly unknown[]): Promise<void> {
   const language = languageOfAll(session);
   const offered = typeof given === 'string' ? [given] : found(session);

@@ -8,7 +8,7 @@ import { showMessage } from './show-message';
 import { openFile } from './show-page';
 import { topologyOf } from './topology';
 
-/** `regionwise.newScenario [uri]`: fills an empty scenario file, or creates a scenario beside a topology and opens it. */
+/** Runs `regionwise.newScenario [uri]`, which fills an empty scenario file, or creates and opens one beside a topology. */
 export async function newScenario(session: Session, [uri]: readonly unknown[]): Promise<void> {
   const named = typeof uri === 'string' ? session.documents.get(uri) : undefined;
   const document = named ?? (await topologyOf(session, uri));
@@ -19,7 +19,7 @@ export async function newScenario(session: Session, [uri]: readonly unknown[]): 
   const draft = await pick(session, format(messages.whichDraft), drafts);
   if (draft === undefined) return;
   if (draft.uri === document.uri) {
-    // Comments that are there stay above it.
+    // Append the draft below any existing comments.
     const text = document.getText();
     const change = changeBetween(document.path, text, text.replace(/[^\n]$/, '$&\n') + draft.text);
     if (!(await applyChanges(session, [change])))

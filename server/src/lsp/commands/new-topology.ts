@@ -15,7 +15,7 @@ import { ask, pick } from './choose';
 import { showMessage, showNoResult } from './show-message';
 import { fileStem, openFile, showPage } from './show-page';
 
-/** `regionwise.newTopology [uri]`: asks a few questions, fills the empty document, and creates the plan beside it. */
+/** Runs `regionwise.newTopology [uri]`, which asks a few questions, fills the empty document, and creates its plan. */
 export async function newTopology(
   session: Session,
   [uri]: readonly unknown[],
@@ -29,7 +29,7 @@ export async function newTopology(
   if (chosen !== undefined) await write(session, document, chosen, name);
 }
 
-/** `regionwise.design [uri]`: shows the designs for a plan, and writes the chosen one. */
+/** Runs `regionwise.design [uri]`, which shows the designs for a plan and writes the chosen design. */
 export async function design(
   session: Session,
   [uri]: readonly unknown[],
@@ -42,7 +42,7 @@ export async function design(
   if (chosen !== undefined) await write(session, document, chosen);
 }
 
-/** The files to write, and for a design what to do with them. */
+/** The files to write. For a design, `next` tells the user what to do with the files. */
 interface Chosen {
   readonly files: readonly NewFile[];
   readonly next?: string;
@@ -78,7 +78,7 @@ async function askForFiles(
   }
 }
 
-/** The page opens in the browser, where no button reaches the editor: the editor asks. */
+/** Shows the designs in the browser, and asks for the choice in the editor, because the page cannot reach the editor. */
 async function chooseDesign(
   session: Session,
   { path }: OpenDocument,
@@ -106,7 +106,7 @@ function freePaths({ documents }: Session, { uri }: OpenDocument, files: readonl
   return withFreePaths(files, exists, empty);
 }
 
-/** The file called `empty` is the document itself. */
+/** Writes the chosen files and opens the topology. The file named `empty` is written into the open document. */
 async function write(
   session: Session,
   document: OpenDocument,

@@ -3,7 +3,10 @@ import type { Session } from '../session';
 import { chooseScenario, simulateAndShow } from './simulate-failure';
 import { topologyOf } from './topology';
 
-/** `regionwise.playScenario [uri]`: plays a scenario file, or one that the reader chooses for a topology. */
+/**
+ * Runs `regionwise.playScenario [uri]`, which simulates a scenario file, or a scenario that the user chooses for a
+ * topology.
+ */
 export async function runScenario(
   session: Session,
   [uri]: readonly unknown[],

@@ -10,12 +10,18 @@ const types = {
   error: MessageType.Error,
 } as const;
 
-/** Shows a message. The library's own functions send a question without answers, which some clients make a prompt of. */
+/**
+ * Shows a message as a notification. The LSP library's own functions send a request, which some clients show as a
+ * prompt.
+ */
 export function showMessage({ connection }: Session, type: keyof typeof types, message: string): void {
   void connection.sendNotification('window/showMessage', { type: types[type], message });
 }
 
-/** Says that long work ended without an answer, as when a newer request replaced it. A client that cancelled knows that. */
+/**
+ * Warns that long work ended without a result, as when a newer request replaced it. Stays silent if the client
+ * cancelled.
+ */
 export function showNoResult(session: Session, token: CancellationToken): undefined {
   if (!token.isCancellationRequested)
     showMessage(session, 'warning', translate(messages.noResult, languageOfAll(session)));

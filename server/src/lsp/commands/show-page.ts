@@ -5,14 +5,14 @@ import { languageOfAll, type Session } from '../session';
 import { showMessage } from './show-message';
 
 export interface Page {
-  /** The name of the file, with its ending. */
+  /** The file name, with its extension. */
   readonly name: string;
   readonly text: string;
-  /** For the browser; else the editor shows it. */
+  /** True to open the page in the browser, and false to open it in the editor. */
   readonly external: boolean;
 }
 
-/** Writes a page to a temporary file and has the client open it, or says where it is. */
+/** Writes a page to a temporary file and asks the client to open it. Shows the path if the client cannot. */
 export async function showPage(session: Session, { name, text, external }: Page): Promise<void> {
   const { host } = session;
   if (host.writePage === undefined) {
@@ -22,7 +22,7 @@ export async function showPage(session: Session, { name, text, external }: Page)
   await openFile(session, { ...(await host.writePage(name, text)), external });
 }
 
-/** Has the client open a file, or says where it is. */
+/** Asks the client to open a file. Shows the path if the client cannot. */
 export async function openFile(
   session: Session,
   { uri, path, external }: WrittenPage & Pick<Page, 'external'>,
@@ -39,7 +39,7 @@ export async function openFile(
   );
 }
 
-/** The folder belongs to the name, since many a topology is called `topology.yaml`. */
+/** Returns a safe file name for a path. It includes the folder's name, because many files are called `topology.yaml`. */
 export function fileStem(path: string): string {
   const name = path
     .replace(/\.\w+$/, '')

@@ -8,7 +8,7 @@ import { showNoResult } from './show-message';
 import { fileStem, showPage } from './show-page';
 import { topologyOf } from './topology';
 
-/** `regionwise.showReport [uri, tab]`: the report of a cluster, in the browser. */
+/** Runs `regionwise.showReport [uri, tab]`, which opens the report of a cluster in the browser. */
 export async function showReport(
   session: Session,
   [uri, tab]: readonly unknown[],
@@ -21,7 +21,7 @@ export async function showReport(
   await showReportPage(session, document, answer.html);
 }
 
-/** Shows a report that was made already. */
+/** Opens a finished report in the browser. */
 export async function showReportPage(session: Session, { path }: OpenDocument, html: string): Promise<void> {
   const text = withNonce(html, crypto.randomUUID());
   await showPage(session, { name: `${fileStem(path)}.html`, text, external: true });

@@ -15,7 +15,7 @@ import { showMessage, showNoResult } from './show-message';
 import { showReportPage } from './show-report';
 import { topologyOf } from './topology';
 
-/** `regionwise.simulateFailure [uri, fail, cluster]`: the verdict on a failure as a message, and the report with the failure in it. */
+/** Runs `regionwise.simulateFailure [uri, fail, cluster]`, which shows the verdict on a failure and opens its report. */
 export async function simulateFailure(
   session: Session,
   [uri, fail, cluster]: readonly unknown[],
@@ -27,7 +27,7 @@ export async function simulateFailure(
   if (run !== undefined) await simulateAndShow(session, document, run, token);
 }
 
-/** Plays a run, tells its verdict and shows its report. */
+/** Runs a simulation, shows its verdict as a message, and opens its report. */
 export async function simulateAndShow(
   session: Session,
   document: OpenDocument,
@@ -44,7 +44,7 @@ export async function simulateAndShow(
   await showReportPage(session, document, answer.html);
 }
 
-/** One of the scenarios of a document, and what it happens to. */
+/** Asks the user for a scenario of the document, and for the part of the cluster that the scenario affects. */
 export async function chooseScenario(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { scenarios } = await scenarioChoices(session, document);
   if (scenarios.length === 0) return refuse(session, document, failureChoices(session, document).problem);
@@ -57,7 +57,7 @@ export async function chooseScenario(session: Session, document: OpenDocument): 
   return picked && completeRun(picked.run, scenario, ({ title, choices }) => choose(session, title, choices));
 }
 
-/** The first list also leads to the scenarios. */
+/** Asks the user for a failure. The first list also has an entry that leads to the scenarios. */
 async function chooseRun(session: Session, document: OpenDocument): Promise<Run | undefined> {
   const { menu, problem } = failureChoices(session, document);
   if (menu === undefined) return refuse(session, document, problem);

@@ -9,8 +9,8 @@ import { openFile } from './show-page';
 import { topologyOf } from './topology';
 
 /**
- * `regionwise.sizeCluster [uri, key]`: asks for what the files do not say, and writes it into the plan. The protocol has
- * no way to type an answer, so the plan is opened for exact values.
+ * Runs `regionwise.sizeCluster [uri, key]`, which asks for missing facts and writes them into the plan. LSP has no
+ * text input, so the plan is then opened for exact values.
  */
 export async function sizeCluster(session: Session, [uri, key]: readonly unknown[]): Promise<void> {
   const document = await topologyOf(session, uri);

@@ -7,8 +7,8 @@ import { choose } from './choose';
 import { showMessage } from './show-message';
 
 /**
- * The topology that a command is about: that of its argument, which may be a plan or a scenario; else the only open one;
- * else the one that the reader picks. Where there is none, the reader is told which to open.
+ * Returns the topology that a command applies to. The argument may name the topology, its plan or a scenario. Without
+ * an argument, the user chooses among the open topologies. If there is none, shows a warning and returns undefined.
  */
 export async function topologyOf(session: Session, argument: unknown): Promise<OpenDocument | undefined> {
   const { documents } = session;

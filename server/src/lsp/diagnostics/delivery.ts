@@ -7,14 +7,14 @@ import { firstScreen } from './first-screen';
 import { sendStatus } from './status';
 
 /**
- * A client that offers to pull diagnostics asks for them right after it opens a document. One that offers
- * and does not ask within this time is sent them, so that nobody sees a faulty file without a mark.
+ * The time that a client with pull support has to request the diagnostics of a newly opened document. After this time
+ * the server pushes them, so that a faulty file never stays unmarked.
  */
 const graceMs = 25;
 
 /**
- * Analyses a document and sends what is to be sent unasked. A client either pulls or is pushed to, never
- * both for one document. Gives the time after which to come `again`, where something is still to be done.
+ * Analyses a document and pushes its diagnostics and status. A client that pulls diagnostics is not sent them.
+ * Returns the delay in milliseconds after which to call this again with `again` set, or undefined if no work is left.
  */
 export function deliver(session: Session, document: OpenDocument, again: boolean): number | undefined {
   const { client, clientPulls, host, pushed } = session;
@@ -39,26 +39,26 @@ export function deliver(session: Session, document: OpenDocument, again: boolean
   return shown.againAfterMs;
 }
 
-/** Has a client that pulls ask again, since what it got has changed without an edit. */
+/** Asks a pulling client to request diagnostics again, because they have changed without an edit. */
 export function refresh(session: Session): void {
   const { client, connection, clientPulls } = session;
   if (clientPulls && client.pullsDiagnostics) void connection.languages.diagnostics.refresh();
 }
 
-/** The client has begun to pull: what it was sent before must not stand beside what it asks for. */
+/** Switches to pull mode, and clears the pushed diagnostics so that the client does not show duplicates. */
 export function startPulling(session: Session): void {
   if (session.clientPulls) return;
   session.clientPulls = true;
   for (const uri of [...session.pushed]) withdraw(session, uri);
 }
 
-/** Takes back what was sent for a document. */
+/** Clears the diagnostics that were pushed for a document. */
 export function withdraw(session: Session, uri: string): void {
   if (!session.pushed.delete(uri)) return;
   void session.connection.sendDiagnostics({ uri, diagnostics: [] });
 }
 
-/** A file that is none of ours is never mentioned, unless it was one of ours a moment ago. */
+/** Pushes diagnostics. For a file that Regionwise does not recognise, only clears what was pushed before. */
 function publish(session: Session, document: OpenDocument, diagnostics: readonly Diagnostic[]): void {
   if (session.documents.read(document).kind === 'none') withdraw(session, document.uri);
   else send(session, document, diagnostics);

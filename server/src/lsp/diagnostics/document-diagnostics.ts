@@ -8,16 +8,16 @@ import { type DiagnosticContext, toDiagnostic } from './to-diagnostic';
 
 export interface ShownDiagnostics {
   readonly diagnostics: readonly Diagnostic[];
-  /** They hold for a while only: look again after this time. */
+  /** The time after which these diagnostics expire and must be recomputed, or undefined if they do not expire. */
   readonly againAfterMs: number | undefined;
 }
 
-/** So long findings stay on view while the text is broken, which while typing it is all the time. */
+/** The time for which earlier findings stay visible while the syntax is broken, as it often is during typing. */
 const heldMs = 2000;
 
 /**
- * The diagnostics of a document as it is now. While its text is broken, what the broken text says of itself
- * stands beside what was known before: else half of the marks would vanish and return with every quote typed.
+ * Returns the current diagnostics of a document. While the syntax is broken, the new syntax errors are combined with
+ * the last good diagnostics. Otherwise many marks would flicker with every quote that the user types.
  */
 export function documentDiagnostics(session: Session, document: OpenDocument): ShownDiagnostics {
   const reading = session.documents.read(document);
@@ -36,7 +36,7 @@ function freshDiagnostics(session: Session, document: OpenDocument, reading: Rea
   return reading.diagnostics;
 }
 
-/** Findings of a reading of the document, or of a part of it, as the client is to get them. */
+/** Converts findings of the document, or of a part of it, to LSP diagnostics. */
 export function toDiagnostics(
   session: Session,
   document: OpenDocument,
@@ -63,19 +63,19 @@ function held(fresh: readonly Diagnostic[], good: LastGood): Diagnostic[] {
   return [...fresh.filter(isOfTheText), ...carried];
 }
 
-/** What the grammar of the text says is always told of the text as it is. */
+/** Returns true for a YAML or JSON syntax diagnostic. These always come from the current text. */
 function isOfTheText({ code }: Diagnostic): boolean {
   return /^(?:yaml|json)\//.test(String(code));
 }
 
-/** The diagnostics of a document's findings: most are the same after a keystroke, and stand where they stood. */
+/** A cache of the diagnostic for each finding. Most findings keep their text and position after a keystroke. */
 class ShownFindings {
   private readonly known = new WeakMap<
     Finding,
     { readonly language: Language; readonly shown: Diagnostic }
   >();
 
-  /** The diagnostic of a finding of the document, as it stands now. */
+  /** Returns the diagnostic of a finding at its current position. */
   of(finding: Finding, context: DiagnosticContext): Diagnostic {
     const { language, reading } = context;
     const before = this.known.get(finding);
@@ -83,7 +83,8 @@ class ShownFindings {
       return before.shown;
     }
     const shown = toDiagnostic(finding, context);
-    // Within a block nothing moves unless all of it does; what else a finding points to has a life of its own.
+    // Cache only if all related places are in the finding's block. A block moves as a whole, but other blocks can
+    // move alone.
     if (finding.related.every(({ at }) => at.block === finding.at.block))
       this.known.set(finding, { language, shown });
     return shown;

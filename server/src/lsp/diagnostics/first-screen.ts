@@ -5,13 +5,13 @@ import { type OpenDocument, toReading } from '../documents/document';
 import type { Session } from '../session';
 import { toDiagnostics } from './document-diagnostics';
 
-/** What one sees at once, with room to scroll; and from where on a file is long enough to wait for. */
+/** The number of lines in the first screen, with room to scroll, and the number from which a file counts as long. */
 const screenLines = 200;
 const longLines = 800;
 
 /**
- * What the first lines of a long file say by themselves, so that the first screen need not wait for the rest.
- * Only what cannot be otherwise once the rest is known: rules look at the whole cluster and are left out.
+ * Returns the diagnostics of the first lines of a long TiUP topology, so that they appear before the rest is
+ * analysed. Rules are skipped, because their findings depend on the whole cluster. Returns undefined for other files.
  */
 export function firstScreen(session: Session, document: OpenDocument): Diagnostic[] | undefined {
   const head = headOf(document.getText());
@@ -26,12 +26,12 @@ export function firstScreen(session: Session, document: OpenDocument): Diagnosti
   return toDiagnostics(session, document, reading, findings);
 }
 
-/** Long enough that reading it is noticed. */
+/** Returns true if a text is so long that analysing it causes a noticeable delay. */
 export function isLong(text: string): boolean {
   return text.split('\n', longLines).length === longLines;
 }
 
-/** The first lines, up to where an item or a section ends. */
+/** Returns the first lines of a long text, cut at the end of an item or a section. */
 function headOf(text: string): string | undefined {
   if (!isLong(text)) return undefined;
   const lines = text.split('\n', screenLines + 1);

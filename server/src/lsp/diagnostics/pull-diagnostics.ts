@@ -5,7 +5,7 @@ import { startPulling } from './delivery';
 import { documentDiagnostics } from './document-diagnostics';
 import { sendStatus } from './status';
 
-/** `textDocument/diagnostic`: the diagnostics of a document for a client that asks for them. */
+/** Answers `textDocument/diagnostic`. */
 export function pullDiagnostics(
   session: Session,
   params: DocumentDiagnosticParams,

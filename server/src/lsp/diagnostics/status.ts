@@ -5,7 +5,7 @@ import type { OpenDocument } from '../documents/document';
 import { lastAnswer } from '../idle-answer';
 import { languageOf, type Session } from '../session';
 
-/** Tells the client what a document was recognised as and how it stands; the same is said once. */
+/** Sends the client a document's kind, finding counts and verdict, unless they are unchanged. */
 export function sendStatus(session: Session, document: OpenDocument): void {
   const { uri } = document;
   const { analysis, kind, clusters, findings } = session.documents.read(document);

@@ -11,7 +11,7 @@ export interface DiagnosticContext {
   readonly reading: Reading;
   readonly client: Client;
   readonly language: Language;
-  /** The URI of a path that a finding points to, where its document is open. */
+  /** Returns the URI of a path that a finding refers to, or undefined if the file is unknown. */
   readonly uriOf: (path: string) => string | undefined;
 }
 

@@ -2,8 +2,8 @@ import type { Position, Range, TextDocumentContentChangeEvent } from 'vscode-lan
 import { isBefore } from '../convert';
 
 /**
- * Carries a range of an older text through the edits made since, in the protocol's own terms, so that the
- * older text need not be kept. Gives nothing where an edit touched the range itself, or replaced the text.
+ * Moves a range of an older text through the LSP changes made since, so that the older text need not be kept. Returns
+ * undefined if a change overlaps the range or replaces the whole text.
  */
 export function carry(range: Range, changes: readonly TextDocumentContentChangeEvent[]): Range | undefined {
   let { start, end } = range;
@@ -17,7 +17,7 @@ export function carry(range: Range, changes: readonly TextDocumentContentChangeE
   return { start, end };
 }
 
-/** `position` stands at or behind the end of the replaced range. */
+/** Returns a position after an edit. `position` must be at or after the end of the replaced range. */
 function shift(position: Position, replaced: Range, text: string): Position {
   const added = text.split(/\r\n|\r|\n/);
   const last = added[added.length - 1] ?? '';

@@ -1,6 +1,6 @@
 import type { TextDocumentContentChangeEvent } from 'vscode-languageserver';
 
-/** Changes as the protocol has them. Some editors write a range that is not there as `null`: the text is then the whole one. */
+/** Normalises content changes. Some editors send `range: null` for a change that replaces the whole text. */
 export function readChanges(
   changes: readonly TextDocumentContentChangeEvent[],
 ): TextDocumentContentChangeEvent[] {

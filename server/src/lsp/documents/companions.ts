@@ -8,32 +8,32 @@ import type { Neighbour } from './neighbours';
 /** Reads a closed file, as `readText` does. */
 export type ReadFile = (uri: string, bytesMost: number) => Promise<FileRead | undefined>;
 
-/** What a document is read beside: an open document, or a file that is not open. */
+/** A file that is analysed together with a document. It may be open or closed. */
 export interface Beside extends Pick<InputFile, 'encoding' | 'unreadable'> {
   readonly uri: string;
   readonly path: string;
-  /** Changes with the text. */
+  /** A value that changes whenever the text changes. */
   readonly revision: number | string;
-  /** Nothing where the file is known not to be there. */
+  /** Returns the text, or undefined if the file is known not to exist. */
   readonly getText: () => string | undefined;
 }
 
 /**
- * The files beside open documents that are not open themselves, as the client or the host last read them. They
- * are read when they are first wanted, when somebody says that they changed, and before they are edited.
+ * A cache of the closed files that belong to open documents, such as plans and dumps. A file is read when it is first
+ * needed, when a watcher reports a change, and before it is edited.
  */
 export class Companions {
   private readonly known = new Map<string, Beside>();
-  /** The latest read of each file that has no result yet, and the wait for it. */
+  /** The latest unfinished read of each file. `wait` is undefined once the read has timed out. */
   private readonly pending = new Map<string, { readonly number: number; wait: Promise<void> | undefined }>();
-  /** Files that a document names are kept, even where another document found them in its folder and had no use for them. */
+  /** The files that a document refers to by name. They are kept even if another document's folder search rejected them. */
   private readonly named = new Set<string>();
   private counter = 0;
 
   constructor(
     private readonly host: Host,
     private readonly readFile: ReadFile | undefined,
-    /** Called where the text of a file is another than before. */
+    /** Called when the text of a file has changed. */
     private readonly changed: (neighbour: Neighbour) => void,
   ) {}
 
@@ -49,7 +49,7 @@ export class Companions {
     return [...this.known.values()];
   }
 
-  /** Reads a file that was not read before. */
+  /** Starts reading a file, unless it is cached or already being read. */
   learn(neighbour: Neighbour): void {
     const { uri, named } = neighbour;
     if (named && !this.named.has(uri)) {
@@ -59,17 +59,17 @@ export class Companions {
     if (!this.known.has(uri) && !this.pending.has(uri)) this.read(neighbour);
   }
 
-  /** Returns a file as it is now, without keeping it. */
+  /** Reads the current content of a file, without caching it. */
   async fileAt(uri: string, path: string): Promise<InputFile | undefined> {
     return companionFile(path, await this.readFile?.(uri, bytesMostOf(path)).catch(() => undefined));
   }
 
-  /** Reads a file, whether or not it was read before. If that takes too long, it counts as unreadable until it arrives. */
+  /** Reads a file, even if it is cached. After a timeout, the file counts as unreadable until the read finishes. */
   read(neighbour: Neighbour): void {
     if (this.readFile === undefined) return;
     const { uri, path } = neighbour;
     const number = ++this.counter;
-    // Of two reads at once, the later one tells the truth.
+    // If two reads overlap, only the later read counts.
     const isLatest = () => this.pending.get(uri)?.number === number;
     const reading = this.fileAt(uri, path).then((file) => {
       if (!isLatest()) return;
@@ -84,7 +84,7 @@ export class Companions {
     this.pending.set(uri, { number, wait });
   }
 
-  /** Forgets what nobody needs any more. */
+  /** Drops all files except `uris` from the cache. */
   keepOnly(uris: ReadonlySet<string>): void {
     for (const held of [this.known, this.pending, this.named]) {
       for (const uri of held.keys()) if (!uris.has(uri)) held.delete(uri);
@@ -95,7 +95,7 @@ export class Companions {
     return this.pending.size > 0;
   }
 
-  /** Returns the wait for a file that is being read. */
+  /** Returns a promise for the end of a file's pending read, or undefined if there is none. */
   waitFor(uri: string): Promise<void> | undefined {
     return this.pending.get(uri)?.wait;
   }

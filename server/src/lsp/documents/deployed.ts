@@ -1,4 +1,4 @@
-/** Finds and reads the deployed version of a document's cluster. */
+/** This module finds and reads the deployed version of a document's cluster. */
 
 import { message, type Result, type Template, tr, translate } from '#core/base';
 import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
@@ -22,7 +22,7 @@ const messages = {
   noDumps: tr('{path} has no dumps. Save the output of `pd-ctl store` there as store.json.'),
 };
 
-/** `regionwise/deployed`: the choice made last, git's `HEAD`, and `meta.yaml` and `state` beside the document, where they exist. */
+/** Answers `regionwise/deployed` with those that exist of: the last choice, git's `HEAD`, `meta.yaml` and `state`. */
 export async function deployedChoices(session: Session, { uri }: ChangeParams): Promise<DeployedAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { choices: [] };
@@ -42,12 +42,12 @@ export async function deployedChoices(session: Session, { uri }: ChangeParams): 
   return { choices };
 }
 
-/** `HEAD`, `prod/meta.yaml`. */
+/** Returns the display name of a deployed version, such as `HEAD` or `prod/meta.yaml`. */
 export function deployedName({ documents }: Session, { kind, at }: Deployed): string {
   return kind === 'revision' ? at : documents.pathOf(at);
 }
 
-/** Read anew each time: a commit or a deployment changes it without a word to the editor. */
+/** Reads the deployed version. It is read on every call, because a commit or a deployment does not notify the editor. */
 export async function readToday(
   session: Session,
   document: OpenDocument,
@@ -59,7 +59,7 @@ export async function readToday(
   return files === undefined ? refuse(messages.unreadable, session, at) : { ok: true, result: { files } };
 }
 
-/** What was last read from git for a document, by the id of the content. */
+/** A cache of the texts last read from git for each document, by content hash. */
 const committed = new WeakMap<OpenDocument, ReadonlyMap<string, string>>();
 
 async function inRevision(
@@ -94,7 +94,10 @@ async function inRevision(
   }
 }
 
-/** The document itself, overruled by the dumps. That of the Regions is left out for its size: a change plan does not play it. */
+/**
+ * Returns the document's files with the dumps of `folder`. The large dump of Regions is skipped: a change plan does
+ * not use it.
+ */
 async function withDumps(session: Session, { inputs }: OpenDocument, folder: string): Promise<Result<Today>> {
   const listed = (await folderLister(session)?.(folder).catch(() => undefined)) ?? [];
   const names = listed.filter((name) => /^(?!regions?\.).*\.json$/i.test(name)).sort();
