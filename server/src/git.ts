@@ -1,4 +1,4 @@
-/** Files as a revision of git has them. */
+/** The maximum size of the output of one git command. */
 import { execFile } from 'node:child_process';
 import { posix } from 'node:path';
 import { promisify } from 'node:util';
@@ -8,29 +8,32 @@ const outputMaxBytes = 64 * 1024 ** 2;
 /** The mode by which git marks a symbolic link. */
 const linkMode = '120000';
 
-/** What a path names in a revision. Paths count from the top of the repository. */
+/** A file or a folder in a revision. Paths are relative to the repository root. */
 export interface GitEntry {
   readonly path: string;
   readonly isFolder: boolean;
-  /** The path is a symbolic link that leaves the repository or leads nowhere. */
+  /** True if the path is a symbolic link that leaves the repository or is dangling. */
   readonly isLostLink: boolean;
-  /** Of a folder all files below it; of a file all in its folder. An id changes with the content. A link has that of its target. */
+  /**
+   * For a folder, all files below it. For a file, all files in its folder. `id` is the hash of the content, and a
+   * link has the hash of its target.
+   */
   readonly files: readonly { readonly path: string; readonly id: string }[];
 }
 
-/** Only reads. Its methods reject with git's own words. */
+/** Reads files from a git repository, and never writes. Methods reject with git's error message. */
 export class Git {
-  /** `isOffline`: what a partial clone lacks is not fetched. */
+  /** If `isOffline` is true, objects that are missing from a partial clone are not fetched. */
   constructor(
     private readonly folder: string,
     private readonly isOffline = false,
   ) {}
 
-  /** The path counts from the folder; with a slash in front, from the top of the repository. */
+  /** Looks up a path in a revision. The path is relative to the folder, or to the repository root if it starts with `/`. */
   async entry(revision: string, given: string): Promise<GitEntry> {
     const here = String(await this.run(['rev-parse', '--show-prefix'])).trim();
     const path = posix.resolve('/', here, given.replaceAll('\\', '/')).slice(1);
-    // This fails with git's words if there is no such path.
+    // This throws git's error message if the path does not exist.
     await this.run(['cat-file', '-t', '--', `${revision}:${path}`]);
     const target = await this.behindLinks(revision, path);
     const isFolder = target?.type === 'tree';
@@ -70,7 +73,7 @@ export class Git {
     try {
       const options = { env, encoding: 'buffer', maxBuffer: outputMaxBytes, windowsHide: true } as const;
       const running = promisify(execFile)('git', ['-C', this.folder, ...args], options);
-      // If git ends before it has read its input, its exit code tells why.
+      // Ignore write errors: if git exits before it reads its input, its exit code reports the cause.
       running.child.stdin?.on('error', () => undefined).end(input);
       return (await running).stdout;
     } catch (cause) {
