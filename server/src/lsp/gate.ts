@@ -1,11 +1,11 @@
-/** Holds a request back until the plan, the dumps and the other files of its document have been read. */
+/** This module delays a request until the plan, the dumps and the other files of its document have been read. */
 
 import type { CancellationToken } from 'vscode-languageserver';
 import type { Session } from './session';
 
 export type Handler<P, R> = (session: Session, params: P, token: CancellationToken) => R | Promise<R>;
 
-/** The requests whose answer may edit a closed file. Not every change on a disk is reported, so they read it again. */
+/** The requests that may edit a closed file. They reread the file first, because not every change on disk is reported. */
 export const editingMethods: ReadonlySet<string> = new Set([
   'codeAction',
   'codeAction/resolve',
@@ -17,7 +17,7 @@ export const editingMethods: ReadonlySet<string> = new Set([
   'regionwise/newPlan',
 ]);
 
-/** The places where a request names its document. Lenses and code actions carry it in `data`. */
+/** The fields in which a request may name its document and position. Lenses and code actions use `data`. */
 interface Addressed {
   readonly textDocument?: { readonly uri?: string };
   readonly uri?: string;
@@ -27,8 +27,8 @@ interface Addressed {
 }
 
 /**
- * Wraps the handler of a request. A request that names no document waits for the files of all open ones. If nothing is
- * being read, the handler runs at once. `outdated` answers a question about a position in a text that changed during the wait.
+ * Wraps a request handler so that it waits for the files of its document, or of all open documents if it names none.
+ * If the request has a position and the text changes during the wait, `outdated` gives the answer instead.
  */
 export function gated<P, R>(
   session: Session,

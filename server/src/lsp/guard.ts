@@ -1,7 +1,7 @@
 import type { CancellationToken, RemoteConsole } from 'vscode-languageserver';
 import { LSPErrorCodes, ResponseError } from './protocol-values';
 
-/** Tells of a failure once: the same fault on every keystroke would drown the log. */
+/** Logs each distinct error once, because the same error on every keystroke would flood the log. */
 export class FailureLog {
   private readonly told = new Set<string>();
 
@@ -17,8 +17,8 @@ export class FailureLog {
 }
 
 /**
- * Makes a request handler that never fails: a fault is logged once and answered with `otherwise`, and a
- * request that its client gave up costs nothing.
+ * Wraps a request handler so that it never throws. An error is logged once, and `otherwise` gives the answer. The
+ * handler does not run for a request that is already cancelled.
  */
 export function guarded<P, R, E = void>(
   log: FailureLog,

@@ -3,42 +3,48 @@ import type { FileRead } from '../files/read-text';
 import type { Git } from '../git';
 import type { FromWorker, ToWorker } from './work/messages';
 
-/** What the server needs of the place where it runs; Node and a web worker each bring their own. */
+/** The services that the server needs from its runtime. Node and a web worker each have an implementation. */
 export interface Host {
-  /** Runs `task` after the messages that have already arrived were taken up. */
+  /** Runs `task` after the messages that have already arrived are handled. */
   readonly defer: (task: () => void) => void;
   readonly after: (delayMs: number, task: () => void) => void;
-  /** Milliseconds from any fixed start; never goes back. */
+  /** Returns the time of a monotonic clock in milliseconds. */
   readonly nowMs: () => number;
-  /** The day where the user is: `2027-06-30`. */
+  /** Returns the local date, such as `2027-06-30`. */
   readonly today: () => string;
-  /** Reads a file for clients that do not offer to; absent where there is no file system. */
+  /** Reads a file if the client cannot. Absent without a file system. */
   readonly readFile?: (uri: string, bytesMost: number) => Promise<FileRead | undefined>;
-  /** The names of the files in a folder, for the same clients. */
+  /** Lists the files of a folder if the client cannot. */
   readonly listFolder?: (uri: string) => Promise<readonly string[] | undefined>;
-  /** Tells of files in a folder that change, until the answer is called; for the same clients. Never keeps the server alive. */
+  /**
+   * Watches a folder if the client does not read files, until the returned function is called. Never keeps the server
+   * alive.
+   */
   readonly watchFolder?: (uri: string, changed: (uri: string) => void) => (() => void) | undefined;
-  /** Writes a page to a temporary file that only the user can read; absent where there is no file system. */
+  /** Writes a page to a temporary file that only the user can read. Absent without a file system. */
   readonly writePage?: (name: string, text: string) => Promise<WrittenPage>;
-  /** Git in the folder at a `file:` URI; absent where no program can be run. */
+  /** Returns a git reader for the folder at a `file:` URI. Absent if the runtime cannot start programs. */
   readonly gitIn?: (uri: string) => Git;
-  /** Starts a worker. `onEnd` is told why it ended, or why it never ran; more than once where the reason has several signs. */
+  /**
+   * Starts a worker. `onEnd` receives the reason why the worker ended or failed to start, and may be called more than
+   * once.
+   */
   readonly startThread?: (hear: (message: FromWorker) => void, onEnd: (why: string) => void) => Thread;
 }
 
 export interface WrittenPage {
   readonly uri: string;
-  /** As the user types it. */
+  /** The file system path, to show to the user. */
   readonly path: string;
 }
 
-/** A worker as the server sees it. */
+/** The server's handle of a worker. */
 export interface Thread {
   readonly post: (message: ToWorker) => void;
   readonly end: () => void;
 }
 
-/** What opens one kind of host: how its client is reached, and the place itself. */
+/** The connection to the client and the host services, as one runtime provides them. */
 export interface Door {
   readonly connection: Connection;
   readonly host: Omit<Host, 'today'>;

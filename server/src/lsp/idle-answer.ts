@@ -4,18 +4,18 @@ import { CancellationTokenSource } from './protocol-values';
 import { languageOf, type Session } from './session';
 import type { AnswerOf, AskedOf } from './work/works';
 
-/** An engine that takes a second must not run for every key: it waits for a pause this long. */
+/** The debounce delay after an edit. Work that takes a second must not start on every keystroke. */
 const pauseMs = 150;
 
-/** What editors ask for by themselves. */
+/** The kinds of work that the editor requests automatically, without a command from the user. */
 type Unasked = 'takeDowns' | 'verdict' | 'survival' | 'plan' | 'costs' | 'safeCounts';
 
-/** A request without its path and language. */
+/** The parameters of a work, without the path and the language. */
 type Own<W extends Unasked> = Omit<AskedOf<W>, 'path' | 'language'>;
 
 /**
- * What long work comes to for a text that rests, asked once for each reading. While the text is broken it is what was said
- * last; a request that its client gives up during the wait gets nothing.
+ * Returns the worker's answer once typing has paused. The answer is cached per reading. While the text has a syntax
+ * error, returns the last answer instead. Returns undefined if the client cancels during the wait.
  */
 export async function answerAtRest<W extends Unasked>(
   session: Session,
@@ -32,14 +32,14 @@ export async function answerAtRest<W extends Unasked>(
       await new Promise<void>((resume) => session.host.after(waitMs, resume));
     } else {
       const answer = await askOnce(session, document, work, own);
-      // Where there is none, a newer text may have been asked about meanwhile.
+      // Without an answer, try again if the text has changed, because a newer question may have replaced this one.
       if (answer !== undefined || session.documents.read(document) === reading) return answer;
     }
     if (token.isCancellationRequested) return undefined;
   }
 }
 
-/** Asks when the text rests, and has the client ask for the lenses again if the answer is new. Before it, there was `none`. */
+/** Runs a work once typing has paused, and refreshes the lenses if the answer has changed. `none` is the initial answer. */
 export function refreshLensesWith<W extends 'costs' | 'safeCounts'>(
   session: Session,
   document: OpenDocument,
@@ -58,7 +58,7 @@ export function refreshLensesWith<W extends 'costs' | 'safeCounts'>(
     .catch((fault: unknown) => session.log.report(work, fault));
 }
 
-/** What was said last, whatever has changed since. */
+/** Returns the most recent answer, which may belong to an older text. */
 export function lastAnswer<W extends Unasked>(
   document: OpenDocument,
   work: W,
@@ -67,7 +67,7 @@ export function lastAnswer<W extends Unasked>(
   return document.lastAnswers.get(nameOf(work, own)) as AnswerOf<W> | undefined;
 }
 
-/** Others may wait for the same answer, so that nobody's giving up ends it. */
+/** Asks the worker once per reading. The work has no cancellation token, because several requests may share the answer. */
 function askOnce<W extends Unasked>(
   session: Session,
   document: OpenDocument,

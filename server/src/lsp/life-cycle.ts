@@ -3,7 +3,7 @@ import { ErrorCodes, ResponseError } from './protocol-values';
 
 type MessageStrategy = NonNullable<ConnectionOptions['messageStrategy']>;
 
-/** Where a request goes that comes at the wrong time. Not a part of what clients are offered. */
+/** The internal method to which a request is redirected if it arrives in the wrong phase. */
 const refusedRequest = '$/regionwise/refused';
 
 interface RefusedParams {
@@ -12,8 +12,8 @@ interface RefusedParams {
 }
 
 /**
- * Keeps a client to the order of the protocol: `initialize` first and once, nothing but `exit` behind `shutdown`. A
- * request at another time gets the protocol's error, and a notification is dropped.
+ * Enforces the LSP life cycle: `initialize` comes first and only once, and only `exit` may follow `shutdown`. A
+ * request in the wrong phase receives the protocol's error, and a notification is dropped.
  */
 export function lifeCycle(): MessageStrategy {
   let phase: 'begins' | 'runs' | 'ends' = 'begins';
@@ -28,7 +28,7 @@ export function lifeCycle(): MessageStrategy {
   };
   return {
     handleMessage: (message, next) => {
-      // What has no method answers a question of ours.
+      // A message without a method is a response to a request from the server.
       if (!('method' in message) || message.method === 'exit') return next(message);
       const method = String(message.method);
       const params = refusal(method);
@@ -43,7 +43,7 @@ export function lifeCycle(): MessageStrategy {
   };
 }
 
-/** Answers what `lifeCycle` refuses. */
+/** Registers the handler that returns the error for the requests that `lifeCycle` refuses. */
 export function answerRefused(connection: Connection): void {
   connection.onRequest(
     refusedRequest,

@@ -1,7 +1,7 @@
 import { type Template, tr, trAs } from '#core/base';
 import type { Origin } from '#core/input';
 
-/** What the language server itself says; all else comes from the core. */
+/** The messages of the language server itself. All other messages come from the core. */
 export const messages = {
   fixAll: tr('Apply all safe fixes of Regionwise ({count})'),
   suppress: tr('Disable {code} for this line'),
@@ -78,7 +78,7 @@ export const messages = {
   workLost: tr('Something ended the worker that was busy with {what}. Ask again, and a new one starts.'),
 };
 
-/** What the user waits for. */
+/** The titles of progress notifications. */
 export const progressTexts = {
   report: tr('Making the report'),
   change: tr('Planning the change'),
@@ -87,7 +87,7 @@ export const progressTexts = {
   failure: tr('Simulating the failure of {fail}'),
 };
 
-/** What long work comes to, within a sentence. */
+/** The name of each kind of work, for use inside a sentence. */
 export const workTexts = {
   whatIf: tr('the what-if'),
   tree: tr('the cluster view'),
@@ -105,7 +105,7 @@ export const workTexts = {
   difference: tr('the comparison with the deployed version'),
 };
 
-/** Where a value in force comes from. */
+/** The text for each origin of an effective value. */
 export const originTexts: Readonly<Record<Origin, Template>> = {
   file: tr('line {line}'),
   global: tr('the global section'),

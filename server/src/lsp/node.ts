@@ -12,14 +12,14 @@ import type { Door } from './host';
 import { lifeCycle } from './life-cycle';
 import { workerName } from './work/messages';
 
-/** The language server as a process: `--stdio` or, for VS Code, `--node-ipc`. */
+/** Returns the connection and the host for a server that runs as a process, with `--stdio` or VS Code's `--node-ipc`. */
 export function open(): Door {
   if (process.argv.length < 3) process.argv.push('--stdio');
   return { connection: createConnection({ messageStrategy: lifeCycle() }), host };
 }
 
 const host: Door['host'] = {
-  // Two turns: a message that waits in the queue of the connection is taken up in the first.
+  // Wait two turns of the event loop, because the connection handles a queued message in the first turn.
   defer: (task) => setImmediate(() => setImmediate(task)),
   after: (delayMs, task) => setTimeout(task, delayMs),
   nowMs: () => performance.now(),
@@ -35,7 +35,7 @@ const host: Door['host'] = {
       const watcher = watch(fileURLToPath(uri), { persistent: false }, (_, name) => {
         if (name !== null) changed(new URL(encodeURIComponent(name), uri).href);
       });
-      // The folder is gone.
+      // An error means that the folder no longer exists.
       watcher.on('error', () => watcher.close());
       return () => watcher.close();
     } catch {
@@ -54,11 +54,11 @@ const host: Door['host'] = {
     worker.on('message', hear);
     worker.on('error', ({ message }) => onEnd(message));
     worker.on('exit', (code) => onEnd(`exit code ${code}`));
-    // The server ends with its client, whatever the worker is at.
+    // A busy worker must not keep the process alive after the client has gone.
     worker.unref();
     return { post: (message) => worker.postMessage(message), end: () => void worker.terminate() };
   },
 };
 
-/** One folder a server, with a file a page. It outlives the server, since the browser may still show what is in it. */
+/** The temporary folder for this server's pages. It is never deleted, because a browser may still show a page. */
 let pages: Promise<string> | undefined;

@@ -1,6 +1,6 @@
 import type { Host } from './host';
 
-/** No request waits longer than this for one file or folder. A busy remote disk answers sooner. */
+/** The longest time that a request waits for one file or folder. Even a busy remote disk answers sooner. */
 const waitMostMs = 10_000;
 
 /** Waits for a read. If it takes too long, calls `giveUp` and ends the wait. */

@@ -4,19 +4,19 @@ import { CancellationTokenSource } from './protocol-values';
 import type { Session } from './session';
 import type { OnShare } from './work/slices';
 
-/** What takes less says nothing of itself. */
+/** The delay before the server starts its own progress notification. */
 const quietMs = 400;
 
 export interface Undertaking {
   readonly title: string;
-  /** The request, which may name a progress of the client's own. */
+  /** The request's parameters, which may have a progress token from the client. */
   readonly params: WorkDone;
   readonly token: CancellationToken;
 }
 
 /**
- * Tells the client how far something is that a user waits for. Where the request names no progress, the server begins one
- * that can be cancelled. `run` gets a token that both ways of cancelling reach.
+ * Runs `run` and reports its progress to the client. If the request has no progress token, the server creates a
+ * cancellable one. The token passed to `run` is cancelled if either the request or the progress is.
  */
 export async function withProgress<T>(
   { connection, host }: Session,
@@ -44,7 +44,7 @@ export async function withProgress<T>(
           listeners.push(made.token.onCancellationRequested(() => source.cancel()));
           begin(made);
         },
-        // A client that has no place for it does without.
+        // Ignore the error from a client that does not support progress.
         () => {},
       );
     });

@@ -1,6 +1,6 @@
 /**
- * What the server uses of the protocol's library while it runs, beside types. In this one place, since the
- * bundle copies the whole library for each file that imports a value of it, which the start would pay for.
+ * This module re-exports the runtime values of the LSP library. The bundler copies the whole library for each file
+ * that imports a value from it, which would slow the start.
  */
 export {
   CancellationTokenSource,

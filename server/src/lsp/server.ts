@@ -101,7 +101,7 @@ import { warmUpAhead } from './warm-up';
 import { LongWork } from './work/long-work';
 import { reportLoss } from './work/loss';
 
-/** Serves one client, until its connection ends. Knows neither Node nor a browser. */
+/** Serves one client until its connection ends. This code runs unchanged in Node and in a browser. */
 export function serve(connection: Connection, host: Host): void {
   connection.onInitialize((params) => {
     const session = newSession(connection, host, params);
@@ -167,7 +167,10 @@ function listenTo(session: Session): void {
   });
 }
 
-/** Every request that is answered, each by a file of its own and behind the same gate. */
+/**
+ * Registers all request handlers. Each is wrapped by `gated`, which waits for files, and `guarded`, which catches
+ * errors.
+ */
 function answer(session: Session): void {
   const { connection, log } = session;
   const by = <P, R, E = void>(name: string, otherwise: (params: P) => R, handle: Handler<P, R>) =>
@@ -263,7 +266,7 @@ function same<T>(asked: T): T {
   return asked;
 }
 
-/** Asks to be told of what happens besides the open documents, where the client tells only those who ask. */
+/** Registers for notifications of changed settings and files, if the client supports dynamic registration. */
 function registerForNews({ client, connection }: Session): void {
   if (client.registersSettings) {
     const section = { section: settingsSection };

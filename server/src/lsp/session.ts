@@ -10,7 +10,7 @@ import type { Host } from './host';
 import type { SettingsCache } from './settings';
 import type { LongWork } from './work/long-work';
 
-/** All that the server remembers, for as long as a client is connected. */
+/** The state of the server for one connected client. */
 export interface Session {
   readonly connection: Connection;
   readonly host: Host;
@@ -19,29 +19,29 @@ export interface Session {
   readonly documents: Documents;
   readonly companions: Companions;
   readonly folders: Folders;
-  /** Absent where whoever reads the files cannot watch a folder. */
+  /** The folder watchers, or undefined if the side that reads the files cannot watch folders. */
   readonly watchers: Watchers | undefined;
   readonly settings: SettingsCache;
   readonly longWork: LongWork;
-  /** Git may be run in the workspace. */
+  /** True if the workspace is trusted, so that git may be run in it. */
   isTrusted: boolean;
-  /** The client has asked for diagnostics at least once: from then on it is never sent any unasked. */
+  /** True once the client has pulled diagnostics. From then on, the server never pushes them. */
   clientPulls: boolean;
-  /** Documents whose diagnostics stand in the client because we sent them. */
+  /** The URIs of the documents for which the client shows pushed diagnostics. */
   readonly pushed: Set<string>;
-  /** A long file was read often enough for the code to run at full speed. */
+  /** True once `warmUp` has started for a long file. */
   isWarm: boolean;
-  /** The status last sent for a document, so that the same is not said twice. */
+  /** The last status sent for each document, to avoid sending duplicates. */
   readonly statusSent: Map<string, string>;
 }
 
-/** The language for a document: its setting, else the editor's. */
+/** Returns the language for a document: its setting, or else the editor's language. */
 export function languageOf(session: Session, uri: string): Language {
   const { language } = session.settings.of(uri);
   return languages.find((known) => known === language) ?? session.client.language;
 }
 
-/** The language where no document is meant: that of the documents that are open, else the editor's. */
+/** Returns the language for a request without a document: that of the first open document, or else the editor's. */
 export function languageOfAll(session: Session): Language {
   const [first] = session.documents.all();
   return first === undefined ? session.client.language : languageOf(session, first.uri);

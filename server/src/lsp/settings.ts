@@ -5,8 +5,8 @@ import { type Settings, settingsSection } from '../protocol/requests';
 export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled: true } };
 
 /**
- * The settings of each document, kept until the client says that they changed. An answer never waits for
- * them: until they arrive the defaults hold, and an arrival that differs wakes the server.
+ * A cache of each document's settings. Requests do not wait for the settings: the defaults apply until they arrive,
+ * and the document is analysed again if they differ.
  */
 export class SettingsCache {
   private readonly known = new Map<string, Settings>();
@@ -17,7 +17,7 @@ export class SettingsCache {
     return this.known.get(uri) ?? defaultSettings;
   }
 
-  /** Asks the client; says whether the document's settings are others than before. */
+  /** Fetches a document's settings from the client. Returns true if they have changed. */
   async learn(uri: string): Promise<boolean> {
     if (this.workspace === undefined) return false;
     const given: unknown = await this.workspace.getConfiguration({ scopeUri: uri, section: settingsSection });
@@ -32,7 +32,7 @@ export class SettingsCache {
   }
 }
 
-/** Settings come from outside: what has not the promised type counts as its default. */
+/** Validates the client's settings. A value of the wrong type is replaced by its default. */
 export function readSettings(given: unknown): Settings {
   const language = at(given, 'language');
   const lens = at(at(given, 'codeLens'), 'enabled');

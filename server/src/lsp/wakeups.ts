@@ -13,26 +13,26 @@ import { keepGood } from './lenses/last-good';
 import type { Session } from './session';
 
 /**
- * Everything besides a request that wakes the server; requests are listed in `server.ts`. There is nothing
- * else, but for what `warm-up.ts` does twice in a session: no poll, no timer that runs by itself.
+ * An event, other than a request, that makes the server work. Requests are listed in `server.ts`. The server never
+ * polls. Only the two warm-ups in `warm-up.ts` run without an event.
  */
 export type Wakeup =
   | { readonly kind: 'opened'; readonly params: DidOpenTextDocumentParams }
   | { readonly kind: 'edited'; readonly params: DidChangeTextDocumentParams }
   | { readonly kind: 'closed'; readonly params: DidCloseTextDocumentParams }
-  /** The client says that settings changed, not which. */
+  /** The client reports that settings have changed, but not which ones. */
   | { readonly kind: 'settings-changed' }
   | { readonly kind: 'trusted' }
-  /** A document's settings are others than those that its answers were made with. */
+  /** A document's settings have arrived, and differ from those that its answers used. */
   | { readonly kind: 'settings-arrived'; readonly uri: string }
   | { readonly kind: 'folders-changed'; readonly change: WorkspaceFoldersChangeEvent }
-  /** Files were written, made or deleted; most are nobody's neighbours. */
+  /** Files were changed, created or deleted. Most of them do not belong to any open document. */
   | { readonly kind: 'files-changed'; readonly uris: readonly string[] }
-  /** A file beside open documents has another text than it was known to have. */
+  /** The text of a companion file of an open document has changed. */
   | { readonly kind: 'companion-changed'; readonly neighbour: Neighbour }
-  /** The files of a folder are known; so many more are in it than we read. */
+  /** A folder has been listed. `leftOut` is the number of its files that are not read. */
   | { readonly kind: 'folder-listed'; readonly folder: string; readonly leftOut: number }
-  /** No further message waits: the time to analyse what was opened or edited last, or to look at it `again`. */
+  /** The message queue is empty, so an opened or edited document can be analysed. `again` marks a repeated delivery. */
   | { readonly kind: 'due'; readonly uri: string; readonly revision: number; readonly again: boolean };
 
 export function wake(session: Session, wakeup: Wakeup): void {
@@ -75,7 +75,7 @@ function handle(session: Session, wakeup: Wakeup): void {
         readAgain(session, uri);
         session.folders.learnFile(uri);
       }
-      // A folder may be new, with what is in it.
+      // A newly created folder may already contain files.
       for (const folder of watchBeside(session)) readFolderAgain(session, folder);
       break;
     case 'companion-changed':
@@ -119,12 +119,12 @@ function close(session: Session, uri: string): void {
   session.documents.forgetOthers();
   watchBeside(session);
   if (document === undefined) return;
-  // The file counts again, and the editor may have left it as it was.
+  // The file on the disk applies again, and it may differ from the editor's last text.
   readAgain(session, uri);
   scheduleDependants(session, document);
 }
 
-/** Reads a file anew that an open document is read beside. */
+/** Rereads a file if it is a cached companion file of an open document. */
 function readAgain(session: Session, uri: string): void {
   const same = decoded(uri);
   const neighbours = session.documents.all().flatMap((document) => session.documents.neighbours(document));
@@ -132,7 +132,7 @@ function readAgain(session: Session, uri: string): void {
   if (found !== undefined && session.companions.get(found.uri) !== undefined) session.companions.read(found);
 }
 
-/** Two spellings of one URI differ in what is escaped. */
+/** Decodes a URI, so that two spellings that differ only in escaping compare equal. */
 function decoded(uri: string): string {
   try {
     return decodeURIComponent(uri);
@@ -141,7 +141,7 @@ function decoded(uri: string): string {
   }
 }
 
-/** Has the folders watched in which there is, or may come to be, what open documents are read beside; gives the new ones. */
+/** Watches the folders in which open documents have or may get companion files. Returns the newly watched folders. */
 function watchBeside({ documents, watchers }: Session): string[] {
   if (watchers === undefined) return [];
   const ours = documents.all().filter(({ kind }) => kind !== undefined && kind !== 'none');
@@ -157,7 +157,7 @@ function readFolderAgain(session: Session, folder: string): void {
 function companionChanged(session: Session, neighbour: Neighbour): void {
   watchBeside(session);
   for (const dependant of session.documents.dependants(neighbour)) {
-    // The editor saw no edit, so only a status makes it renew its report.
+    // The editor saw no edit, so send the status again to make it refresh its report.
     session.statusSent.delete(dependant.uri);
     schedule(session, dependant);
   }
@@ -180,25 +180,25 @@ function renew(session: Session, uri: string): void {
   showAnew(session);
 }
 
-/** Has a client that asks do so again, since answers have changed without an edit. */
+/** Asks the client to request diagnostics, lenses and hints again, because they have changed without an edit. */
 function showAnew(session: Session): void {
   refresh(session);
   renewLenses(session);
 }
 
-/** The inlay hints too: they rest on the same files. */
+/** Asks the client to refresh the lenses and the inlay hints, which depend on the same files. */
 function renewLenses({ client, connection }: Session): void {
   if (client.refreshesCodeLenses) void connection.sendRequest('workspace/codeLens/refresh');
   if (client.refreshesInlayHints) void connection.sendRequest('workspace/inlayHint/refresh');
 }
 
-/** An edit that came meanwhile has its own wake-up; the older one then has nothing to do. */
+/** Delivers the diagnostics of a document. Does nothing after a newer edit, which has its own wakeup. */
 function due(session: Session, wakeup: Wakeup & { kind: 'due' }): void {
   const document = session.documents.get(wakeup.uri);
   if (document === undefined || document.revision !== wakeup.revision) return;
   const waitMs = deliver(session, document, wakeup.again);
   if (waitMs === undefined) return;
-  // Messages that arrived during the wait are taken up first.
+  // Handle the messages that arrived during the wait first.
   const comeAgain = () => session.host.defer(() => wake(session, { ...wakeup, again: true }));
   session.host.after(waitMs, comeAgain);
 }
@@ -209,10 +209,10 @@ function scheduleDependants(session: Session, document: OpenDocument): void {
   if (dependants.length > 0) renewLensesSoon(session, document);
 }
 
-/** So long a text must rest before the lenses of other documents follow it. */
+/** The debounce delay between an edit and the refresh of the lenses of other documents. */
 const lensPauseMs = 300;
 
-/** An editor asks for the lenses of a document when that is edited, not when its plan is. */
+/** Schedules a refresh of the lenses. An editor requests lenses when their document is edited, but not when its plan is. */
 function renewLensesSoon(session: Session, document: OpenDocument): void {
   const { revision } = document;
   session.host.after(lensPauseMs, () => {

@@ -3,13 +3,13 @@ import { isLong } from './diagnostics/first-screen';
 import type { OpenDocument } from './documents/document';
 import type { Session } from './session';
 
-/** So often a long text is read until its code runs at full speed: measured, on 1,000 instances. */
+/** The number of analyses after which the JIT compiler reaches full speed, measured on 1,000 instances. */
 const roundsMost = 10;
 
-/** A round begins after a pause in which the editor may ask its first questions. */
+/** The pause before each round, in which the server can answer the editor's first requests. */
 const pauseMs = 30;
 
-/** So long nothing of ours may be opened after the start before the server warms up without it. */
+/** The delay after the start before the server warms up, if no recognised file has been opened. */
 const idleMs = 300;
 
 const smallTopology = `server_configs:
@@ -35,8 +35,9 @@ tikv_servers:
 `;
 
 /**
- * A server is started by the first YAML or JSON file, which is most often none of ours. Until one is opened, a small
- * topology is read once: the first one of the user then takes a tenth to a fifth less. Whoever opens theirs at once waits for nothing.
+ * Analyses a small topology once while the server is idle, which makes the user's first analysis 10 to 20 % faster.
+ * The server is usually started by an unrelated YAML or JSON file. The warm-up is skipped if a recognised file is
+ * already open.
  */
 export function warmUpAhead({ host, documents, log }: Session): void {
   host.after(idleMs, () => {
@@ -50,16 +51,15 @@ export function warmUpAhead({ host, documents, log }: Session): void {
 }
 
 /**
- * Right after the start, the engine that runs us has not yet compiled what a keystroke runs through, and the
- * first keys in a long file would take five times as long as the later ones. So the pause after opening the
- * first one is used to go that way a few times, with an edit of nobody's. The first real edit ends it.
+ * Warms up the JIT compiler by analysing dummy edits of the first long file that is opened. Without this, the first
+ * keystrokes in that file take five times as long as later ones. The first real edit stops the warm-up.
  */
 export function warmUp(session: Session, document: OpenDocument): void {
   if (session.isWarm || !isLong(document.getText())) return;
   session.isWarm = true;
   const { revision, path } = document;
   const text = document.getText();
-  // From what is known already, as a keystroke goes: another copy of everything would only fill the memory.
+  // Reuse the previous analysis, as a keystroke does. A second full copy would waste memory.
   let previous: Analysis | undefined = document.latest?.analysis;
   const round = (count: number): void => {
     if (document.revision !== revision || !session.documents.has(document)) return;

@@ -15,36 +15,36 @@ import type { Deployed } from '../../protocol/requests';
 import { messages } from '../messages';
 import type { Beside } from './companions';
 
-/** What a document says at one version, with what was already made of it. */
+/** The analysis of one version of a document, with caches of the results derived from it. */
 export interface Reading {
   readonly analysis: Analysis;
   readonly kind: DocumentKind;
-  /** The clusters that the document describes, alone or with others; those of its companions left out. */
+  /** The clusters that the document describes, alone or with other files. Clusters only in companion files are excluded. */
   readonly clusters: readonly Cluster[];
   readonly findings: readonly Finding[];
   readonly lines: LineIndex;
-  /** The grammar of the text is hurt, as it is for a moment while one types: parts may be out of sight. */
+  /** True if the text has a syntax error, as it often does during typing. Parts of the file may then be unread. */
   readonly broken: boolean;
   diagnostics?: readonly Diagnostic[];
   lenses?: readonly CodeLens[];
-  /** What long work comes to, by question. */
+  /** A cache of the worker's answers for this reading, by question. */
   answers?: Map<string, Promise<unknown>>;
 }
 
-/** What the last version whose grammar was whole showed, and the edits since. */
+/** The diagnostics and lenses of the last version without a syntax error, and the edits made since. */
 export interface LastGood {
   readonly diagnostics: readonly Diagnostic[];
   readonly lenses: readonly CodeLens[];
   readonly changes: readonly TextDocumentContentChangeEvent[];
-  /** When the text broke, on the host's clock; undefined until the first broken reading. */
+  /** The host's time when the first syntax error was seen, or undefined before that. */
   brokenAtMs: number | undefined;
 }
 
-/** What a reading depends on besides texts. */
+/** The inputs of a reading other than the texts of its files. */
 export interface Circumstances {
-  /** The settings over the document and over the topologies that it names, by path, nearest first. */
+  /** The settings that apply to the document and to the topologies that it names, by path, nearest first. */
   readonly governed: ReadonlyMap<string, readonly Governed[]>;
-  /** `2027-06-30`. */
+  /** The current date, such as `2027-06-30`. */
   readonly today: string;
 }
 
@@ -57,17 +57,17 @@ interface Made {
   fixed?: readonly FileChange[];
 }
 
-/** Each text that a document ever had has a number of its own. */
+/** The counter that gives every version of every document a unique revision number. */
 let revisions = 0;
 
-/** An open document: its text, kept in step with the editor, and its latest reading, made when asked for. */
+/** An open document: its text, which is synchronised with the editor, and its latest reading, which is computed lazily. */
 export class OpenDocument {
-  /** What long work last came to, by question, whatever has changed since. */
+  /** The worker's most recent answer to each question. An answer may belong to an older text. */
   readonly lastAnswers = new Map<string, unknown>();
   lastGood: LastGood | undefined;
-  /** What its lenses compare it with. */
+  /** The deployed version that the change lenses compare the document with. */
   deployed: Deployed = { kind: 'revision', at: 'HEAD' };
-  /** When the text last changed, on the host's clock; opening it is no change. */
+  /** The host's time of the last edit. Opening the document does not count as an edit. */
   editedAtMs = Number.NEGATIVE_INFINITY;
   private text: TextDocument;
   private latestRevision = ++revisions;
@@ -84,38 +84,38 @@ export class OpenDocument {
     this.text = TextDocument.create(uri, languageId, version, text);
   }
 
-  /** The same text under another path. */
+  /** Returns a copy of the document with another path. */
   under(path: string): OpenDocument {
     const { uri, languageId, version } = this.text;
     return new OpenDocument(uri, path, languageId, version, this.getText(), this.openedAtMs);
   }
 
-  /** The editor's number for the text. */
+  /** The editor's version number of the text. */
   get version(): number {
     return this.text.version;
   }
 
-  /** Changes with the text, whatever the editor's number does. */
+  /** A number that changes with every edit, even if the editor's version number does not. */
   get revision(): number {
     return this.latestRevision;
   }
 
-  /** The reading of the text as it is now, where it was made already. */
+  /** The reading of the current text, or undefined if it has not been computed yet. */
   get current(): Reading | undefined {
     return this.made?.revision === this.revision ? this.made.reading : undefined;
   }
 
-  /** The latest reading, of whatever version; nothing before the first. */
+  /** The most recent reading, possibly of an older text. Undefined before the first reading. */
   get latest(): Reading | undefined {
     return this.made?.reading;
   }
 
-  /** Its own file in the latest reading. */
+  /** The document's own file in the most recent reading. */
   get file(): AnalysedFile | undefined {
     return this.made?.reading.analysis.files.find(({ path }) => path === this.path);
   }
 
-  /** What the latest reading recognised it as. */
+  /** The kind of the document in the most recent reading. */
   get kind(): DocumentKind | undefined {
     return this.made?.reading.kind;
   }
@@ -132,24 +132,24 @@ export class OpenDocument {
     return this.text.positionAt(offset);
   }
 
-  /** A line with its end. */
+  /** Returns a line with its line ending. */
   lineText(line: number): string {
     return this.text.getText({ start: { line, character: 0 }, end: { line: line + 1, character: 0 } });
   }
 
-  /** The line end that the document uses, so that what we add does not mix them. */
+  /** The document's line ending, which inserted text must use too. */
   get lineEnd(): string {
     return this.lineText(0).endsWith('\r\n') ? '\r\n' : '\n';
   }
 
   /**
-   * The reading of the text as it is now, with the files beside it that it may need. Places of an older
-   * reading must not be used any more: blocks that were kept have moved.
+   * Returns the reading of the current text with its companion files. The result is cached. A new reading invalidates
+   * the places of older readings, because reused blocks are moved.
    */
   reading(beside: readonly Beside[], { governed, today }: Circumstances): Reading {
     const key = [today, ...beside.map(({ uri, revision }) => `${revision} ${uri}`)].join('\n');
     if (this.made?.revision === this.revision && this.made.key === key) return this.made.reading;
-    // In the order of their paths, as the command line reads a folder: what is told must not depend on which is open.
+    // Sort by path, as the command line does, so that the findings do not depend on which file is open.
     const files: InputFile[] = [
       { path: this.path, text: this.getText(), governed: governed.get(this.path) ?? [] },
       ...beside.flatMap((file) => {
@@ -172,7 +172,7 @@ export class OpenDocument {
     ].sort((one, other) => (one.path < other.path ? -1 : 1));
     const absent = new Set(beside.flatMap((file) => (file.getText() === undefined ? [file.path] : [])));
     const previous = this.made?.reading.analysis;
-    // A foreign file costs a look at its words, however long it is.
+    // An unrelated file is only scanned for keywords and never parsed, however long it is.
     const worth = mayBeOurs(this.path, this.getText()) ? files : [];
     const analysis = analyse(worth, {
       language: 'en',
@@ -184,19 +184,19 @@ export class OpenDocument {
     return reading;
   }
 
-  /** The files of the latest reading, its own among them. */
+  /** The files of the most recent reading, including the document itself. */
   get inputs(): readonly InputFile[] {
     return this.made?.files ?? [];
   }
 
-  /** The day for which it was read: `2027-06-30`. */
+  /** The date of the most recent reading, such as `2027-06-30`. */
   get today(): string {
     return this.made?.today ?? '';
   }
 
   /**
-   * Returns the changes to the texts of the latest reading that leave nothing to fix safely: those of `check --fix`, with what
-   * only another fix makes possible.
+   * Returns the changes that `check --fix` would make to the texts of the most recent reading. They include the fixes
+   * that only become possible after other fixes.
    */
   fixedAll(): readonly FileChange[] {
     const { made } = this;
@@ -205,7 +205,7 @@ export class OpenDocument {
     return made.fixed;
   }
 
-  /** Makes the next reading start anew, since something besides the text has changed. */
+  /** Discards the cached reading. Call this when an input other than the text has changed. */
   forget(): void {
     this.made = undefined;
     this.lastGood = undefined;
@@ -218,7 +218,7 @@ export class OpenDocument {
   }
 }
 
-/** What an analysis says of the file at a path; `absent` are paths where no file is, for certain. */
+/** Returns the reading of the file at `path` from an analysis. `absent` has the paths that are known not to exist. */
 export function toReading(
   analysis: Analysis,
   path: string,
@@ -237,14 +237,15 @@ export function toReading(
   };
 }
 
-/** Whether the grammar of a file is hurt. */
+/** Returns true if a file has a YAML or JSON syntax error. */
 export function isBroken({ parsed }: AnalysedFile): boolean {
   return parsed.problems.some(({ code }) => code === 'yaml/syntax' || code === 'json/syntax');
 }
 
 /**
- * Where nobody reads files for the server, it sees open documents alone. That the base of a scale-out file, or the topology
- * of a scenario, is none of them does not say that it is missing: then the reader is asked to open it, and not told of a mistake.
+ * Replaces a "file not found" finding with a hint to open the file, unless the file is known not to exist. This
+ * applies to the base of a scale-out file and to the topology of a scenario. It is needed because a server without
+ * file access sees only the open documents.
  */
 function baseNotOpen(
   finding: Finding,

@@ -10,17 +10,17 @@ import { type Neighbour, namedTopologies, neighboursOf } from './neighbours';
 import { changeOpenFolders, type OpenFolders } from './open-folders';
 import { Siblings } from './siblings';
 
-/** The open documents, and the files beside them that they are read with. What is open wins over its file. */
+/** The open documents and their companion files. The text in the editor takes precedence over the file on the disk. */
 export class Documents {
   private readonly byUri = new Map<string, OpenDocument>();
-  /** Files that are not open, and are read as documents for the time of a request. */
+  /** The closed files that are treated as documents for the duration of a request. */
   private readonly borrowed = new Set<OpenDocument>();
   private readonly siblings = new Siblings();
 
   constructor(
     readonly companions: Companions,
     private readonly inFolders: Folders,
-    /** The folders that are open: paths begin there, and settings count from there on. */
+    /** The workspace folders. Paths are relative to them, and the search for settings stops at them. */
     private folders: OpenFolders,
     private readonly today: () => string,
   ) {}
@@ -33,12 +33,12 @@ export class Documents {
     this.byUri.delete(uri);
   }
 
-  /** The path of a document, as the core names files and people read them. */
+  /** Returns the path by which the core and the messages name a document. */
   pathOf(uri: string): string {
     return toPath(uri, this.folders);
   }
 
-  /** Takes in that folders were opened or closed: every document may have another path, and is read anew. */
+  /** Handles added or removed workspace folders. Every document is recreated, because its path may have changed. */
   changeFolders(change: WorkspaceFoldersChangeEvent): void {
     this.folders = changeOpenFolders(this.folders, change);
     const all = this.all();
@@ -59,36 +59,36 @@ export class Documents {
     return [...this.byUri.values()];
   }
 
-  /** The document of a path as the core's places name it. */
+  /** Returns the open document with this core path. */
   at(path: string): OpenDocument | undefined {
     return this.all().find((document) => document.path === path);
   }
 
-  /** The URI of a path, of an open document or of a file beside one. */
+  /** Returns the URI for the path of an open document or a companion file. */
   uriAt(path: string): string | undefined {
     return (this.at(path) ?? this.companions.at(path))?.uri;
   }
 
-  /** What a document says now, read beside what belongs to it. */
+  /** Returns the current reading of a document, and starts reading any companion files that it lacks. */
   read(document: OpenDocument): Reading {
     const before = document.latest;
     const reading = this.readBeside(document);
     if (reading === before) return reading;
     if (isOurs(document)) this.learnNeighbours(document);
-    // What it is and which base it names is known only now.
+    // Read again, because the kind of the document and the base that it names are known only now.
     return this.readBeside(document);
   }
 
   /**
-   * Does the same once the files that belong to it have been read. One file may name the next: a scenario its topology,
-   * and that its base.
+   * Returns the reading once all companion files have been read. The loop is needed because one file may name the
+   * next: a scenario names its topology, and the topology names its base.
    */
   async settled(document: OpenDocument): Promise<Reading> {
     while (this.awaitsFiles(document)) await Promise.all(this.waitsOf(document));
     return this.read(document);
   }
 
-  /** Begins to read the files that a document lacks, and tells whether any of its files is still being read. */
+  /** Starts reading the files that a document lacks. Returns true if any of its files is still being read. */
   awaitsFiles(document: OpenDocument): boolean {
     this.read(document);
     return this.waitsOf(document).length > 0;
@@ -102,7 +102,7 @@ export class Documents {
     ].filter((wait) => wait !== undefined);
   }
 
-  /** Begins to read again the closed files that an edit may change: those of the document's cluster, and a plan that was missing. */
+  /** Starts rereading the closed files that an edit may change: the cluster's files except dumps, and a missing plan. */
   readAgain(document: OpenDocument): void {
     this.read(document);
     if (!isOurs(document)) return;
@@ -114,20 +114,20 @@ export class Documents {
     }
   }
 
-  /** Returns a file as it is now: in the editor where it is open. */
+  /** Returns the current content of a file, from the editor if the file is open. */
   async fileAt(uri: string): Promise<InputFile | undefined> {
     const path = this.pathOf(uri);
     const text = this.at(path)?.getText();
     return text === undefined ? this.companions.fileAt(uri, path) : { path, text };
   }
 
-  /** Returns the text of that file, or undefined if it is missing or cannot be read. */
+  /** Returns the current text of a file, or undefined if the file is missing or cannot be read. */
   async textOf(uri: string): Promise<string | undefined> {
     const file = await this.fileAt(uri);
     return file?.unreadable === undefined ? file?.text : undefined;
   }
 
-  /** Lets `use` work on a YAML file and all that belongs to it, whether or not it is open; nothing where there is no such file. */
+  /** Calls `use` with a file as a document, even if the file is not open. Returns undefined if the file does not exist. */
   async borrow<T>(uri: string, use: (document: OpenDocument) => Promise<T>): Promise<T | undefined> {
     const path = this.pathOf(uri);
     const text = await this.textOf(uri);
@@ -138,7 +138,7 @@ export class Documents {
       await this.settled(document);
       return await use(document);
     } finally {
-      // Nobody watches what was read for it alone.
+      // Drop the files that were read only for this document, because no watcher keeps them up to date.
       if (this.borrowed.delete(document)) this.forgetOthers();
     }
   }
@@ -160,7 +160,7 @@ export class Documents {
     return document.reading(beside, { governed, today: this.today() });
   }
 
-  /** The documents whose reading depends on the file at a path too. */
+  /** Returns the other open documents whose reading may depend on this file. */
   dependants({ uri, path }: Pick<Neighbour, 'uri' | 'path'>): OpenDocument[] {
     return this.all().filter(
       (other) =>
@@ -169,7 +169,7 @@ export class Documents {
     );
   }
 
-  /** The files that belong to a document that is one of ours; whether they exist is not known. */
+  /** Returns the candidate companion files of a document. Some of them may not exist. */
   neighbours(document: OpenDocument): Neighbour[] {
     const { uri, path, file } = document;
     const topologies = this.topologies(document);
@@ -187,7 +187,7 @@ export class Documents {
     return [...first.values()].filter((one) => one.path !== path || isSettings(path));
   }
 
-  /** Those that a scenario names. What belongs to them belongs to it too. */
+  /** Returns the topologies that a scenario names. Their companion files also belong to the scenario. */
   private topologies({ uri, file }: OpenDocument): Neighbour[] {
     const scenario = file?.read.scenario;
     return scenario === undefined ? [] : namedTopologies(uri, scenario);
@@ -198,7 +198,7 @@ export class Documents {
     return file && this.siblings.analysed(file);
   }
 
-  /** Forgets what no open document is read beside any more. */
+  /** Drops the cached files and folders that no open document needs any more. */
   forgetOthers(): void {
     const all = [...this.all(), ...this.borrowed];
     const open = all.flatMap((document) => [document, ...this.topologies(document)]).map(({ uri }) => uri);
@@ -208,7 +208,7 @@ export class Documents {
     this.siblings.keepOnly(new Set([...open, ...wanted]));
   }
 
-  /** Has the files read that are in a folder, beside open documents. */
+  /** Starts reading the companion files of the documents in a folder that has just been listed. */
   learnFolder(folder: string): void {
     const here = [...this.all(), ...this.borrowed].filter(
       (document) =>
@@ -218,7 +218,7 @@ export class Documents {
     for (const document of here) this.learnNeighbours(document);
   }
 
-  /** Has the files read that are not open. */
+  /** Starts listing the document's folders and reading its closed companion files. */
   private learnNeighbours(document: OpenDocument): void {
     for (const one of [document, ...this.topologies(document)]) this.inFolders.learn(one);
     for (const neighbour of this.neighbours(document)) {
@@ -235,7 +235,7 @@ export class Documents {
       if (keeps === undefined) fixed.push(file);
       else candidates.push(file);
     }
-    // What is open in the folder need not be saved there.
+    // Include the open documents of the folder, because they may not have been saved yet.
     const open = this.all().filter(
       (other) =>
         other !== document &&
@@ -251,7 +251,7 @@ export class Documents {
     return [...fixed, ...this.siblings.of([own, ...named], [...candidates, ...open])];
   }
 
-  /** The settings over a document that are there, nearest first, one a folder. */
+  /** Returns the existing settings files that apply to a document, nearest first, and at most one per folder. */
   private settingsOf({
     uri,
     path,

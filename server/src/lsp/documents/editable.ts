@@ -6,8 +6,9 @@ const notUtf8 = tr(
 );
 
 /**
- * Says why an edit must not be sent for one of these files. The editor opens and saves a closed file by itself. It
- * recognises UTF-8 and a byte order mark, and replaces the bytes of other encodings, such as GBK, with U+FFFD.
+ * Returns the reason why one of these files must not be edited, or undefined. The editor opens and saves a closed
+ * file by itself. It recognises UTF-8 and byte order marks, but replaces the bytes of other encodings, such as GBK,
+ * with U+FFFD.
  */
 export function whyNotEditable({ files }: Analysis, paths: readonly string[]): Message | undefined {
   for (const { path, parsed, encoding, unreadable } of files) {

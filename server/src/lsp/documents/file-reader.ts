@@ -14,7 +14,7 @@ import type { WatchFolder } from './watchers';
 
 type Ends = Pick<Session, 'client' | 'connection' | 'host'>;
 
-/** Returns the way to read closed files: by the client where it offers to, else by the host. */
+/** Returns a function that reads closed files: through the client if it supports that, and otherwise through the host. */
 export function fileReader({ client, connection, host }: Ends): ReadFile | undefined {
   if (!client.readsFiles) return host.readFile;
   return async (uri, bytesMost) => {
@@ -27,7 +27,10 @@ export function fileReader({ client, connection, host }: Ends): ReadFile | undef
   };
 }
 
-/** Returns the way to list folders: by the client where it offers to, else by the host where that reads the files too. */
+/**
+ * Returns a function that lists folders: through the client if it supports that, or the host if the host reads the
+ * files.
+ */
 export function folderLister({ client, connection, host }: Ends): ListFolder | undefined {
   if (!client.listsFolders) return client.readsFiles ? undefined : host.listFolder;
   return async (uri) => {
@@ -39,8 +42,9 @@ export function folderLister({ client, connection, host }: Ends): ListFolder | u
 }
 
 /**
- * Returns the way to watch a folder: by whoever reads its files. A client reports the changes with
- * `workspace/didChangeWatchedFiles`, and outside its workspace only for a pattern that names the folder.
+ * Returns a function that watches a folder, through the same side (client or host) that reads the files. A client
+ * reports changes with `workspace/didChangeWatchedFiles`. Outside its workspace, it needs a pattern that names the
+ * folder.
  */
 export function folderWatcher({ client, connection, host }: Ends): WatchFolder | undefined {
   if (!client.readsFiles) return host.watchFolder;

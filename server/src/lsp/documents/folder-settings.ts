@@ -1,18 +1,18 @@
 import { resolvePath } from '#core/workspace';
 import { type Neighbour, resolveUri } from './neighbours';
 
-/** A file of settings that may stand over a document, and the document as seen from its folder. */
+/** A settings file that may apply to a document. `within` is the document's path, relative to the settings' folder. */
 export interface SettingsOver extends Neighbour {
   readonly folder: string;
   readonly within: string;
 }
 
-/** Both spellings of YAML's ending; the first that is there counts. */
+/** The names of a settings file. If both exist, the first is used. */
 const names = ['.regionwise.yaml', '.regionwise.yml'];
 
 /**
- * The settings that may stand over a document, nearest first: in its folder and upwards to the folder that is
- * open in the editor; where none is, in its own folder alone.
+ * Returns the candidate settings files of a document, nearest first, from its folder up to the workspace folder.
+ * Outside the workspace, only the document's own folder is searched.
  */
 export function settingsOver(uri: string, path: string, folders: readonly string[]): SettingsOver[] {
   if (uri.startsWith('untitled:')) return [];

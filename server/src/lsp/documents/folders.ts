@@ -3,21 +3,21 @@ import type { Host } from '../host';
 import { patiently } from '../patience';
 import { type Neighbour, resolveUri } from './neighbours';
 
-/** The names of what is in a folder, the URI of which ends in a slash; nothing where it cannot be told. */
+/** Returns the names in a folder, or undefined if it cannot be listed. The URI ends with a slash. */
 export type ListFolder = (uri: string) => Promise<readonly string[] | undefined>;
 
 interface Listing {
-  /** A file in it, as others are named from. */
+  /** A file in the folder. The URIs and paths of the other files are resolved against it. */
   readonly from: Pick<Neighbour, 'uri' | 'path'>;
   readonly files: readonly Neighbour[];
 }
 
 /**
- * The files in the folders of open documents, which may be about the same clusters. A folder is listed when
- * it is first wanted, and when a file turns up in it that was not there before.
+ * A cache of the listings of the folders of open documents, whose other files may describe the same clusters. A
+ * folder is listed when it is first needed, and again when a new file appears in it.
  */
 export class Folders {
-  /** By the URI of the folder. */
+  /** The listings, by the URI of the folder. */
   private readonly known = new Map<string, Listing>();
   private readonly pending = new Map<
     string,
@@ -27,37 +27,37 @@ export class Folders {
   constructor(
     private readonly host: Host,
     private readonly listFolder: ListFolder | undefined,
-    /** Called with the URI of a folder whose files are known now, and how many of them are not read. */
+    /** Called after a folder has been listed, with its URI and the number of files skipped because of the limit. */
     private readonly listed: (folder: string, leftOut: number) => void,
   ) {}
 
-  /** The other files in the folder of a document, as far as they are known. */
+  /** Returns the other files in the folder of a document, from the cache. */
   siblings(uri: string): Neighbour[] {
     const files = this.known.get(folderUri(uri))?.files ?? [];
     return files.filter((file) => file.uri !== uri);
   }
 
-  /** The names of what is in the folder of a document now; none where nobody can list it. */
+  /** Lists the folder of a document, bypassing the cache. Returns an empty list if the folder cannot be listed. */
   async namesBeside(uri: string): Promise<readonly string[]> {
     if (uri.startsWith('untitled:') || this.listFolder === undefined) return [];
     return (await this.listFolder(folderUri(uri)).catch(() => undefined)) ?? [];
   }
 
-  /** Lists the folder of a document that was not listed before. */
+  /** Starts listing the folder of a document, unless the folder is cached or already being listed. */
   learn({ uri, path }: Listing['from']): void {
     const folder = folderUri(uri);
     if (uri.startsWith('untitled:') || this.known.has(folder) || this.pending.has(folder)) return;
     this.list(folder, { uri, path });
   }
 
-  /** Lists a folder that is known anew, where this file in it is not. */
+  /** Lists a cached folder again if its listing lacks this file. */
   learnFile(uri: string): void {
     const listing = this.known.get(folderUri(uri));
     const isNew = listing?.files.every((file) => file.uri !== uri);
     if (listing !== undefined && isNew) this.list(folderUri(uri), listing.from);
   }
 
-  /** Forgets the folders that hold none of these documents. */
+  /** Drops the folders that contain none of these documents. */
   keepOnly(uris: readonly string[]): void {
     const wanted = new Set(uris.map(folderUri));
     for (const folder of this.known.keys()) if (!wanted.has(folder)) this.known.delete(folder);
@@ -67,7 +67,7 @@ export class Folders {
     return this.pending.size > 0;
   }
 
-  /** Returns the wait for the folder of a file, if it is being listed. */
+  /** Returns a promise for the end of the pending listing of a file's folder, or undefined if there is none. */
   waitFor(uri: string): Promise<void> | undefined {
     return this.pending.get(folderUri(uri))?.wait;
   }

@@ -2,23 +2,23 @@ import { cached, type Directive } from '#core/base';
 import type { Scenario } from '#core/input';
 import { neighboursOf as byName, resolvePath, topologiesOf } from '#core/workspace';
 
-/** A file that belongs to a document, or may. */
+/** A file that may belong to a document, such as its plan, its base or a dump. The file need not exist. */
 export interface Neighbour {
   readonly uri: string;
-  /** As the core looks for it. */
+  /** The path by which the core refers to the file. */
   readonly path: string;
-  /** The document names it: that it is not there is told. */
+  /** True if the document refers to the file by name, so that a missing file is reported. */
   readonly named: boolean;
-  /** Of a file found in the folder: whether its text is worth keeping. What is not is as if it were not there. */
+  /** Set for a file found by listing the folder. If it returns false for the text, the file is treated as missing. */
   readonly keeps?: (text: string) => boolean;
 }
 
-/** What belongs to a document by name, with its URI. A document without a file has nothing beside it. */
+/** Returns the files that belong to a document by name. An untitled document has none. */
 export function neighboursOf(uri: string, path: string, directives: readonly Directive[]): Neighbour[] {
   return located(uri, path, byName(path, directives));
 }
 
-/** The topologies that a scenario names, with their URIs. */
+/** Returns the topologies that a scenario names, with their URIs. */
 export function namedTopologies(uri: string, scenario: Scenario): Neighbour[] {
   return located(
     uri,
@@ -35,7 +35,7 @@ function located(uri: string, path: string, names: ReturnType<typeof byName>): N
   });
 }
 
-/** A relative path as the URI that it names from a document; nothing where that is none. */
+/** Resolves a relative path against a document's URI. Returns undefined if the result is not a valid URI. */
 export function resolveUri(uri: string, relative: string): string | undefined {
   if (resolved.size > resolvedMost) resolved.clear();
   const encoded = relative.split(/[/\\]/).map(encodeURIComponent).join('/');
@@ -48,6 +48,6 @@ export function resolveUri(uri: string, relative: string): string | undefined {
   });
 }
 
-/** Every keystroke asks for the same few. */
+/** A cache for `resolveUri`, because every keystroke resolves the same few paths. */
 const resolved = new Map<string, string | undefined>();
 const resolvedMost = 1000;

@@ -1,6 +1,6 @@
 import type { InitializeParams, WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
 
-/** URIs of the folders that are open in the editor, each without a slash at its end. */
+/** The URIs of the workspace folders, without trailing slashes. */
 export type OpenFolders = readonly string[];
 
 export function readOpenFolders({ workspaceFolders, rootUri }: InitializeParams): OpenFolders {

@@ -2,12 +2,12 @@ import type { Language, ParsedFile } from '#core/base';
 import { type Completion, completionsAt, type Hover, hoverAt, planHover, planOffers } from '#core/editor';
 import { type Cluster, type DocumentKind, scenarioTree } from '#core/input';
 
-/** What helps to write a file of our own kind. */
+/** The completion and hover support for one of Regionwise's own formats: plans or scenarios. */
 export interface OwnFile {
   readonly kind: DocumentKind;
-  /** Under such a name it is meant, even while nothing stands in it. */
+  /** Matches the file names of this format, so that an empty file is recognised too. */
   readonly name: RegExp;
-  /** `clusters`: those that the file belongs to. */
+  /** Returns the completions at an offset. `clusters` are the clusters that the file belongs to. */
   readonly completions: (
     text: string,
     offset: number,
@@ -27,7 +27,7 @@ const ownFiles: readonly OwnFile[] = [
   },
 ];
 
-/** By what a document was recognised as; by its name while it is nothing yet. */
+/** Returns the support for a document by its kind, or by its file name if the kind is not recognised yet. */
 export function ownFileOf({
   path,
   kind,

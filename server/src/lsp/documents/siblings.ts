@@ -1,14 +1,17 @@
 import { type AnalysedFile, analyseFile, belonging } from '#core/workspace';
 import type { Beside } from './companions';
 
-/** Tells which files of a folder belong to a document; each text is read for that once. */
+/** Decides which files of a folder belong to a document. The analysis of each text is cached. */
 export class Siblings {
   private readonly read = new Map<
     string,
     { readonly revision: Beside['revision']; readonly file: AnalysedFile }
   >();
 
-  /** `own`: the document as it was last read, since what it is about seldom changes with a key; and the topologies that it names. */
+  /**
+   * Returns those `files` that belong to `own`, which has the document and the topologies that it names. The
+   * document's previous reading is enough, because a keystroke rarely changes which cluster it describes.
+   */
   of(own: readonly AnalysedFile[], files: readonly Beside[]): Beside[] {
     const analysed = files.flatMap((file) => this.analysed(file) ?? []);
     const theirs = new Set(own.flatMap((one) => belonging(one, analysed)).map(({ path }) => path));
@@ -19,7 +22,7 @@ export class Siblings {
     for (const uri of this.read.keys()) if (!uris.has(uri)) this.read.delete(uri);
   }
 
-  /** Nothing for a file that is not there. */
+  /** Returns the cached analysis of a file, or undefined if the file does not exist. */
   analysed(file: Beside): AnalysedFile | undefined {
     const text = file.getText();
     if (text === undefined) return undefined;

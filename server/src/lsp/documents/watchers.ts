@@ -1,25 +1,28 @@
 import type { Host } from '../host';
 
-/** Begins to watch a folder. Returns what ends the watching, or undefined if the folder cannot be watched. */
+/** Starts watching a folder. Returns a function that stops watching, or undefined if the folder cannot be watched. */
 export type WatchFolder = NonNullable<Host['watchFolder']>;
 
-/** A program writes a file in several steps; after this time it is read once. */
+/** The debounce delay. A program may write a file in several steps, and the file should be read only once. */
 const settleMs = 50;
 
-/** Watches the folders that documents are read beside. Most editors watch nothing, or only what is below the open folder. */
+/** Watches the folders of companion files. Most editors watch no files, or only those inside the workspace. */
 export class Watchers {
-  /** By the URI of the folder, what ends its watching; nothing where it cannot be watched, such as one that is not there. */
+  /**
+   * The function that stops each watcher, by folder URI. Undefined if the folder cannot be watched, as when it is
+   * missing.
+   */
   private readonly ends = new Map<string, (() => void) | undefined>();
   private readonly waiting = new Set<string>();
 
   constructor(
     private readonly host: Host,
     private readonly watchFolder: WatchFolder,
-    /** Called with the URIs of files that were written, made or deleted. */
+    /** Called with the URIs of files that were changed, created or deleted. */
     private readonly changed: (uris: readonly string[]) => void,
   ) {}
 
-  /** Watches these folders and no others; gives those that it has begun to watch. */
+  /** Watches exactly these folders. Returns the folders that were not watched before. */
   follow(folders: ReadonlySet<string>): string[] {
     for (const [folder, end] of this.ends) {
       if (!folders.has(folder) || end === undefined) this.end(folder);
@@ -38,7 +41,7 @@ export class Watchers {
     this.ends.delete(folder);
   }
 
-  /** Ends the watching of a folder that was made or deleted: whoever watched the old one sees nothing of the new one. */
+  /** Stops watching a folder that was created or deleted, because the old watcher would not see the new folder. */
   forget(uri: string): void {
     this.end(`${uri}/`);
   }

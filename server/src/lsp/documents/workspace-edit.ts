@@ -1,4 +1,4 @@
-/** Turns checked changes of files into edits of the Language Server Protocol. */
+/** This module converts checked file changes into LSP workspace edits. */
 
 import type { CreateFile, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 
@@ -16,8 +16,8 @@ function textEditsOf({ before, edits }: FileChange): TextEdit[] {
 }
 
 /**
- * Returns the changes for the versions of the documents that they were made from. A plan that does not exist yet is created.
- * Returns undefined if a file has no URI, as the plan of a document that was never saved has none. `uriOf` finds further files.
+ * Returns the changes as versioned document edits, and creates a plan that does not exist yet. Returns undefined if a
+ * file has no URI, such as the plan of an untitled document. `uriOf` supplies the URIs of additional files.
  */
 export function documentChangesOf(
   session: Session,
@@ -36,7 +36,7 @@ export function documentChangesOf(
   return operations;
 }
 
-/** Returns the same in the form that the client supports, or undefined if the client cannot make the changes. */
+/** Returns the changes as a workspace edit in a form that the client supports, or undefined if there is no such form. */
 export function toWorkspaceEdit(
   session: Session,
   changes: readonly FileChange[],
@@ -74,7 +74,7 @@ export async function createFile(
   );
 }
 
-/** The client refuses the whole edit if the file exists. */
+/** Returns the operation that creates a file. The client refuses the whole edit if the file exists. */
 function creation(uri: string): CreateFile {
   return { kind: 'create', uri, options: { overwrite: false, ignoreIfExists: false } };
 }

@@ -9,7 +9,7 @@ import { messages } from '../messages';
 import { rulePage } from '../rule-page';
 import { languageOf, type Session } from '../session';
 
-/** Why the findings under the cursor matter. The editor shows their messages by itself. */
+/** Returns the explanation of each finding under the cursor. The editor already shows the messages. */
 export function findingHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { findings, lines } = session.documents.read(document);
   const at = { start: position, end: position };
@@ -21,7 +21,7 @@ export function findingHover(session: Session, document: OpenDocument, position:
   });
 }
 
-/** The first paragraph says why; the others are on the page of the rule, since a hover is small. */
+/** Returns a rule's title, the first paragraph of its explanation, its sources, and a link to the full page. */
 function reason(rule: Described, client: Client, language: Language): string {
   const page = pageOf(rule, language);
   const title = `**${translate(rule.title, language)}** · \`${rule.code}\``;

@@ -26,7 +26,7 @@ import { ownFileHover } from './own-file';
 import { settingHover } from './setting';
 import { takeDownHover } from './take-down';
 
-/** A part of a hover: Markdown, or nothing to say here. */
+/** A function that returns Markdown sections for a hover, or an empty list if it does not apply. */
 type HoverPart = (
   session: Session,
   document: OpenDocument,
@@ -35,7 +35,7 @@ type HoverPart = (
   simulated: readonly SimulatedDown[],
 ) => string[] | Promise<string[]>;
 
-/** What may be said of a place, in the order in which it is shown. */
+/** The parts of a hover, in display order. */
 const parts: readonly HoverPart[] = [
   findingHover,
   takeDownHover,
@@ -48,7 +48,7 @@ const parts: readonly HoverPart[] = [
   policyHover,
 ];
 
-/** `textDocument/hover`: why a finding matters, what a setting does, how a verdict comes about. */
+/** Answers `textDocument/hover`. A hover explains findings, settings and verdicts. */
 export async function hover(
   session: Session,
   { textDocument, position, simulated = [] }: HoverParams & Pick<ClustersParams, 'simulated'>,
@@ -58,12 +58,12 @@ export async function hover(
   if (document === undefined) return null;
   const text = await Promise.all(parts.map((part) => part(session, document, position, token, simulated)));
   const whole = sanitize(text.flat().join('\n\n---\n\n'));
-  // Another editor has started the server as `regionwise lsp`, so its user has the command.
+  // Other editors start the server as `regionwise lsp`, so their users can run the commands that the text mentions.
   const value = session.client.runsCommands ? forEditor(whole) : whole;
   return value === '' ? null : { contents: { kind: 'markdown', value } };
 }
 
-/** On a key, a host, a label or a version of a topology: what it means, what holds, what a change takes. */
+/** Explains a key, host, label or version of a topology: its meaning, its effective value, and what changing it requires. */
 function topologyHoverPart(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis } = session.documents.read(document);
   const offset = document.offsetAt(position);
@@ -72,7 +72,7 @@ function topologyHoverPart(session: Session, document: OpenDocument, position: P
   return paragraphs.length === 0 ? [] : [paragraphs.join('\n\n')];
 }
 
-/** On the name of a policy: where its replicas will be, and what they survive. */
+/** Shows, on the name of a placement policy, where its replicas will be and which failures they survive. */
 function policyHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis } = session.documents.read(document);
   const file = analysis.files.find(({ path }) => path === document.path);
@@ -86,7 +86,7 @@ function policyHover(session: Session, document: OpenDocument, position: Positio
   return head === undefined ? [] : [[head, '', ...lines.map((line) => `- ${line}`)].join('\n')];
 }
 
-/** On the line of the verdict: its summary, and how it is calculated. A section on that line has its own hover instead. */
+/** Shows the summary and derivation of the verdict on its line, unless a section with its own hover starts on that line. */
 async function survivalHover(
   session: Session,
   document: OpenDocument,
@@ -104,7 +104,7 @@ async function survivalHover(
     : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];
 }
 
-/** On the host or a label of a store: what keeps PD from placing copies there; silent where nothing does. */
+/** Shows, on the host or a label of a store, what keeps PD from placing copies on that store. */
 function placeHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis, clusters } = session.documents.read(document);
   const offset = document.offsetAt(position);
@@ -121,7 +121,7 @@ function placeHover(session: Session, document: OpenDocument, position: Position
   return [];
 }
 
-/** The host, and the keys and values of the labels. */
+/** Returns the places of the host and of the keys and values of the labels. */
 function namesOf({ host, labels }: Pick<Instance, 'host' | 'labels'>): readonly Place[] {
   const places = labels.flatMap(({ keyAt, valueAt }) => [keyAt, valueAt]);
   return host?.at === undefined ? places : [host.at, ...places];
@@ -132,7 +132,7 @@ function holds(place: Place, offset: number): boolean {
   return from <= offset && offset <= to;
 }
 
-/** On the line below a row of lenses: what they are made of. On a setting of memory: the memory of its machine. */
+/** Explains the figures of the lenses above a line. On a memory setting, shows the memory budget of the machine. */
 function sizingHover(session: Session, document: OpenDocument, position: Position): string[] {
   const paragraphs = [sectionParagraphs, settingParagraphs].flatMap((of) => of(session, document, position));
   return paragraphs.length === 0
@@ -162,11 +162,11 @@ function settingParagraphs(session: Session, document: OpenDocument, position: P
   return memoryHover(context, document.path, offset);
 }
 
-/** Returns the last line of a hover: a link to the tab of the report, where the editor follows links to commands. */
+/** Returns a link to a tab of the report, or an empty list if the client does not run commands. */
 function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | 'failures'): string[] {
   if (!session.client.runsCommands) return [];
   const title = tab === 'capacity' ? messages.openCapacity : messages.openFailures;
-  // A bracket in the file's name would end the link.
+  // Escape parentheses, because one in the file's name would end the Markdown link.
   const args = encodeURIComponent(JSON.stringify([uri, tab]))
     .replaceAll('(', '%28')
     .replaceAll(')', '%29');

@@ -1,6 +1,6 @@
 import { sanitizeLine } from '#core/base';
 
-/** Names out of the file must not be taken for Markdown. */
+/** Escapes a text for Markdown, so that names from a user's file are shown literally. */
 export function plain(text: string): string {
   return sanitizeLine(text)
     .replace(/[\\`*_[\]<>|#]/g, '\\$&')

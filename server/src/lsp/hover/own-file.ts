@@ -13,12 +13,15 @@ import { languageOf, type Session } from '../session';
 import { subjectsOf } from '../work/subjects';
 import { plain } from './markdown';
 
-/** A hover does not wait longer for a search. That goes on, and the next hover has its answer. */
+/** The longest time that a hover waits for a design search. The search continues, and a later hover shows its result. */
 const costPatienceMs = 1000;
 
 const costedObjectives: readonly ObjectiveCost['objective'][] = ['survive', 'p99', 'rto', 'restore'];
 
-/** What a key of a plan or a scenario means, with its value in every unit; and what it comes to in the cluster of a plan. */
+/**
+ * Explains a key of a plan or a scenario, with its value in every unit. For a plan, also shows the effect on the
+ * cluster.
+ */
 export async function ownFileHover(
   session: Session,
   document: OpenDocument,
@@ -36,7 +39,7 @@ export async function ownFileHover(
   return [[title, ...answers.flat(), ...meaning].join('\n\n')];
 }
 
-/** What an objective adds to the cheapest design. */
+/** Returns the cost that an objective adds to the cheapest design. */
 async function costOf(
   session: Session,
   document: OpenDocument,
@@ -78,7 +81,7 @@ async function inCluster(
   ];
 }
 
-/** The sentence that the lens above is short for. */
+/** Returns the full sentence of the verdict that the objective's lens abbreviates. */
 async function judgedAs(
   session: Session,
   document: OpenDocument,
@@ -89,7 +92,7 @@ async function judgedAs(
   return answer === undefined ? [] : [answer.markdown];
 }
 
-/** Lists stay lists. */
+/** Escapes a text for Markdown, but keeps its list bullets. */
 function escaped(text: string): string {
   return text
     .split('\n')

@@ -34,7 +34,7 @@ const settings: Readonly<Record<string, SettingText>> = {
   },
 };
 
-/** What a replication setting does, and the value that is in force with where it comes from. */
+/** Explains a replication setting, and shows its effective value and the origin of that value. */
 export function settingHover(session: Session, document: OpenDocument, position: Position): string[] {
   const name = wordAt(document.lineText(position.line), position.character).split('.').pop() ?? '';
   const setting = Object.hasOwn(settings, name) ? settings[name] : undefined;
@@ -66,7 +66,7 @@ function inForce(
   return render({ template: messages.inForce, args: { value, origin } }, language);
 }
 
-/** The cluster whose document holds the position; a file mostly has one. */
+/** Returns the cluster whose YAML document contains the position, or else the first cluster. */
 function clusterAt(
   clusters: readonly Cluster[],
   lines: LineIndex,

@@ -10,7 +10,10 @@ import { languageOf, type Session } from '../session';
 import { subjectsOf } from '../work/subjects';
 import { plain } from './markdown';
 
-/** On the address of a machine: whether it can be taken down now, with what is down in the files and in the `simulated` runs. */
+/**
+ * Shows, on a machine's address, whether it can be taken down now. Nodes down in the files or in `simulated` count as
+ * down.
+ */
 export async function takeDownHover(
   session: Session,
   document: OpenDocument,

@@ -1,4 +1,4 @@
-/** Under the lenses of each section that differs from the deployed version: how it differs. A click opens the change plan. */
+/** This module adds a lens to each section that differs from the deployed version. A click opens the change plan. */
 import type { Phrase } from '#core/answers';
 import { asMap, formatIn, groupBy, punctuation } from '#core/base';
 import { findPath, isIn } from '#core/input';
@@ -13,15 +13,15 @@ import { type ChangeWords, noChange } from '../work/change';
 import { lineColumns } from './lens-line';
 import { type LensRow, linesBetween } from './lens-rows';
 
-/** So long the text must rest before it is compared. */
+/** The debounce delay between an edit and the comparison. */
 const pauseMs = 400;
 
 interface Comparison {
-  /** Counts the requests. Only the latest one starts a comparison. */
+  /** The number of the latest request. Only that request starts a comparison. */
   round: number;
-  /** Comparisons run in turn, so that a client that keeps asking does not keep cancelling them. */
+  /** The queue of comparisons. They run one after another, so that repeated requests do not keep cancelling them. */
   underWay: Promise<void>;
-  /** The texts that were compared. */
+  /** The serialised inputs of the last comparison. */
   basis: string;
   deployed: Deployed;
   words: ChangeWords;
@@ -29,7 +29,7 @@ interface Comparison {
 
 const comparisons = new WeakMap<OpenDocument, Comparison>();
 
-/** What the last comparison found, so that no other lens waits for git. */
+/** Returns the lens rows from the last finished comparison, so that the other lenses never wait for git. */
 export function changeRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { words = noChange, deployed = document.deployed } = comparisons.get(document) ?? {};
   const { phrases, priceTag } = words;
@@ -39,7 +39,8 @@ export function changeRows(session: Session, document: OpenDocument, reading: Re
     const lines = linesOf(phrase, document, reading);
     return lines === undefined ? [] : [{ lines, ...phrase }];
   });
-  // The whole change has one price tag. It stands at the stores if they change.
+  // The cost of the whole change is shown once: on the TiKV section if it changes, or else on the first changed
+  // section.
   const tagged = placed.find(({ role }) => role === 'tikv') ?? placed[0];
   const { comma } = punctuation(language);
   return [...groupBy(placed, ({ lines }) => lines.first).values()].map((own) => {
@@ -65,7 +66,7 @@ export function changeRows(session: Session, document: OpenDocument, reading: Re
   });
 }
 
-/** What has no section stands at the top; a section in another file has its lens there. */
+/** Returns the lines for a change's lens: its section, or the whole file if it has none. Undefined if in another file. */
 function linesOf(
   { role, isShared }: Phrase,
   document: OpenDocument,
@@ -84,7 +85,7 @@ function linesOf(
     : undefined;
 }
 
-/** Compares when the text rests, and has the client ask for the lenses again if they change. */
+/** Schedules a comparison for when typing has paused, and refreshes the lenses if the result has changed. */
 export function compareSoon(session: Session, document: OpenDocument): void {
   const comparison = comparisons.get(document) ?? {
     round: 0,

@@ -1,4 +1,4 @@
-/** The lenses on the first line of a cluster: its verdict, survival or capacity, what can be done with it, and its cost. */
+/** This module builds the lenses on the first line of a cluster: its verdict, its actions and its cost. */
 import { translate } from '#core/base';
 import { costLens } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
@@ -14,10 +14,13 @@ import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { Half } from './verdict-lens';
 
-/** Columns that are kept for each of the verdict's lenses, whatever else stands on their line. */
+/** The columns reserved for each verdict lens, whatever other lenses share the line. */
 const verdictColumns = { alone: 30, paired: 22 };
 
-/** The verdict's lenses have no text yet: `codeLens/resolve` gives it. A cluster without a workload has no second one. */
+/**
+ * Returns the first row of each cluster. `codeLens/resolve` fills in the verdict's titles later. A cluster with a
+ * workload has two verdict lenses, one for survival and one for capacity.
+ */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
   const { analysis } = reading;
@@ -55,12 +58,12 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
 
 export interface VerdictLine {
   readonly cluster: Cluster;
-  /** Of the clusters of the document, from 0. */
+  /** The index of the cluster among the document's clusters. */
   readonly index: number;
   readonly line: number;
 }
 
-/** Where each cluster with stores has its verdict: the first of a file on its first line, the others where they begin. */
+/** Returns the verdict's line for each cluster with stores: line 0 for a file's first cluster, or else where it begins. */
 export function verdictLines({ clusters, lines }: Reading, path: string): VerdictLine[] {
   const begins = clusters.flatMap((cluster, index) => {
     const { fragment, sections, place } = cluster;

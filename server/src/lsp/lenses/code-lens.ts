@@ -18,21 +18,21 @@ import { planLenses, resolvePlanLens } from './plan-lens';
 import { sizingRows } from './sizing';
 import { fitVerdict, type Half, lensVerdict } from './verdict-lens';
 
-/** What a lens carries until its text is asked for. */
+/** The data of an unresolved lens. */
 interface LensData {
   readonly uri: string;
-  /** Of the clusters of its document, from 0. */
+  /** The index of the cluster among the document's clusters. */
   readonly cluster: number;
   readonly half?: Half;
-  /** Of a plan: what it says. */
+  /** For a lens in a plan, the question that the lens answers. */
   readonly plan?: PlanQuestion;
-  /** Columns that its title may take. */
+  /** The maximum width of the title in columns. */
   readonly room: number;
 }
 
 /**
- * `textDocument/codeLens`: the cluster's verdict on the first line, above every section what it needs, and below that how it has
- * changed. While the grammar of the text is hurt, the lenses stay where they were: a lens that comes and goes makes the text jump.
+ * Answers `textDocument/codeLens` with the cluster's verdict, and with the needs and the changes of each section.
+ * While the text has a syntax error, the previous lenses are kept, because a disappearing lens makes the text jump.
  */
 export function codeLenses(session: Session, { textDocument }: CodeLensParams): CodeLens[] {
   const document = session.documents.get(textDocument.uri);
@@ -51,7 +51,7 @@ export function codeLenses(session: Session, { textDocument }: CodeLensParams): 
   return [...reading.lenses];
 }
 
-/** `codeLens/resolve`: the headline of the verdict as the lens's text. */
+/** Answers `codeLens/resolve` by giving the lens the headline of its verdict. */
 export async function resolveCodeLens(
   session: Session,
   lens: CodeLens,
@@ -68,7 +68,7 @@ export async function resolveCodeLens(
   return { ...lens, command: { title, command: commands.showReport, arguments: [data.uri, tab] } };
 }
 
-/** Above the first line: of a scenario, or of a file that holds nothing yet. */
+/** Returns a command lens above the first line, for a scenario or an empty file. */
 function topLens(
   session: Session,
   { uri }: OpenDocument,
@@ -82,7 +82,7 @@ function topLens(
   };
 }
 
-/** The lenses that a client was shown last, where they stand after the edits since. */
+/** Returns the current lenses, or else the last good lenses at their positions after the later edits. */
 export function lensesNow(document: OpenDocument, reading: Reading): readonly CodeLens[] {
   return reading.lenses ?? (document.lastGood === undefined ? [] : keptLenses(document.lastGood));
 }
@@ -96,14 +96,14 @@ function readingLenses(session: Session, document: OpenDocument, reading: Readin
   return placeRows([clusterRows, sizingRows, changeRows].flatMap((rows) => rows(session, document, reading)));
 }
 
-/** Our own data, back from the client: what was sent with a URI is one. */
+/** Casts the data that the client sent back. Any object with a `uri` is assumed to come from this server. */
 function readData(data: unknown): LensData | undefined {
   return typeof data === 'object' && data !== null && 'uri' in data ? (data as LensData) : undefined;
 }
 
 function keptLenses(good: LastGood): CodeLens[] {
   return good.lenses.flatMap((lens) => {
-    // The first line stays the first, whatever is typed there.
+    // A lens on the first line stays there, whatever is typed on that line.
     const range = lens.range.end.line === 0 ? lens.range : carry(lens.range, good.changes);
     return range === undefined ? [] : [{ ...lens, range }];
   });

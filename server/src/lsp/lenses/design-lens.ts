@@ -1,4 +1,4 @@
-/** The lenses of a plan without a topology: *Design…*, and above each objective what it costs. */
+/** This module builds the lenses of a plan without a topology: *Design…*, and the cost of each objective. */
 import { asMap, find, printShare, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';
@@ -8,7 +8,7 @@ import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import type { LensDraft } from './lens-line';
 
-/** They show the costs that were found last, so that no lens waits for a search. */
+/** Returns the lenses with the most recently computed costs, so that no lens waits for a design search. */
 export function designLenses(session: Session, document: OpenDocument, reading: Reading): LensDraft[] {
   const { uri, file } = document;
   const command = { command: commands.design, arguments: [uri] };

@@ -2,10 +2,13 @@ import type { TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import type { OpenDocument } from '../documents/document';
 import { lensesNow } from './code-lens';
 
-/** So many edits are carried through; a text that stays broken for longer starts anew. */
+/** The maximum number of edits to remember. After more edits with a syntax error, the last good state is dropped. */
 const changesKept = 500;
 
-/** To be called before an edit is applied: afterwards the places of the reading have moved. */
+/**
+ * Records the last good diagnostics and lenses. Call this before applying an edit, which invalidates the reading's
+ * places.
+ */
 export function keepGood(document: OpenDocument, changes: readonly TextDocumentContentChangeEvent[]): void {
   const reading = document.current;
   if (reading !== undefined && !reading.broken) {

@@ -1,35 +1,35 @@
-/** The lenses above one line must fit beside an open report. */
+/** This module chooses the titles of the lenses above one line, so that they fit beside an open report. */
 import type { CodeLens, Command, Range } from 'vscode-languageserver';
 import { groupBy } from '#core/base';
 import { width } from '#core/model';
 import type { LensNote } from '../../protocol/lens-note';
 
-/** Columns of a line of lenses, with the separators that editors put between them. */
+/** The width of a line of lenses in columns, including the separators that editors add. */
 export const lineColumns = 70;
 
 const separatorColumns = ' | '.length;
 
-/** A lens before it is known how much room it has. */
+/** A lens whose available width is not known yet. */
 export type LensText =
   | {
-      /** The same in ever fewer words. A last title that is empty lets the lens go. */
+      /** Alternative titles, from longest to shortest. If the last title is empty, the lens may be dropped. */
       readonly titles: readonly string[];
       readonly command: Omit<Command, 'title'>;
       readonly note?: LensNote;
-      /** It only opens the report, so it ends the line and takes no columns: beside an open report it may be cut off. */
+      /** True if the lens only opens the report. It comes last and reserves no columns, so an open report may hide it. */
       readonly isSpare?: true;
     }
-  /** Its title comes later. It is told its `room`: at least `columns`, and its share of what the others leave. */
+  /** An unresolved lens. Its data receives a `room` of `columns` plus its share of the unused columns. */
   | { readonly data: object; readonly columns: number };
 
 export type LensDraft = LensText & { readonly range: Range };
 
-/** The lenses of a line take turns at their next longer title, while the line has room. No title is ever cut. */
+/** Chooses a title for each lens. The lenses of a line take turns to grow while there is room. No title is truncated. */
 export function fitLenses(drafts: readonly LensDraft[]): CodeLens[] {
   return [...groupBy(drafts, ({ range }) => range.start.line).values()].flatMap(fitLine);
 }
 
-/** The first title with at most so many columns, else the last. */
+/** Returns the first title that fits into `columns`, or else the last title. */
 export function fitTitle(titles: readonly string[], columns: number): string {
   return titles.find((title) => width(title) <= columns) ?? titles.at(-1) ?? '';
 }

@@ -1,15 +1,15 @@
-/** An editor draws one row of lenses above a line of text. Rows that want the same line are moved apart. */
+/** An editor draws one row of lenses above a line of text. This module moves rows apart if they prefer the same line. */
 import type { Range } from 'vscode-languageserver';
 import type { LensDraft, LensText } from './lens-line';
 
 /** Lenses that belong together, in the order in which they are shown. */
 export interface LensRow {
-  /** The lines that it may stand above, from 0. It wants the first. */
+  /** The range of lines, counted from 0, above which the row may appear. The first line is preferred. */
   readonly lines: { readonly first: number; readonly last: number };
   readonly lenses: readonly LensText[];
 }
 
-/** Each row takes the first of its lines that no earlier row has. Where all are taken, it shares its first. */
+/** Places each row on the first free line of its range. If no line is free, the row shares its first line. */
 export function placeRows(rows: readonly LensRow[]): LensDraft[] {
   const taken = new Set<number>();
   return rows.flatMap(({ lines: { first, last }, lenses }) => {
@@ -25,7 +25,7 @@ export function placeRows(rows: readonly LensRow[]): LensDraft[] {
   });
 }
 
-/** The lines from the start of one range to the end of another. A block that ends with a line break ends on the line before. */
+/** Returns the lines from the start of one range to the end of another. A final line break does not add a line. */
 export function linesBetween({ start }: Range, { end }: Range): LensRow['lines'] {
   return { first: start.line, last: end.character === 0 ? end.line - 1 : end.line };
 }

@@ -10,7 +10,7 @@ import type { PlanQuestion } from '../work/plan';
 import { subjectsOf } from '../work/subjects';
 import { fitTitle, type LensDraft } from './lens-line';
 
-/** Above `workload` what the cluster needs, above each objective whether it is met; all without their texts. */
+/** Returns the unresolved lenses of a plan: one above `workload` for what it needs, and one for each objective's verdict. */
 export function planLenses(document: OpenDocument, reading: Reading): LensDraft[] {
   const [cluster] = subjectsOf(reading.analysis, document.path);
   const plan = cluster && reading.analysis.plans.get(cluster);
@@ -40,7 +40,7 @@ function objectivesIn({ objectives }: Plan): JudgedObjective[] {
   );
 }
 
-/** The answer as the lens's text; its click simulates the failure that was judged, or shows the report of the topology. */
+/** Gives a plan's lens its title. A click simulates the failure that was judged, or opens the topology's report. */
 export async function resolvePlanLens(
   session: Session,
   document: OpenDocument,

@@ -20,7 +20,7 @@ export function sizingRows(session: Session, document: OpenDocument, reading: Re
   if (clusters.some((cluster) => analysis.plans.has(cluster)))
     refreshLensesWith(session, document, 'safeCounts', {});
   return clusters.flatMap((cluster) => {
-    // While the plan is being typed and has a syntax error, the rows stay in place but lose their ticks.
+    // While the plan has a syntax error, the rows stay in place but show no ticks.
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
     return sizeRows(analysis, cluster, document, languageOf(session, uri)).map(
       ({ section, figures, note }) => ({
@@ -35,7 +35,7 @@ export function sizingRows(session: Session, document: OpenDocument, reading: Re
   });
 }
 
-/** The clusters that have sections in a file. A TidbMonitor may have a file of its own. */
+/** Returns the clusters that have sections in a file. A TidbMonitor may be in a separate file. */
 export function sizedIn({ clusters }: Analysis, path: string): Cluster[] {
   return clusters.filter(
     (cluster) =>
@@ -44,7 +44,10 @@ export function sizedIn({ clusters }: Analysis, path: string): Cluster[] {
   );
 }
 
-/** The rows of the sections that stand in a file; none for a template. They take milliseconds, so a worker adds only the safe counts. */
+/**
+ * Returns the sizing rows of the sections in a file, or none for a template. They take only milliseconds, so they are
+ * computed on this thread. Only the safe counts come from the worker.
+ */
 export function sizeRows(
   analysis: Analysis,
   cluster: Cluster,

@@ -8,15 +8,15 @@ import type { Session } from '../session';
 import type { Verdict } from '../work/verdict';
 import { fitTitle } from './lens-line';
 
-/** Which of the verdict's lenses this is: the only one, or one of two that share their room. */
+/** Identifies a verdict lens: the only one, or the worse or the other of two lenses that share their width. */
 export type Half = 'alone' | 'worst' | 'other';
 
-/** A simulation that the worker remembers is back within this time, so the lens does not flicker. */
+/** The time to wait for the final verdict. A cached simulation arrives within this time, so the lens does not flicker. */
 const graceMs = 20;
 
 /**
- * Returns the verdict for the first lens of a cluster. Where it needs a simulation, the lens first shows what is known
- * without one, and the client is told to ask again. A client that cannot be told waits.
+ * Returns the verdict for the first lens of a cluster. If it needs a simulation, returns a preliminary verdict and
+ * refreshes the lenses later. For a client that cannot refresh lenses, waits for the final verdict.
  */
 export async function lensVerdict(
   session: Session,
@@ -43,9 +43,12 @@ export async function lensVerdict(
   return shown;
 }
 
-/** Returns the title and the tab of one lens. `room` is in columns, for each lens. The worst news chooses its words first. */
+/**
+ * Returns the title and the tab of one lens. `room` is the columns per lens. The worse verdict has priority for the
+ * space.
+ */
 export function fitVerdict(verdict: Verdict, half: Half, room: number): { title: string; tab: ReportTab } {
-  // While a plan is typed, a lens may outlive the workload that it was made for.
+  // `other` may be missing, because the user may have removed the workload since the lens was created.
   const { titles, tab, other = { titles: ['…'], tab } } = verdict;
   if (half === 'alone') return { title: fitTitle(titles, room), tab };
   const title = fitTitle(titles, 2 * room - width(other.titles.at(-1) ?? ''));

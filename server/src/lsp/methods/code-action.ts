@@ -19,36 +19,36 @@ import { languageOf, type Session } from '../session';
 import { planActions } from './plan-actions';
 import { ruleAction } from './rule-action';
 
-/** Applies every safe fix of the file: the kind that "fix all on save" asks for. */
+/** The code action kind that applies all safe fixes of a file. "Fix all on save" requests this kind. */
 export const fixAllKind = `${CodeActionKind.SourceFixAll}.regionwise`;
 
-/** What an action without an edit carries, so that its fixes are found again. */
+/** The data of an unresolved action, from which `codeAction/resolve` finds its fixes again. */
 interface Reference {
   readonly uri: string;
   readonly revision: number;
-  /** One fix of one finding. Without it and without `offeredAt`, all safe ones. */
+  /** The indexes of one finding and of its fix. If both this and `offeredAt` are absent, all safe fixes are meant. */
   readonly chosen?: { readonly finding: number; readonly fix: number };
-  /** Where a fix of a finding elsewhere was offered. Its title tells which one. */
+  /** The range at which a fix of a distant finding was offered. The action's title identifies the fix. */
   readonly offeredAt?: Range;
 }
 
-/** Edits up to this number travel with their action; more are made when the user has chosen it. */
+/** The maximum number of edits sent with an action. Larger edits are sent only after the user chooses the action. */
 const editsSentMost = 20;
 
-/** `textDocument/codeAction`: the fixes of the findings under the cursor, all safe ones of the file, and what fills its plan. */
+/** Answers `textDocument/codeAction` with the fixes at the cursor, the actions that fill the plan, and "fix all". */
 export async function codeActions(session: Session, params: CodeActionParams): Promise<CodeAction[]> {
   const document = session.documents.get(params.textDocument.uri);
   if (document === undefined) return [];
   const { only } = params.context;
   const wants = (kind: string) => only?.some((wanted) => isWithin(kind, wanted)) ?? true;
   const here = wants(CodeActionKind.QuickFix) ? atCursor(session, document, params) : [];
-  // An editor that asks at each move of the cursor, for any kind, gets all fixes only beside one.
+  // If the client does not filter by kind, as on every cursor move, offer "fix all" only beside a quick fix.
   const all = wants(fixAllKind) && (only !== undefined || here.length > 0) ? fixAll(session, document) : [];
   const plan = wants(CodeActionKind.Refactor) ? planActions(session, document, params) : [];
   return [...here, ...plan, ...all];
 }
 
-/** `codeAction/resolve`: the edit of an action that was sent without one. */
+/** Answers `codeAction/resolve` by adding the edit to an action that was sent without one. */
 export function resolveCodeAction(session: Session, action: CodeAction): CodeAction {
   const reference = readReference(action.data);
   const document = reference && session.documents.get(reference.uri);
@@ -83,7 +83,10 @@ function checked({ documents }: Session, document: OpenDocument, chosen: ChosenF
   return changes.ok && changes.result.length > 0 ? changes.result : undefined;
 }
 
-/** Returns the edit for the client, if it can make it. The user sees the document before it is saved, but perhaps not the other files. */
+/**
+ * Returns the workspace edit, or undefined if the client cannot apply it or it could damage another file. The current
+ * document is exempt from that check, because the user sees it before saving.
+ */
 function editOf(session: Session, document: OpenDocument, changes: readonly FileChange[]) {
   const others = changes.map(({ path }) => path).filter((path) => path !== document.path);
   const refusal = whyNotEditable(session.documents.read(document).analysis, others);
@@ -91,8 +94,8 @@ function editOf(session: Session, document: OpenDocument, changes: readonly File
 }
 
 /**
- * Returns the quick fix for a fix that passes its check. A long edit is sent only when the user has chosen it. So is an edit
- * of a closed file, which has no version to guard it.
+ * Returns the quick fix for a fix that passes its check. The edit is deferred to `codeAction/resolve` if it is long,
+ * or if it changes a closed file, which has no version to detect conflicts.
  */
 function quickFix(
   session: Session,
@@ -132,7 +135,7 @@ function atCursor(session: Session, document: OpenDocument, params: CodeActionPa
   ]);
 }
 
-/** Returns the actions for fixes that are also offered at the cursor, of findings in the document or in a file beside it. */
+/** Returns the actions for fixes that apply at the cursor, although their findings are elsewhere or in another file. */
 function fixesFromElsewhere(
   session: Session,
   document: OpenDocument,
@@ -152,11 +155,11 @@ function offeredFixes(session: Session, document: OpenDocument, range: Range): C
     reading.analysis.unsorted.flatMap((one) => offered(one).map(() => one.at.block.path)),
   );
   if (paths.size === 0) return [];
-  // A finding that is silenced in its own file offers nothing.
+  // Use the final findings, so that a finding that is silenced in its own file offers no fix.
   return [...withFindingsOf(paths, reading.analysis).byFile.values()].flat().flatMap(offered);
 }
 
-/** Findings of one rule at one place offer the same actions. Each is listed once, for all their diagnostics. */
+/** Merges identical actions and their diagnostics. Findings of one rule at one place offer the same actions. */
 function withoutRepeats(actions: readonly CodeAction[]): CodeAction[] {
   const distinct = new Map<string, CodeAction>();
   for (const action of actions) {
@@ -168,14 +171,14 @@ function withoutRepeats(actions: readonly CodeAction[]): CodeAction[] {
   return [...distinct.values()];
 }
 
-/** The client's own diagnostics that stand for a finding: it strikes them out when the fix is made. */
+/** Returns the client's diagnostics that correspond to a finding, so that the client can link them to the fix. */
 function shownAs(finding: Finding, range: Range, params: CodeActionParams): Diagnostic[] {
   return params.context.diagnostics.filter(
     (shown) => shown.code === finding.code && touches(shown.range, range),
   );
 }
 
-/** The quick fixes of one finding. The first that is safe is the preferred one. */
+/** Returns the quick fixes of one finding. The first safe fix is marked as preferred. */
 function quickFixes(
   session: Session,
   document: OpenDocument,
@@ -198,7 +201,10 @@ function quickFixes(
   });
 }
 
-/** The title counts what stands there now; what only comes to light by these fixes is fixed with them. */
+/**
+ * Returns the "fix all" action. Its title counts the current safe fixes, but it also applies any that those fixes
+ * reveal.
+ */
 function fixAll(session: Session, document: OpenDocument): CodeAction[] {
   const reading = session.documents.read(document);
   const count = safeFixes(reading.findings, reading.analysis).length;
@@ -211,20 +217,20 @@ function fixAll(session: Session, document: OpenDocument): CodeAction[] {
   return edit === undefined ? [] : [{ title, kind: fixAllKind, edit }];
 }
 
-/** `source.fixAll.regionwise` is within `source.fixAll` and `source`. */
+/** Returns true if `kind` is `only` or a subkind. For example, `source.fixAll.regionwise` is within `source`. */
 function isWithin(kind: string, only: string): boolean {
   return only === '' || kind === only || kind.startsWith(`${only}.`);
 }
 
-/** Our own data, back from the client: what was sent as a reference is one. */
+/** Casts the data that the client sent back, if it has the shape of a `Reference`. */
 function readReference(data: unknown): Reference | undefined {
   const isOurs = typeof data === 'object' && data !== null && 'uri' in data && 'revision' in data;
   return isOurs ? (data as Reference) : undefined;
 }
 
 /**
- * The actions that silence a finding by a comment: on the line before it, or at the top for the whole file. What the
- * grammar of the text itself says cannot be silenced, nor can anything in JSON, which has no comments.
+ * Returns the actions that silence a finding with a comment, for one line or for the whole file. YAML syntax findings
+ * cannot be silenced. JSON has no comments, so its findings have no such actions.
  */
 function suppressActions(
   session: Session,

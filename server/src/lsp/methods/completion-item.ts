@@ -13,14 +13,14 @@ const kinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
   snippet: CompletionItemKind.Snippet,
 };
 
-/** Characters of a label and the words beside it: of longer ones VS Code cuts both. */
+/** The maximum combined length of a label and its details. VS Code truncates both if they are longer. */
 const besideMost = 48;
 
 interface Target {
   readonly index: number;
   readonly client: CompletionClient;
   readonly language: Language;
-  /** The range that the whole list shares. */
+  /** The default range of the list, or undefined if each item has its own range. */
   readonly range: EditRange | undefined;
 }
 
@@ -40,14 +40,14 @@ export function toCompletionItem(
     sortText: String(index).padStart(4, '0'),
     ...(range === undefined ? editOf(rangeOf(document, completion, client), newText) : {}),
     ...(range === undefined || newText === label ? {} : { textEditText: newText }),
-    // Who types a word means the key in a snippet, not the dash before it.
+    // Filter by the snippet's key, because the user types the key without the leading dash.
     ...(label.startsWith('- ') ? { filterText: label.slice(2) } : {}),
     ...(isSnippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
     ...(newText.includes('\n') && client.adjustsIndentation
       ? { insertTextMode: InsertTextMode.adjustIndentation }
       : {}),
     ...(detail === '' ? {} : { detail }),
-    // A snippet writes more than its label says.
+    // Show the details beside a snippet's label, because a snippet inserts more than its label shows.
     ...(kind === 'snippet' && client.hasLabelDetails && label.length + detail.length <= besideMost
       ? { labelDetails: { description: detail } }
       : {}),
@@ -67,7 +67,7 @@ function textFor(
   asSnippet: boolean,
   { adjustsIndentation }: CompletionClient,
 ): string {
-  // A value right behind its colon would make a key of both.
+  // Insert a space after a colon, because YAML would otherwise read the key and the value as one scalar.
   const gap = document.getText().charAt(from - 1) === ':' && !newText.startsWith(' ') ? ' ' : '';
   const text = gap + (isSnippet === true && !asSnippet ? withoutTabStops(newText) : newText);
   if (!text.includes('\n')) return text;

@@ -3,10 +3,13 @@ import type { Completion } from '#core/editor';
 import type { CompletionClient } from '../client';
 import type { OpenDocument } from '../documents/document';
 
-/** What an item replaces: up to the cursor, and where the client asks which, also the rest of the word. */
+/**
+ * The text that an item replaces. With separate ranges, `insert` ends at the cursor and `replace` at the end of the
+ * word.
+ */
 export type EditRange = NonNullable<NonNullable<CompletionList['itemDefaults']>['editRange']>;
 
-/** The range of all completions; nothing where they differ. */
+/** Returns the range that all completions share, or undefined if their ranges differ. */
 export function completionRange(
   document: OpenDocument,
   completions: readonly Completion[],

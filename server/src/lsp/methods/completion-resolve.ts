@@ -5,8 +5,8 @@ import { type ConfigComponent, configHelp } from '#core/input';
 import type { Session } from '../session';
 
 /**
- * What an item carries whose documentation is made when it is shown, since a component has hundreds of keys: the
- * key is `prefix` with the item's label.
+ * The data from which `completionItem/resolve` builds an item's documentation. It is built lazily, because a
+ * component has hundreds of keys. The full key is `prefix` followed by the item's label.
  */
 export interface CompletionData {
   readonly component: ConfigComponent;
@@ -15,14 +15,14 @@ export interface CompletionData {
   readonly language: Language;
 }
 
-/** The datum of a completion; nothing where its documentation is there already. */
+/** Returns the data of a completion, or undefined if the completion is not a configuration key. */
 export function dataOf({ label, config }: Completion, language: Language): CompletionData | undefined {
   if (config === undefined) return undefined;
   const { component, key, version } = config;
   return { component, prefix: key.slice(0, key.length - label.length), version, language };
 }
 
-/** `completionItem/resolve`: the documentation of a configuration key. */
+/** Answers `completionItem/resolve` by adding the documentation of a configuration key. */
 export function resolveCompletion(_: Session, item: CompletionItem): CompletionItem {
   const data = readData(item.data);
   const help = data && configHelp(data.component, `${data.prefix}${item.label}`, data.version);
@@ -31,7 +31,7 @@ export function resolveCompletion(_: Session, item: CompletionItem): CompletionI
   return { ...item, documentation: { kind: 'markdown', value } };
 }
 
-/** Our own data, back from the client. */
+/** Casts the data that the client sent back, if it has the expected shape. */
 function readData(data: unknown): CompletionData | undefined {
   const isOurs = typeof data === 'object' && data !== null && 'component' in data && 'prefix' in data;
   return isOurs ? (data as CompletionData) : undefined;

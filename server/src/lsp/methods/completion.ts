@@ -16,10 +16,10 @@ import { toCompletionItem } from './completion-item';
 import { completionRange } from './completion-range';
 import { type CompletionData, dataOf } from './completion-resolve';
 
-/** Behind the colon of a key its values are wanted, behind a dash the fields of an item. */
+/** The characters that trigger completion. For example, a colon triggers values, and a dash triggers an item's fields. */
 export const completionTriggers = [' ', ':', '-', '{', '[', '"', '.'];
 
-/** `textDocument/completion`: what may stand at the cursor. The order of the list is the order of its making. */
+/** Answers `textDocument/completion`. The items keep the order in which the core returns them. */
 export function completions(
   session: Session,
   { textDocument, position }: CompletionParams,
@@ -47,16 +47,16 @@ export function completions(
   };
 }
 
-/** Machines of a large cluster: more than anybody reads. Who types on is given what goes with that. */
+/** The maximum number of values in a list, such as the machines of a large cluster. Further typing narrows the list. */
 const valuesMost = 300;
 
-/** Of very many values those that go with what is typed, the likeliest of them; keys are always given whole. */
+/** Limits a long list of values to the first ones that match the typed text. A list with keys is never shortened. */
 function firstOf(all: Completion[], text: string): Completion[] {
   if (all.length <= valuesMost || !all.every(({ kind }) => kind === 'value')) return all;
   return all.filter(({ label, from, to }) => holdsInOrder(label, text.slice(from, to))).slice(0, valuesMost);
 }
 
-/** As editors filter: all characters of the word, in its order, others between them. */
+/** Returns true if `word` is a subsequence of `label`, ignoring case. Editors filter in the same way. */
 function holdsInOrder(label: string, word: string): boolean {
   const [lower, wanted] = [label.toLowerCase(), word.toLowerCase()];
   let at = 0;
@@ -85,7 +85,7 @@ function completionsAt(
   return context === undefined ? whole : [...whole, ...topologyCompletions(context)];
 }
 
-/** All keys of a list are of one component and stand below one key. */
+/** Returns the default data of a list. All keys in one list have the same component and the same parent key. */
 function sharedData(found: readonly Completion[], language: Language): CompletionData | undefined {
   const first = found.find(({ config }) => config !== undefined);
   return first === undefined ? undefined : dataOf(first, language);

@@ -4,8 +4,8 @@ import { readScope } from './name-scope';
 import { nameUses, toLocations } from './name-uses';
 
 /**
- * `textDocument/definition`: from a label's key to the level that it names, from a host to its row in the plan;
- * for a name that no file gives, to its first use.
+ * Answers `textDocument/definition`. A label's key leads to its level, and a host leads to its entry in the plan. A
+ * name without a definition leads to its first use.
  */
 export function definition(session: Session, { textDocument, position }: DefinitionParams): Location[] {
   const document = session.documents.get(textDocument.uri);

@@ -3,7 +3,7 @@ import type { Session } from '../session';
 import { readScope } from './name-scope';
 import { nameUses, toLocations } from './name-uses';
 
-/** `textDocument/documentHighlight`: the uses of the name under the cursor in its own file. */
+/** Answers `textDocument/documentHighlight` with the uses, in this file, of the name under the cursor. */
 export function documentHighlights(
   session: Session,
   { textDocument, position }: DocumentHighlightParams,

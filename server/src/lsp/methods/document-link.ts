@@ -5,7 +5,7 @@ import { toRange } from '../convert';
 import { resolveUri } from '../documents/neighbours';
 import type { Session } from '../session';
 
-/** `textDocument/documentLink`: from a scale-out file to its base, from a scenario to its topology. */
+/** Answers `textDocument/documentLink`. A scale-out file links to its base, and a scenario links to its topology. */
 export function documentLinks(session: Session, { textDocument }: DocumentLinkParams): DocumentLink[] {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined || document.uri.startsWith('untitled:')) return [];
@@ -25,7 +25,7 @@ export function documentLinks(session: Session, { textDocument }: DocumentLinkPa
   });
 }
 
-/** The value alone: the end of the comment. */
+/** Returns the place of a directive's value, which is at the end of its comment. */
 function valuePlace({ block, from, to, value }: Directive): Place {
   const at = block.text.slice(from, to).lastIndexOf(value);
   return at < 0 ? { block, from, to } : { block, from: from + at, to: from + at + value.length };

@@ -5,7 +5,7 @@ import { hull, toRange } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
 
-/** `textDocument/documentSymbol`: sections, in them the instances, in them the location labels. */
+/** Answers `textDocument/documentSymbol` with a tree of sections, instances and location labels. */
 export function documentSymbols(
   session: Session,
   { textDocument }: DocumentSymbolParams,
@@ -22,7 +22,7 @@ function clusterSymbols(cluster: Cluster, path: string, lines: LineIndex): Docum
     .filter(({ key }) => isIn(key, path))
     .map((section) => ({
       section,
-      // An object of TiDB Operator 2 begins above the name by which it is known.
+      // Use the start of the whole section, because an object of TiDB Operator 2 begins above its name.
       from: absolute(section.place).from,
       instances: new Map<string, Instance[]>(),
     }))
@@ -38,7 +38,7 @@ function clusterSymbols(cluster: Cluster, path: string, lines: LineIndex): Docum
   return sections.map(({ section, instances }) => sectionSymbol(section, [...instances.values()], lines));
 }
 
-/** On Kubernetes many instances stand in one place: they are one symbol with their number. */
+/** Returns the symbol of a section. Instances that share one place, as on Kubernetes, become a single child. */
 function sectionSymbol(section: Section, places: readonly Instance[][], lines: LineIndex): DocumentSymbol {
   const children = places.flatMap((instances) => instanceSymbol(instances, lines));
   const count = places.reduce((sum, instances) => sum + instances.length, 0);
@@ -77,7 +77,7 @@ interface Named {
   readonly over: Place;
 }
 
-/** The protocol wants a symbol's range to hold its name and all of its children. */
+/** Returns a symbol whose range contains its name and all its children, as LSP requires. */
 function nested(
   { name, detail, kind, at, over }: Named,
   children: DocumentSymbol[],
@@ -96,7 +96,7 @@ function nested(
   };
 }
 
-/** For clients that know no nesting: the same symbols in a row, each with the name of its parent. */
+/** Flattens the symbols for a client without hierarchical symbols. Each symbol names its parent. */
 function flatten(symbols: readonly DocumentSymbol[], uri: string, parent?: string): SymbolInformation[] {
   return symbols.flatMap(({ name, kind, range, children }) => [
     { name, kind, location: { uri, range }, ...(parent === undefined ? {} : { containerName: parent }) },

@@ -29,7 +29,7 @@ const runs: Readonly<Record<(typeof commands)[keyof typeof commands], Run>> = {
   [commands.compareDeployed]: compareDeployed,
 };
 
-/** `workspace/executeCommand`: the commands of lenses and quick fixes, for clients that do not run them themselves. */
+/** Answers `workspace/executeCommand` for clients that do not run the commands of lenses and quick fixes themselves. */
 export async function executeCommand(
   session: Session,
   { command, arguments: args = [] }: ExecuteCommandParams,

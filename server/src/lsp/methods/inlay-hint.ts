@@ -4,7 +4,7 @@ import { isIn } from '#core/input';
 import { toRange, touches } from '../convert';
 import { languageOf, type Session } from '../session';
 
-/** `textDocument/inlayHint`: behind each memory or disk setting, its share of the machine or Pod. */
+/** Answers `textDocument/inlayHint`. Each memory or disk setting shows its share of the machine or Pod. */
 export function inlayHints(session: Session, { textDocument, range }: InlayHintParams): InlayHint[] {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];

@@ -5,21 +5,21 @@ import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import type { Session } from '../session';
 
-/** Where names are looked for: the files, and what URI each of them has. */
+/** The files in which the uses of a name are searched, with their URIs. */
 export interface NameScope {
   readonly analysis: Analysis;
   readonly uriOf: (path: string) => string | undefined;
-  /** So many files of the folder were not looked at. */
+  /** The number of files in the folder that were skipped because of `scopeMost`. */
   readonly leftOut: number;
 }
 
-/** Of a folder with more files of our kinds, the rest is not read. */
+/** The maximum number of files that are read from a folder. */
 export const scopeMost = 200;
 
-/** What is longer was generated: dumps, not rules. */
+/** The maximum length of a searched file. Longer files are generated, such as dumps. */
 const charactersMost = 1024 * 1024;
 
-/** A document and what it is read beside, as its diagnostics see them. */
+/** Returns the scope of a document and its companion files, which is also the scope of its diagnostics. */
 export function readScope(session: Session, document: OpenDocument): NameScope {
   const { documents } = session;
   const uriOf = (path: string) => (path === document.path ? document.uri : documents.uriAt(path));
@@ -27,8 +27,8 @@ export function readScope(session: Session, document: OpenDocument): NameScope {
 }
 
 /**
- * The same with all rules, policies and topologies of the document's folder, open or not: what a rename must reach. The open texts are
- * taken last, so that edits made from the scope at once fit them.
+ * Returns the scope of a rename: `readScope` plus all rules, policies and topologies in the folder, open or not. The
+ * open texts are read after the last `await`, so that edits made from the scope match them.
  */
 export async function folderScope(session: Session, document: OpenDocument): Promise<NameScope> {
   const { documents, folders } = session;

@@ -6,14 +6,14 @@ import type { OpenDocument } from '../documents/document';
 import type { NameScope } from './name-scope';
 
 export interface NameUses {
-  /** The one under the cursor. */
+  /** The use under the cursor. */
   readonly here: NameUse;
-  /** All of its cluster, `here` among them. */
+  /** All uses of the name in the cluster, including `here`. */
   readonly all: readonly NameUse[];
   readonly cluster: Cluster;
 }
 
-/** The name under the cursor, with every use of it in its cluster, be it in another file. */
+/** Returns the name under the cursor with all its uses in its cluster, including those in other files. */
 export function nameUses(
   { analysis }: NameScope,
   { path }: OpenDocument,
@@ -30,7 +30,7 @@ export function nameUses(
   return undefined;
 }
 
-/** Where uses stand, in whatever file. */
+/** Converts uses to LSP locations. Uses in files without a URI are dropped. */
 export function toLocations({ analysis, uriOf }: NameScope, uses: readonly NameUse[]): Location[] {
   return uses.flatMap((use) => {
     const { path } = use.at.block;

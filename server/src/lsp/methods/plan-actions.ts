@@ -20,8 +20,8 @@ const keyTitles: Readonly<Record<SizingKey, Template>> = {
 };
 
 /**
- * The actions that fill the plan: on the line of a section, or wherever refactorings are asked for. They ask all open
- * questions, ask one, or create a plan to fill in by hand.
+ * Returns the actions that fill the plan, on a section's line or if the client requests refactorings. The actions ask
+ * all open questions, ask one question, or create a plan to fill in by hand.
  */
 export function planActions(
   session: Session,

@@ -20,7 +20,7 @@ import { type NameUses, nameUses } from './name-uses';
 
 type Refused = ResponseError<void>;
 
-/** `textDocument/prepareRename`: the name under the cursor, where every use of it can be rewritten; else why not. */
+/** Answers `textDocument/prepareRename` with the name under the cursor, or with the reason why it cannot be renamed. */
 export async function prepareRename(
   session: Session,
   { textDocument, position }: PrepareRenameParams,
@@ -36,7 +36,7 @@ export async function prepareRename(
   return { range: toRange(within, lines), placeholder: uses.here.name };
 }
 
-/** `textDocument/rename`: all uses or none; a name that would not stand there is refused, and why. */
+/** Answers `textDocument/rename`. Renames all uses or none, and refuses an invalid new name with the reason. */
 export async function rename(
   session: Session,
   { textDocument, position, newName }: RenameParams,
@@ -68,7 +68,10 @@ interface Renamable {
   readonly uses: NameUses;
 }
 
-/** The name at a position with all its uses, or why they cannot all be rewritten; nothing where no name stands. */
+/**
+ * Returns the uses of the name at a position, or the reason why they cannot all be renamed. Undefined if there is no
+ * name.
+ */
 async function renamable(
   session: Session,
   document: OpenDocument,

@@ -7,7 +7,7 @@ import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 
-/** Leads to the page of the rule. */
+/** Returns the action that opens the page of a finding's rule. */
 export function ruleAction(
   session: Session,
   document: OpenDocument,

@@ -4,7 +4,7 @@ import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import type { Session } from '../session';
 
-/** `textDocument/selectionRange`: token, pair, instance, section, file. */
+/** Answers `textDocument/selectionRange`. The selection grows from token to pair, instance, section and file. */
 export function selectionRanges(
   session: Session,
   { textDocument, positions }: SelectionRangeParams,
@@ -28,7 +28,7 @@ function wholeOf(document: OpenDocument): Range {
   return { start: { line: 0, character: 0 }, end };
 }
 
-/** The protocol wants each range within its parent, and grows by those that differ. */
+/** Chains ranges, outermost first. Skips duplicates and ranges outside their parent, because LSP requires nesting. */
 function nested(ranges: readonly Range[], empty: Range): SelectionRange {
   let around: SelectionRange | undefined;
   for (const range of ranges) {

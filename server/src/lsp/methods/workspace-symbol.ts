@@ -4,10 +4,10 @@ import { toRange } from '../convert';
 import { SymbolKind } from '../protocol-values';
 import type { Session } from '../session';
 
-/** More than this nobody reads; the next letter typed makes them fewer. */
+/** The maximum number of symbols in an answer. Further typing narrows the list. */
 const symbolsMost = 200;
 
-/** `workspace/symbol`: the instances of the open topologies, by address, name or component. */
+/** Answers `workspace/symbol` with the instances of the open topologies, matched by address, name or component. */
 export function workspaceSymbols(session: Session, { query }: WorkspaceSymbolParams): SymbolInformation[] {
   const wanted = query.toLowerCase();
   const found: SymbolInformation[] = [];

@@ -15,7 +15,7 @@ import { filesOf } from './report';
 
 const beforeEdit = tr('before Apply');
 
-/** `regionwise/change`: the plan from the deployed version to the text in the editor. Null where it is cancelled. */
+/** Answers `regionwise/change` with the plan from the deployed version to the editor's text. Returns null if cancelled. */
 export async function changePlan(
   session: Session,
   params: RolloutParams,
@@ -69,7 +69,10 @@ export async function changePlan(
   };
 }
 
-/** The files on one side of an edit. The server may not have seen the edit yet, or later ones besides. */
+/**
+ * Returns the files before or after an edit. The server's own texts may not include that edit yet, or may include
+ * later ones.
+ */
 function withEdited(
   files: readonly InputFile[],
   edited: readonly EditedFile[],

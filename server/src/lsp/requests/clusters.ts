@@ -21,14 +21,14 @@ const broken = tr('The file has a syntax error');
 
 export const noClusters: ClustersAnswer = { clusters: [], files: {} };
 
-/** `regionwise/clusters`: the whole clusters that begin in a file. A scale-out file is a change of one, and lists none. */
+/** Answers `regionwise/clusters` with the complete clusters that begin in a file. A scale-out file lists none. */
 export async function clusters(
   session: Session,
   params: ClustersParams,
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
   const { documents, settings } = session;
-  // A file that is not open has a language too.
+  // Fetch the settings of a closed file, because they choose the language.
   if (documents.get(params.uri) === undefined) await settings.learn(params.uri);
   const answer = await documents.borrow(params.uri, (document) =>
     clustersOf(session, document, params, token),
@@ -102,7 +102,7 @@ async function clustersOf(
   return { clusters: found, files, ...(withTrees && { judged, hasUnjudged }) };
 }
 
-/** Returns those of the simulations on show that are about this cluster. */
+/** Returns the currently displayed simulations that apply to this cluster. */
 export function runsOn(
   { documents }: Session,
   cluster: Cluster,
@@ -113,7 +113,7 @@ export function runsOn(
   );
 }
 
-/** A scenario that cannot be simulated fails. Nothing where the question was given up. */
+/** Simulates a scenario and returns its verdict, or undefined if cancelled. A scenario that cannot be simulated fails. */
 async function judge(
   session: Session,
   scenario: string,
@@ -134,7 +134,7 @@ async function judge(
   });
 }
 
-/** Parts of a broken file may be out of sight, so it gets no verdict. */
+/** Returns the row of a cluster whose file has a syntax error. It has no verdict, because parts may be unread. */
 function brokenRow({ name, path }: Cluster, detail: string): TreeRow {
   const at = { path, line: 0, character: 0 };
   return { kind: 'cluster', label: sanitizeLine(name), detail, status: 'unknown', at, children: [] };

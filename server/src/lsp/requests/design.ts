@@ -7,7 +7,7 @@ import { progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, languageOfAll, type Session } from '../session';
 
-/** `regionwise/design`: the designs for a plan. Null where it is cancelled, or the plan is not open. */
+/** Answers `regionwise/design` with the designs for a plan. Returns null if cancelled, or if the plan is not open. */
 export async function design(
   session: Session,
   params: DesignParams,
@@ -30,7 +30,7 @@ export async function design(
     work: 'design',
     asked,
     document,
-    // Two pages of designs do not end each other's search. Each cancels its own.
+    // A distinct purpose keeps two design pages from cancelling each other's search.
     purpose: `${partialResultToken}`,
     onPartial: (value: unknown) =>
       void session.connection.sendNotification('$/progress', { token: partialResultToken, value }),
@@ -43,7 +43,7 @@ export async function design(
   return answer ?? null;
 }
 
-/** Long work is done on a document. This one has nothing beside it, and no editor knows of it. */
+/** Wraps a plan's text in a temporary document without companion files, because the worker needs a document. */
 function unsaved({ host }: Session, text: string): OpenDocument {
   const path = 'topology.plan.yaml';
   const document = new OpenDocument(`untitled:${path}`, path, 'yaml', 0, text, 0);

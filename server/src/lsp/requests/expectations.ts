@@ -4,7 +4,7 @@ import type { ExpectationsAnswer, ScenariosParams } from '../../protocol/request
 import { toRange } from '../convert';
 import type { Session } from '../session';
 
-/** `regionwise/expectations`: what a scenario file expects, in its order. */
+/** Answers `regionwise/expectations` with the expectations of a scenario file, in file order. */
 export async function expectations(
   { documents }: Session,
   { uri }: ScenariosParams,

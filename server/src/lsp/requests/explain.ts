@@ -4,7 +4,7 @@ import type { ExplainAnswer, ExplainParams } from '../../protocol/requests';
 import { pageOf } from '../../rule-pages/page-of';
 import { languageOfAll, type Session } from '../session';
 
-/** `regionwise/explain`: the page of a rule as Markdown; nothing for a code that has none. */
+/** Answers `regionwise/explain` with a rule's page as Markdown, or null if the code has no page. */
 export function explain(session: Session, { code }: ExplainParams): ExplainAnswer | null {
   const rule = describedBy(code);
   const language = languageOfAll(session);

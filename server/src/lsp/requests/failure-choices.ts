@@ -26,7 +26,7 @@ const messages: Readonly<Record<MenuWord, Template>> = {
   scenariosDetail: tr('also a year of growth, a bulk load, peak load'),
 };
 
-/** `regionwise/domains`: what can fail in a document's clusters, coarse to fine, and the questions that choose from it. */
+/** Answers `regionwise/domains` with the failure domains of a document's clusters, coarse to fine, and their menu. */
 export function failureChoices(session: Session, { uri, shown }: MenuParams): MenuAnswer {
   const document = session.documents.get(uri);
   if (document === undefined) return { domains: [] };
@@ -40,7 +40,10 @@ export function failureChoices(session: Session, { uri, shown }: MenuParams): Me
   return { domains, menu: { ...menuOf(clusters, language), down } };
 }
 
-/** Returns the parts of a failure, in the first cluster that has any of them. A part that has left the files is dropped. */
+/**
+ * Returns the failed parts of a run, in the first cluster that has any. Parts that are no longer in the files are
+ * dropped.
+ */
 function partsDown(clusters: readonly Cluster[], { plans }: Analysis, shown: Run): FailureMenu['down'] {
   for (const cluster of clusters.filter((one) => !one.fragment && isWanted(one, shown.cluster))) {
     const parts = downParts(cluster, plans.get(cluster), shown).filter(({ ids }) => ids.length > 0);

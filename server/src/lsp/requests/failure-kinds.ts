@@ -12,7 +12,7 @@ const texts: Readonly<Record<(typeof failureWords)[number], readonly [label: Tem
   'full-disk': [tr('Full disk'), tr('something else takes all free space')],
 };
 
-/** The values of `--how` with their names, the usual one first. */
+/** Returns the values of `--how` with their display names, the default first. */
 export function failureKinds(language: Language): FailureKind[] {
   return failureWords.map((how) => {
     const [label, detail] = texts[how];

@@ -1,4 +1,4 @@
-/** The parts of a cluster that can fail, each once and named as people name them. */
+/** This module lists the parts of a cluster that can fail, each once and with a readable name. */
 import {
   formatIn,
   groupBy,
@@ -24,7 +24,7 @@ import {
 import type { FailurePart } from '../../protocol/failure-menu';
 import { roleName } from '../../report/role-names';
 
-/** Roles that a person wants to know of when they fall, in this order. */
+/** The roles that are counted in the description of a part, in display order. */
 const shownRoles: readonly Role[] = [
   'tikv',
   'tiflash',
@@ -39,7 +39,10 @@ const shownRoles: readonly Role[] = [
 /** The levels of `listDomains` whose domains are single processes. */
 const processLevels = ['store', 'pd', 'tidb', 'tiflash', 'tiproxy'];
 
-/** The word before the name of a place, and the heading over such places. Other labels go by their keys. */
+/**
+ * For each known location label, the word before a domain's name and the heading of its group. Other labels use their
+ * key.
+ */
 const places: ReadonlyMap<string, readonly [one: Template, all: Template]> = new Map([
   ['region', [trAs('before its name', 'Region'), trAs('cloud', 'Regions')]],
   ['zone', [trAs('before its name', 'Zone'), tr('Zones')]],
@@ -62,16 +65,16 @@ const bucket = { group: tr('Object storage'), detail: tr('TiFlash’s bucket') }
 
 type Named = Pick<FailurePart, 'label' | 'group'> & {
   readonly domain: DomainChoice;
-  /** The places around a machine. */
+  /** The enclosing failure domains of a machine, such as its zone. */
   readonly within?: string | undefined;
 };
 
-/** All failure domains of a cluster. One machine may be among them as a host, as a machine and as a store. */
+/** Returns all failure domains of a cluster. One machine may appear as a host, as a machine and as a store. */
 export function domainsIn(cluster: Cluster): DomainChoice[] {
   return listDomains({ nodes: nodesOf(cluster), levels: cluster.replication.locationLabels.value });
 }
 
-/** `3 TiKV`, `1 PD`: what a person wants to know of some nodes. */
+/** Returns the number of nodes of each role, such as `3 TiKV` and `1 PD`. */
 export function roleCounts(nodes: readonly Node[]): string[] {
   return shownRoles.flatMap((role) => {
     const count = nodes.filter((node) => node.role === role).length;
@@ -79,7 +82,7 @@ export function roleCounts(nodes: readonly Node[]): string[] {
   });
 }
 
-/** Places, then machines or Pods, then the processes that share their machine, then S3. */
+/** Returns the parts that can fail: locations, then machines or Pods, then processes that share a machine, then S3. */
 export function failureParts(clusters: readonly Cluster[], language: Language): FailurePart[] {
   return clusters.flatMap((cluster) => {
     const domains = domainsIn(cluster).filter(({ nodes }) => roleCounts(nodes).length > 0);
@@ -118,7 +121,10 @@ function bucketPart(language: Language): FailurePart {
   };
 }
 
-/** A zone stays beside its only machine: nodes of unknown location may stand in the zone, but not on the machine. */
+/**
+ * Merges the machine-level and process-level domains that have the same nodes. A zone is not merged with its only
+ * machine, because nodes of unknown location may be in the zone but not on the machine.
+ */
 function nameEachOnce(domains: readonly DomainChoice[], language: Language): Named[] {
   const isSmall = ({ level }: DomainChoice) => isMachineLevel(level) || processLevels.includes(level);
   const alike = groupBy(domains, (domain) =>
@@ -127,7 +133,7 @@ function nameEachOnce(domains: readonly DomainChoice[], language: Language): Nam
   return [...alike.values()].flatMap((same) => name(same, language) ?? []);
 }
 
-/** Names the domains that hold the same nodes as one part. */
+/** Returns one named part for domains that have the same nodes. */
 function name(same: readonly DomainChoice[], language: Language): Named | undefined {
   const format = formatIn(language);
   const [first] = same;

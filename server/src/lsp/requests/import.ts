@@ -8,10 +8,13 @@ import { forEditor } from '../../report/sentences';
 import { resolveUri } from '../documents/neighbours';
 import { languageOfAll, type Session } from '../session';
 
-/** It stands where the name of a file would, also within a sentence. */
+/** The name of pasted text. It replaces a file name, also inside sentences. */
 const source = tr('pasted text');
 
-/** `regionwise/import`: the files that `regionwise import` writes for a text, or changes in the cluster that is open. */
+/**
+ * Answers `regionwise/import` with the files that `regionwise import` would create for a text, or change in an open
+ * cluster.
+ */
 export async function importText(
   session: Session,
   { text, quiet, into }: ImportParams,
@@ -38,7 +41,7 @@ export async function importText(
   };
 }
 
-/** The topology or plan at a URI, and the files that belong to it by name, as the editor has them. */
+/** Returns the current texts of the topology or plan at a URI, and of the files that belong to it by name. */
 async function earlierImport({ documents }: Session, uri: string): Promise<EarlierImport | undefined> {
   const name = documents.pathOf(uri).split('/').at(-1) ?? '';
   if (!/\.ya?ml$/i.test(name) || uri.startsWith('untitled:')) return undefined;

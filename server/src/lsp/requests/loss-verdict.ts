@@ -2,7 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import type { LossVerdict, LossVerdictParams } from '../../protocol/loss-verdict';
 import { languageOf, type Session } from '../session';
 
-/** `regionwise/lossVerdict`: the headline of a crash, ahead of its simulation. */
+/** Answers `regionwise/lossVerdict` with the headline of a crash, which is known before the simulation finishes. */
 export async function lossVerdict(
   session: Session,
   { uri, ...run }: LossVerdictParams,

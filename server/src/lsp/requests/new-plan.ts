@@ -6,7 +6,7 @@ import type { OpenDocument, Reading } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
 
-/** `regionwise/newPlan`: the plan that belongs to a document's cluster, its text only where there is none yet. */
+/** Answers `regionwise/newPlan` with the URI of the cluster's plan, and with a draft text if the plan does not exist. */
 export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanAnswer | null {
   const document = session.documents.get(uri);
   if (document === undefined) return null;
@@ -22,7 +22,7 @@ export function newPlan(session: Session, { uri, key }: NewPlanParams): NewPlanA
   };
 }
 
-/** The cluster of a document with the file of its plan, whose text is absent if it does not exist yet. */
+/** Returns a document's cluster and its plan file. `text` is undefined if the plan does not exist yet. */
 export function planFileOf(session: Session, document: OpenDocument, reading: Reading) {
   const cluster = plannable(reading);
   if (cluster === undefined) return undefined;
@@ -36,24 +36,24 @@ export function planFileOf(session: Session, document: OpenDocument, reading: Re
 
 export type PlanFile = NonNullable<ReturnType<typeof planFileOf>>;
 
-/** The URI that a new plan at `path` gets: beside its topology. */
+/** Returns the URI for a new plan at `path`, beside its topology. */
 export function planUriAt({ documents, companions }: Session, path: string): string | undefined {
   const topology = [...documents.all(), ...companions.all()].find((file) => planPath(file.path) === path);
   return topology && planUri(topology);
 }
 
-/** A whole cluster, filled in. */
+/** Returns the first cluster that can have a plan: one that is complete and not an unfilled template. */
 function plannable({ analysis, clusters }: Reading): Cluster | undefined {
   return clusters.find((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined);
 }
 
-/** A document that was never saved has nothing beside it. */
+/** Returns the URI of a topology's plan, or undefined for an untitled document. */
 function planUri({ uri, path }: Pick<OpenDocument, 'uri' | 'path'>): string | undefined {
   if (uri.startsWith('untitled:')) return undefined;
   return resolveUri(uri, planPath(path.split('/').at(-1) ?? path));
 }
 
-/** The text of an open document or of a file beside one. Undefined if there is no such file. */
+/** Returns the text of an open document or a companion file, or undefined if there is no such file. */
 export function textAt({ documents, companions }: Session, path: string): string | undefined {
   return (documents.at(path) ?? companions.at(path))?.getText();
 }

@@ -7,7 +7,7 @@ import type { OpenDocument } from '../documents/document';
 import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
 
-/** `regionwise/newScenario`: drafts for a topology; for any other file, those for each topology in its folder. */
+/** Answers `regionwise/newScenario` with drafts for a topology. For any other file, uses the topologies in its folder. */
 export async function newScenario(session: Session, { uri }: ScenariosParams): Promise<NewScenarioAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined || uri.startsWith('untitled:')) return { drafts: [] };
@@ -51,7 +51,7 @@ async function draftsBeside(session: Session, uri: string, names: readonly strin
   return drafts;
 }
 
-/** The name of a scenario file that is not taken. */
+/** Returns a scenario file name that is not in `taken`. */
 export function freeName(stem: string, taken: readonly string[]): string {
   for (let number = 1; ; number += 1) {
     const name = `${stem}${number === 1 ? '' : `-${number}`}.scenario.yaml`;

@@ -3,7 +3,7 @@ import type { WizardAnswer } from '../../protocol/design';
 import type { NewTopologyParams } from '../../protocol/requests';
 import { languageOfAll, type Session } from '../session';
 
-/** `regionwise/newTopology`: the next question about a new cluster, or what the answers come to. */
+/** Answers `regionwise/newTopology` with the next question about a new cluster, or with the result of the answers. */
 export function newTopology(session: Session, params: NewTopologyParams): WizardAnswer {
   const { answers, name, taken, design, plan: uri } = params;
   const options = {

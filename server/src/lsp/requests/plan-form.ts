@@ -12,7 +12,7 @@ import { editAnswer } from './actions/target';
 import { planFileOf } from './new-plan';
 import { writablePlan } from './plan-questions';
 
-/** `regionwise/planForm`: the form for the plan of a document's cluster, and the edit that writes its inputs. */
+/** Answers `regionwise/planForm` with the form for a cluster's plan, and the edit that writes the form's inputs. */
 export async function planForm(
   session: Session,
   { uri, cluster: id, inputs = {}, base: given, keys = [], onlyForm }: PlanFormParams,
@@ -35,7 +35,7 @@ export async function planForm(
   const answers = Object.fromEntries(Object.entries(inputs).map(([name, value]) => [name, String(value)]));
   const options = { plan: { path, text: base }, answers, language };
   const { fields, text } = answerForm(cluster, analysis, document.inputs, options);
-  // A plan is created by its first value.
+  // Do not create a plan until the form has a value.
   const written = before === undefined && text === base ? '' : text;
   const target = { session, document, reading, cluster, language };
   const edit =

@@ -22,14 +22,14 @@ const messages = {
   title: tr('Plan for the cluster in {name}.'),
 };
 
-/** The change of a plan that holds the answers. */
+/** The change that writes the answers into a plan. */
 export interface PlanChange extends Omit<PlanEdit, 'edit'> {
   readonly change: ReturnType<typeof changeBetween>;
 }
 
 type PlanStep = Exclude<PlanQuestionsAnswer, PlanEdit> | PlanChange;
 
-/** `regionwise/planQuestions`: the next question about a document's cluster, or the edit of its plan. */
+/** Answers `regionwise/planQuestions` with the next question about a document's cluster, or the edit of its plan. */
 export function planQuestions(session: Session, params: PlanQuestionsParams): PlanQuestionsAnswer {
   const next = planStep(session, params);
   if (!('change' in next)) return next;
@@ -38,7 +38,7 @@ export function planQuestions(session: Session, params: PlanQuestionsParams): Pl
   return { uri, isNew, edit: { range: toRange(at, new LineIndex(change.before)), newText } };
 }
 
-/** Returns the same with the change as the core made it. */
+/** Returns the next question, or the change of the plan in the core's form, before conversion to an LSP edit. */
 export function planStep(session: Session, { uri, answers = {}, keys }: PlanQuestionsParams): PlanStep {
   const document = session.documents.get(uri);
   const language = languageOf(session, uri);
@@ -48,8 +48,8 @@ export function planStep(session: Session, { uri, answers = {}, keys }: PlanQues
 }
 
 /**
- * Returns the text that answers are written into, or why there is none. `before` is the plan as it is, and is undefined
- * if there is no plan yet.
+ * Returns the text that answers are written into, or the reason why the plan cannot be written. `before` is the
+ * plan's current text, and is undefined if there is no plan yet.
  */
 export function writablePlan(
   file: PlanFile | undefined,
@@ -63,7 +63,7 @@ export function writablePlan(
       : whyNotEditable(analysis, [file.path]);
   if (refusal !== undefined) return { message: render(refusal, language) };
   if (file === undefined) return { message: format(common.saveWhole) };
-  // Editors keep a byte order mark out of a document's positions.
+  // Remove a byte order mark, because editors do not count it in a document's positions.
   const before = file.text?.replace(/^\ufeff/, '');
   if (before !== undefined && isBrokenPlan(before))
     return { message: format(messages.broken, { path: file.path }) };
@@ -71,7 +71,7 @@ export function writablePlan(
   return { file, before, text };
 }
 
-/** Returns the next question or the change for a plan that is found already. */
+/** Returns the next question or the change for a plan file that has already been looked up. */
 export function nextPlanStep(
   found: PlanFile | undefined,
   reading: Reading,
@@ -93,7 +93,7 @@ export function nextPlanStep(
   return { message: format(isUnanswered ? messages.unanswered : messages.complete, { path: file.path }) };
 }
 
-/** What the sizing of a document's cluster lacks. Nothing if the cluster cannot have a plan. */
+/** Returns the plan keys that sizing still needs. Returns an empty list if the cluster cannot have a plan. */
 export function missingKeys(session: Session, document: OpenDocument, reading: Reading): SizingKey[] {
   const file = planFileOf(session, document, reading);
   if (file === undefined || (file.plan === undefined && isBrokenPlan(file.text ?? ''))) return [];

@@ -9,7 +9,7 @@ import { languageOf, type Session } from '../session';
 import type { ReportAsked, ReportMade } from '../work/report';
 import type { OnShare } from '../work/slices';
 
-/** `regionwise/report`: the report of a document's clusters as one page; nothing where there is none. */
+/** Answers `regionwise/report` with the report of a document's clusters as one page, or null if there is none. */
 export async function report(
   session: Session,
   params: ReportParams,
@@ -24,7 +24,7 @@ export async function report(
   return made === undefined ? null : pageOf(made, filesOf(session, document));
 }
 
-/** What a client gets of a page. `files`: as `filesOf` gives them. */
+/** Converts a finished report to the answer for the client. `files` comes from `filesOf`. */
 export function pageOf(
   { title, html, paths, broken }: ReportMade,
   files: Readonly<Record<string, string>>,
@@ -38,10 +38,10 @@ export function pageOf(
   };
 }
 
-/** Who waits for it: to be told how far it is, and able to cancel. */
+/** The cancellation token and the progress callback of a request. */
 export type Waiting = readonly [token: CancellationToken, onShare: OnShare];
 
-/** The page of the document as it is now, with a failure that was played; nothing for a file that is none of ours. */
+/** Builds the report of the current text, optionally with simulations. Returns undefined for an unrecognised file. */
 export async function makeReport(
   session: Session,
   document: OpenDocument,
@@ -53,14 +53,14 @@ export async function makeReport(
   const asked = {
     path,
     language: languageOf(session, uri),
-    // A page that the server shows itself is a file in the browser, and leads to the files by their addresses.
+    // A page that the server opens itself is shown in a browser, so it must link to the files by their URIs.
     ...(session.client.runsCommands ? {} : { links: filesOf(session, document) }),
     ...runs,
   };
   return session.longWork.do({ work: 'report', asked, document, token, onShare });
 }
 
-/** The URIs of the files that a page leads back to. */
+/** Returns the URI of each file that a page may link to, by path. */
 export function filesOf({ documents }: Session, own: OpenDocument): Readonly<Record<string, string>> {
   const all = [...documents.companions.all(), ...documents.all(), own];
   return Object.fromEntries(all.map(({ path, uri }) => [path, uri]));

@@ -12,13 +12,13 @@ const messages = {
   clear: tr('Clear'),
 };
 
-/** More parts than this are counted. */
+/** The maximum number of failed parts that are named. Above this, only their number is shown. */
 const namedMost = 3;
 
-/** The capital that only begins a sentence, unlike those of `PD`, `TiKV` and `Regions`. */
+/** Matches a capital letter that only starts a sentence, unlike those of `PD`, `TiKV` and `Regions`. */
 const firstCapital = /^(?!Region)[A-Z](?=[a-z]*\b)/;
 
-/** A simulation in one line, for the lens and the side bar. */
+/** Returns a one-line summary of a simulation, for the lens and the side bar. */
 export function captionOf(
   run: Run,
   { outcome, failedNames }: SimulateResult,

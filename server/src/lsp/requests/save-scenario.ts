@@ -15,10 +15,10 @@ const messages = {
   notFirst: tr('A scenario runs on the first cluster of a file. Move this cluster to a file of its own.'),
 };
 
-/** A scenario passes only if service returns. Where it would not, the parts come back after so long. */
+/** A scenario passes only if service returns. If it would not, the saved scenario restores the parts after this time. */
 const outageMs = 3_600_000;
 
-/** `regionwise/saveScenario`: a failure as a scenario that expects today's outcome. Null where the request was cancelled. */
+/** Answers `regionwise/saveScenario` with a scenario that repeats a failure and expects its outcome. Null if cancelled. */
 export async function saveScenario(
   session: Session,
   { uri, run }: SaveScenarioParams,

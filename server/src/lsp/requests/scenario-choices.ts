@@ -16,7 +16,10 @@ const labels = {
   scaleIn: tr('Scale-in of a store…'),
 };
 
-/** `regionwise/scenarios`: the scenario files beside a topology, then the usual ones. A scenario offers only itself. */
+/**
+ * Answers `regionwise/scenarios` with a topology's scenario files, then the built-in ones. A scenario offers only
+ * itself.
+ */
 export async function scenarioChoices(session: Session, { uri }: ScenariosParams): Promise<ScenariosAnswer> {
   const document = session.documents.get(uri);
   if (document === undefined) return { scenarios: [] };
@@ -30,7 +33,7 @@ export async function scenarioChoices(session: Session, { uri }: ScenariosParams
   return { scenarios: scenarios.filter(({ runs }) => runs.length > 0) };
 }
 
-/** The scenario files in the folder of a document that name one of these clusters. */
+/** Returns the scenario files in a document's folder that name one of these clusters. */
 export async function filesBeside(
   { documents, folders }: Session,
   own: OpenDocument,
@@ -51,7 +54,7 @@ export async function filesBeside(
   return (await Promise.all(choices)).flat();
 }
 
-/** A comment in the first line says what the scenario is about, unless it is meant for a tool. */
+/** Returns the choice for a scenario file. A comment on its first line is the description, unless it is a directive. */
 function fileChoice(scenario: string, path: string, text: string): ScenarioChoice {
   const label = sanitizeLine(nameOf(path));
   const detail = sanitizeLine(/^# (?![a-z-]+:)(.*)/.exec(text)?.[1] ?? '');

@@ -17,13 +17,13 @@ import { captionOf } from './run-caption';
 
 const nothing: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
 
-/** How much of the time the play takes; the rest goes to the report. */
+/** The fraction of the progress bar that the simulation takes. The report takes the rest. */
 const simulationShare = 0.8;
 
-/** Someone who keeps typing still gets an answer after so many reports, without outcomes for the lines. */
+/** The maximum number of times the report is built while the user keeps typing. After that, the lines have no outcomes. */
 const reportTries = 3;
 
-/** `regionwise/simulate`: plays a failure, an operation or a scenario, and makes the report with it. */
+/** Answers `regionwise/simulate` by simulating a failure, an operation or a scenario, and building a report with it. */
 export async function simulateFailure(
   session: Session,
   params: SimulateParams,
@@ -31,7 +31,7 @@ export async function simulateFailure(
 ): Promise<SimulateAnswer | null> {
   const { uri, fail, scenario } = params;
   if (scenario === undefined && session.documents.get(uri) === undefined) return null;
-  // A file that is not open has a language too.
+  // Fetch the settings of a closed file, because they choose the language.
   if (session.documents.get(uri) === undefined) await session.settings.learn(uri);
   const language = languageOf(session, uri);
   const note =
@@ -52,7 +52,7 @@ function notFound(session: Session, uri: string, run: Run): SimulateAnswer {
   };
 }
 
-/** A scenario is read as a document of its own, since it says what belongs to it. */
+/** Calls `use` with the document to simulate. A scenario is read as its own document, because it names its files. */
 async function onDocument<T>(
   { documents }: Session,
   uri: string,
@@ -115,7 +115,7 @@ async function simulateAndReport(
   let made: ReportMade | undefined;
   let revision: number;
   let tries = 0;
-  // The document may change meanwhile: what is told of lines is told of its lines now.
+  // Rebuild the report if the document changes meanwhile, so that the outcomes refer to the current lines.
   do {
     revision = document.revision;
     made = await makeReport(session, document, [token, onMade], runs);

@@ -3,7 +3,7 @@ import { namedTopologies } from '../documents/neighbours';
 import type { Session } from '../session';
 import { subjectsOf } from '../work/subjects';
 
-/** `regionwise/topology`: the file of the cluster that a document is about. */
+/** Answers `regionwise/topology` with the file of the cluster that a document belongs to. */
 export function topology({ documents }: Session, { uri }: TopologyParams): TopologyAnswer {
   const document = documents.get(uri);
   if (document === undefined) return null;

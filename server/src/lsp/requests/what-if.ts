@@ -14,7 +14,10 @@ const messages = {
   noName: tr('`{name}` cannot be changed. Use one of: {names}.'),
 };
 
-/** `regionwise/whatIf`: the tab *Capacity* for other values. Null where it is cancelled, or the document is not open. */
+/**
+ * Answers `regionwise/whatIf` with the *Capacity* tab for other values. Returns null if cancelled or the document is
+ * closed.
+ */
 export async function whatIf(
   session: Session,
   { uri, cluster: id, wanted: values = {}, form = 'what-if', stage }: WhatIfParams,
@@ -35,7 +38,7 @@ export async function whatIf(
   return html === undefined ? null : { html };
 }
 
-/** The cluster and the values to try on it, or why they cannot be tried. Half a file would give answers about half a cluster. */
+/** Validates the cluster and the values to try. Refuses a file with a syntax error, which may describe a partial cluster. */
 export function readTrial(
   { analysis }: Reading,
   cluster: Cluster | undefined,

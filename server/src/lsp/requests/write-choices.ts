@@ -1,4 +1,4 @@
-/** The usual scenarios in which data is written. */
+/** The messages of the built-in scenarios that write data. */
 import { formatIn, type Language, sanitizeLine, tr } from '#core/base';
 import { bulkLoad, missingKey, tableNames, writeTitles } from '#core/generate';
 import { type Cluster, clusterId, type Plan } from '#core/input';
@@ -16,7 +16,7 @@ const messages = {
   duration: tr('For how long?'),
 };
 
-/** A year of growth, a bulk load and a failure at peak load. The detail of each names the key that the plan lacks. */
+/** Returns the choices for a year of growth, a bulk load and a failure at peak load. A detail names a missing plan key. */
 export function writeChoices(
   clusters: readonly Cluster[],
   planOf: (cluster: Cluster) => Plan | undefined,

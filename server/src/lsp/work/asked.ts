@@ -1,6 +1,6 @@
 import type { Language } from '#core/base';
 
-/** What every work is told: the document that it is about, and the reader's language. */
+/** The parameters that every work receives: the path of its document and the user's language. */
 export interface Asked {
   readonly path: string;
   readonly language: Language;

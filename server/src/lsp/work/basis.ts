@@ -1,7 +1,7 @@
 import { remembered } from '#core/base';
 import type { Cluster, Plan } from '#core/input';
 
-/** All that an answer on a cluster depends on, without places: an edit that only moves them costs nothing. */
+/** Returns the cache key of an answer about a cluster. Places are omitted, so an edit that only moves text keeps the key. */
 export function basisOf(cluster: Cluster, plan: Plan | undefined, request: object): string {
   return `${textOf(request)} ${rememberedText(cluster)} ${plan && rememberedText(plan)}`;
 }
@@ -12,7 +12,7 @@ function textOf(value: object): string {
   return JSON.stringify(value, (_, part: unknown) => contentOf(part));
 }
 
-/** Settings are kept as nodes, so a node counts with what it holds. */
+/** Returns the content of a syntax node without its place, because settings are stored as nodes. */
 function contentOf(value: unknown): unknown {
   if (value instanceof Map || value instanceof Set) return [...value];
   if (typeof value !== 'object' || value === null || !('block' in value)) return value;

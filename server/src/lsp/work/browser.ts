@@ -1,26 +1,26 @@
 import type { FromWorker, ToWorker } from './messages';
 import type { WorkerProgram } from './program';
 
-/** The part of a web worker's global scope that is used here. */
+/** The part of a web worker's global scope that this file uses. */
 declare const self: {
   onmessage: ((event: { readonly data: ToWorker }) => void) | null;
   postMessage(message: FromWorker): void;
 };
 
-/** The part of a channel that is used here. */
+/** The part of the browser's `MessageChannel` API that this file uses. */
 declare const MessageChannel: new () => {
   readonly port1: { onmessage: (() => void) | null };
   readonly port2: { postMessage(message: null): void };
 };
 
-/** The worker as a worker of a worker, where the server runs in a browser. */
+/** Runs the worker's program in a nested web worker, for a server that runs in a browser. */
 export function work(Program: typeof WorkerProgram): void {
   const host = { defer: deferByMessage(), nowMs: () => performance.now() };
   const program = new Program(host, (message) => self.postMessage(message));
   self.onmessage = ({ data }) => program.hear(data);
 }
 
-/** A timer would lose 4 ms after each slice: browsers hold back timers that follow one another. */
+/** Returns a `defer` function that uses a message channel, because browsers delay each nested timer by 4 ms. */
 function deferByMessage(): (task: () => void) => void {
   const tasks: (() => void)[] = [];
   const { port1, port2 } = new MessageChannel();

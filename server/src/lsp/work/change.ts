@@ -7,7 +7,7 @@ import { type InputFile, withNeighbours } from '#core/workspace';
 import { forEditor } from '../../report/sentences';
 import type { Asked } from './asked';
 
-/** The deployed files, or the document's folder as it was then. */
+/** The deployed version: either its files, or the document's folder at a git revision. */
 export type Today =
   | { readonly files: readonly InputFile[]; readonly isFromDumps?: true }
   | { readonly folder: readonly InputFile[] };
@@ -15,11 +15,11 @@ export type Today =
 export interface ChangeAsked extends Asked {
   readonly today: Today;
   readonly wanted: readonly InputFile[];
-  /** The name of the cluster, where the files have several. */
+  /** The name of the cluster, if the files have several. */
   readonly cluster?: string;
 }
 
-/** What `regionwise change` answers. */
+/** Returns the result of `regionwise change`, or the problem that prevents it. */
 export function* change(
   _: Analysis,
   asked: ChangeAsked,
@@ -29,18 +29,18 @@ export function* change(
   return answer.ok ? answer.result : { problem: forEditor(render(answer.problem, language)) };
 }
 
-/** A change as its lenses show it. */
+/** The texts that the lenses show for a change. */
 export interface ChangeWords {
   readonly phrases: readonly Phrase[];
-  /** What the whole change costs, and how much longer the cluster lasts. */
+  /** The cost of the whole change, and how much longer the cluster's capacity lasts. */
   readonly priceTag: readonly string[];
 }
 
 export const noChange: ChangeWords = { phrases: [], priceTag: [] };
 
 /**
- * The words of its summary, without a play. None where the two cannot be compared, and none where the files are as in git:
- * what dumps beside them show otherwise is drift, and has findings.
+ * Returns the summary of a change, without simulating it. Returns no change if the two sides cannot be compared, or
+ * if the files are the same as in git. In that case a difference from the dumps is drift, which findings report.
  */
 export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown, ChangeWords> {
   const { today, wanted, language } = asked;
@@ -49,14 +49,14 @@ export function* difference(_: Analysis, asked: ChangeAsked): Generator<unknown,
   const edited = hasDumps ? yield* compared({ ...asked, wanted: written }) : undefined;
   const found = hasDumps && edited === undefined ? undefined : yield* compared(asked);
   if (found === undefined) return noChange;
-  // Each side has its own plan, as in *What if*: the measurements in it are those of its nodes.
+  // Each side uses its own plan, as in *What if*, because a plan's measurements belong to that side's nodes.
   const { sides, today: old, wanted: now } = (edited ?? found).both;
   const before = describeCluster(sides.today.cluster, old.plan ?? now.plan);
   const after = describeCluster(sides.wanted.cluster, now.plan ?? old.plan);
   return { phrases: found.phrases, priceTag: yield* priceTag(before, after, language) };
 }
 
-/** Undefined where nothing differs. */
+/** Compares the two sides. Returns undefined if they cannot be read or do not differ. */
 function* compared(asked: ChangeAsked) {
   const { language } = asked;
   const opened = openBoth(sidesOf(asked), { language });

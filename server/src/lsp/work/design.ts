@@ -11,7 +11,7 @@ import { PartialAnswer } from './partial-answer';
 
 export interface DesignAsked extends Asked {
   readonly platform: Platform | undefined;
-  /** As in `DesignParams`. */
+  /** The values of the form, as in `DesignParams`. */
   readonly inputs: Readonly<Record<string, string>> | undefined;
   readonly onlyForm: boolean;
   readonly wantsPartial: boolean;
@@ -21,7 +21,7 @@ const nextStep = tr(
   'Next: replace the example addresses and names. Then deploy with the command at the top of the topology.',
 );
 
-/** What `regionwise design` answers for the plan, as a page and the files of each design. */
+/** Returns the result of `regionwise design` for a plan, as a page and the files of each design. */
 export function* design(analysis: Analysis, asked: DesignAsked): Generator<unknown, DesignAnswer> {
   const { path, language, platform, inputs } = asked;
   const plan = planAt(analysis, path);
@@ -58,7 +58,7 @@ function designsOf({ result, files }: Designed, { language }: Asked): DesignPage
   });
 }
 
-/** What each objective of the plan adds to the cheapest design. Empty where the plan has an error or no design. */
+/** Returns the cost that each objective adds to the cheapest design. Empty if the plan has an error or no design. */
 export function* costs(analysis: Analysis, { path, language }: Asked): Generator<unknown, ObjectiveCost[]> {
   const answer = yield* costingObjectives(planAt(analysis, path), { language });
   return answer.ok ? answer.result : [];

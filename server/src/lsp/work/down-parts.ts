@@ -11,7 +11,7 @@ export function downParts(cluster: Cluster, plan: Plan | undefined, run: Run): D
     const found = resolveFailure(description, path);
     if (found.ok && found.result.some(isBucket)) return { path, name: partName(path), ids: [bucketPath] };
     const nodes = found.ok ? found.result.flatMap((domain) => domain.nodes) : [];
-    // A machine goes by its name alone.
+    // A part on a single machine is named without its level.
     const withLevel = new Set(nodes.map(({ machine }) => machine)).size > 1;
     const name = partName(path, { withLevel, among: description.nodes });
     return { path, name, ids: nodes.map(({ id }) => id) };

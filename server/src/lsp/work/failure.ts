@@ -16,20 +16,20 @@ import { Lately } from './lately';
 import { partOnly } from './part-only';
 import { subjectsOf } from './subjects';
 
-/** With `scenario`, the document is that file. */
+/** The parameters of a simulation. If `scenario` is set, `path` is the scenario file. */
 export interface FailureAsked extends Asked, Run {}
 
-/** `played`: the text that `regionwise simulate --format json` prints. */
+/** A simulation's result or problem. `played` is the text that `regionwise simulate --format json` prints. */
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
 
-/** With the id of the cluster in which it was played. */
+/** A `FailureAnswer` whose result also has the id of the simulated cluster. */
 export type SimulatedAnswer =
   | { readonly played: string; readonly cluster: string }
   | { readonly problem: string };
 
 const answers = new Lately<FailureAnswer>(4);
 
-/** Plays a run on the first cluster that has its domain, or on the one that is named; nothing where the document is about none. */
+/** Simulates a run on the named cluster, or on the first that has its domain. Undefined if the document has no cluster. */
 export function* failure(
   analysis: Analysis,
   { path, cluster: wanted, ...request }: FailureAsked,
@@ -104,12 +104,12 @@ function toAnswer(simulated: Result<SimulateResult>, language: Language): Failur
     : { problem: render(simulated.problem, language) };
 }
 
-/** Whether a run is meant for a cluster, by the `cluster` of the run. */
+/** Returns true if `wanted` is undefined, or is the id or the name of the cluster. */
 export function isWanted(cluster: Cluster, wanted: string | undefined): boolean {
   return wanted === undefined || wanted === clusterId(cluster) || wanted === cluster.name;
 }
 
-/** It is read as a scenario, so that a table, a rate or a duration is refused with the same words as in a file. */
+/** Returns the script of a growth or a bulk load. It is parsed as a scenario, so errors have the same text as in a file. */
 function writesScript(cluster: Description, run: Run): Result<Script> {
   const { operation, table, rate = bulkLoad.rate, duration = bulkLoad.duration, seed = 1 } = run;
   const lines = operation === 'growth' ? growthLines : bulkLoadLines({ table, rate, duration });

@@ -1,11 +1,11 @@
-/** The last few answers of an engine, by all that they depend on. */
+/** A least-recently-used cache of an engine's answers. The key (`basis`) covers all inputs of an answer. */
 export class Lately<T> {
   private readonly kept = new Map<string, T>();
   private readonly underWay = new Map<string, Promise<void>>();
 
   constructor(private readonly most: number) {}
 
-  /** The answer for this basis, made where it is new; whoever asks for it meanwhile waits for the same. */
+  /** Returns the cached answer for `basis`, or computes it with `make`. Concurrent callers wait for the same computation. */
   *answer(basis: string, make: () => Generator<unknown, T>): Generator<unknown, T> {
     for (;;) {
       const known = this.kept.get(basis);
@@ -19,7 +19,7 @@ export class Lately<T> {
     try {
       return this.keep(basis, yield* make());
     } finally {
-      // Given up, it is made by one of those who waited.
+      // If this computation was cancelled, one of the waiting callers starts it again.
       this.underWay.delete(basis);
       end();
     }

@@ -8,16 +8,19 @@ import type { ReportTab } from '../../protocol/requests';
 import { forEditor } from '../../report/sentences';
 import { messages } from '../messages';
 
-/** An answer as a lens and its hover show it. */
+/** An answer in the form that a lens and its hover show. */
 export interface LensAnswer {
-  /** The same in ever fewer words, each with its mark. */
+  /** Alternative titles, from longest to shortest, each with its mark. */
   readonly titles: readonly string[];
   readonly markdown: string;
   /** The tab of the report that a click opens. */
   readonly tab: ReportTab;
 }
 
-/** Returns what stands in place of every answer where a file cannot be read, or a cluster is a template or too large. */
+/**
+ * Returns the placeholder answer if a file is unreadable, or if the cluster is a template or too large. Otherwise
+ * undefined.
+ */
 export function refusalOf(
   cluster: Cluster,
   analysis: Analysis,

@@ -6,55 +6,55 @@ import { start } from './program';
 import { type OnShare, valueInSlices } from './slices';
 import type { AnswerOf, AskedOf, Work } from './works';
 
-/** A worker that nobody asked anything for this long gives its memory back. */
+/** The idle time after which the worker is stopped to free its memory. */
 const idleMostMs = 5 * 60_000;
 
 export interface Order<W extends Work> {
   readonly work: W;
   readonly asked: AskedOf<W>;
-  /** The work is done on its latest reading. */
+  /** The document whose most recent reading the work uses. */
   readonly document: OpenDocument;
-  /** A newer question ends an older one only where both have the same purpose. */
+  /** A newer question cancels an older one only if both have the same purpose. */
   readonly purpose?: string;
-  /** Without one, nobody gives it up. */
+  /** The token with which the caller can cancel the work. */
   readonly token?: CancellationToken;
   readonly onShare?: OnShare;
-  /** Gets each `PartialAnswer` of the work. */
+  /** Receives each `PartialAnswer` of the work. */
   readonly onPartial?: (answer: unknown) => void;
 }
 
 interface Waiting {
   readonly order: Order<Work>;
-  /** Nothing where nobody wants the answer any more, or where the worker was lost. */
+  /** Resolves the question. The answer is undefined if the question was cancelled or the worker was lost. */
   readonly settle: (answer: unknown) => void;
   readonly fail: (fault: Error) => void;
 }
 
 /**
- * Does what takes long in a worker, which starts with the first question and is the only one, so that no key and no
- * hover waits for it. Where no worker can be had, it is done here in slices.
+ * Runs slow work on a single worker, so that keystrokes and hovers never wait for it. The worker starts with the
+ * first question. If no worker can be started, the work runs on this thread in time slices.
  */
 export class LongWork {
   private thread: Thread | undefined;
-  /** The worker has said that it runs. */
+  /** True once the worker has reported that it is running. */
   private isReady = false;
   private isPossible: boolean;
   private readonly waiting = new Map<number, Waiting>();
-  /** The texts that the worker has. */
+  /** The texts last sent to the worker, by path. */
   private sent: ReadonlyMap<string, string> = new Map();
   private lastId = 0;
 
   constructor(
     private readonly host: Host,
-    /** Told why a worker ended that had work, and what that was. */
+    /** Called if a worker ends unexpectedly, with the reason and the unfinished orders. */
     private readonly onLoss: (why: string, lost: readonly Order<Work>[]) => void,
   ) {
     this.isPossible = host.startThread !== undefined;
   }
 
   /**
-   * The answer, or nothing where the client gave up, the worker was lost or a newer question of the kind about the
-   * document came. Rejects where the work has a fault.
+   * Runs a work and returns its answer. Returns undefined if the client cancels, if the worker is lost, or if a newer
+   * question of the same kind replaces this one. Rejects if the work throws.
    */
   do<W extends Work>(order: Order<W>): Promise<AnswerOf<W> | undefined> {
     const place = slotOf(order);
@@ -67,7 +67,7 @@ export class LongWork {
     }) as Promise<AnswerOf<W> | undefined>;
   }
 
-  /** Ends the worker; a later question starts another. */
+  /** Stops the worker. A later question starts a new one. */
   end(): void {
     this.thread?.end();
     this.thread = undefined;
@@ -95,7 +95,7 @@ export class LongWork {
       const thread = this.host.startThread?.(
         (message) => this.hear(message),
         (why) => {
-          // What ends after it was given up is of no interest.
+          // Ignore the end of a worker that has already been stopped or replaced.
           if (this.thread === thread) this.lose(why);
         },
       );
@@ -115,7 +115,7 @@ export class LongWork {
     else this.close(message.id)?.settle(message.answer);
   }
 
-  /** A worker that never ran is none that can be had; another is lost with its work. */
+  /** Handles the end of the worker. If it never started, runs the work on this thread. Otherwise its work is lost. */
   private lose(why: string): void {
     const wasReady = this.isReady;
     this.end();
@@ -140,7 +140,7 @@ export class LongWork {
     given.settle(undefined);
   }
 
-  /** Takes a question off the list; the last one starts the wait for the worker's end. */
+  /** Removes a question from the waiting list. If it was the last one, starts the worker's idle timer. */
   private close(id: number): Waiting | undefined {
     const waiting = this.waiting.get(id);
     this.waiting.delete(id);
@@ -153,7 +153,7 @@ export class LongWork {
     return waiting;
   }
 
-  /** On the thread that answers everything else, in slices. */
+  /** Runs a work on the server's own thread, in time slices. */
   private async doHere(
     id: number,
     { work, asked, document, onShare, onPartial }: Order<Work>,
@@ -171,7 +171,7 @@ export class LongWork {
   }
 }
 
-/** Of two questions of one place the newer one makes the older one pointless. */
+/** Returns the key under which a newer question replaces an older one. */
 function slotOf({ work, asked, document, purpose }: Order<Work>): string {
   const part = ['cluster' in asked && asked.cluster, 'question' in asked && asked.question];
   return JSON.stringify([work, document.uri, part, purpose]);

@@ -5,7 +5,7 @@ import { languageOf, type Session } from '../session';
 import type { Order } from './long-work';
 import type { Work } from './works';
 
-/** Tells the user that a worker ended with work in its hands; what others wanted of it is asked for again. */
+/** Tells the user that the worker ended with unfinished work, and has the client request the lost lenses again. */
 export function reportLoss(session: Session, why: string, lost: readonly Order<Work>[]): void {
   const { connection, client } = session;
   const blamed = lost.find(({ work }) => !isForLens(work)) ?? lost[0];
@@ -19,7 +19,7 @@ export function reportLoss(session: Session, why: string, lost: readonly Order<W
     void connection.sendRequest('workspace/codeLens/refresh');
 }
 
-/** Asked for by the editor, and not by the user. */
+/** Returns true for work that the editor requests automatically, without a command from the user. */
 function isForLens(work: Work): boolean {
   return ['verdict', 'survival', 'plan', 'difference', 'costs', 'safeCounts', 'tree', 'takeDowns'].includes(
     work,

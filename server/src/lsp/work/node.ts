@@ -2,7 +2,7 @@ import { parentPort } from 'node:worker_threads';
 import { type ToWorker, workerName } from './messages';
 import type { WorkerProgram } from './program';
 
-/** The worker as a thread of Node's. */
+/** Runs the worker's program in a Node worker thread. */
 export function work(Program: typeof WorkerProgram): void {
   const port = parentPort;
   if (port === null) throw new Error(`${workerName} is no process of its own`);

@@ -13,7 +13,7 @@ const messages = {
   ),
 };
 
-/** Why no failure can be simulated, where there are clusters and each is only a part of one. */
+/** Returns the reason why no failure can be simulated if all clusters are fragments, and otherwise undefined. */
 export function partOnly(clusters: readonly Cluster[], language: Language): string | undefined {
   const [first] = clusters;
   if (first === undefined || clusters.some(({ fragment }) => !fragment)) return undefined;

@@ -1,4 +1,4 @@
-/** A step of a work with as much of its answer as there is by now. */
+/** A value that a work yields to report an incomplete answer before it finishes. */
 export class PartialAnswer {
   constructor(readonly answer: unknown) {}
 }

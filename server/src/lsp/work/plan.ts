@@ -18,23 +18,23 @@ import { Lately } from './lately';
 import { type LensAnswer, refusalOf } from './lens-answer';
 import { subjectsOf } from './subjects';
 
-/** What a lens of a plan answers: what the workload needs, or whether an objective is met. */
+/** The question of a plan's lens: what the workload needs, or whether an objective is met. */
 export type PlanQuestion = 'needs' | JudgedObjective;
 
 export interface PlanAsked extends Asked {
   readonly question: PlanQuestion;
-  /** Of the clusters that the document is about, from 0. */
+  /** The index of the cluster among the document's clusters. */
   readonly cluster: number;
 }
 
 export interface ObjectiveAnswer extends LensAnswer {
-  /** The failure that was simulated for it, as `--fail` takes it. */
+  /** The failure that was simulated to judge the objective, in the syntax of `--fail`. */
   readonly fail?: string;
 }
 
 const judgements = new Lately<readonly ObjectiveJudgement[]>(8);
 
-/** What a lens of a plan says; nothing where that is not known. */
+/** Returns the answer for a lens of a plan, or undefined if there is no such cluster, plan or objective. */
 export function* plan(
   analysis: Analysis,
   { path, language, question, cluster: index }: PlanAsked,
@@ -44,7 +44,7 @@ export function* plan(
   if (cluster === undefined || own === undefined) return undefined;
   const refusal = refusalOf(cluster, analysis, language);
   if (refusal !== undefined) return refusal;
-  /** `sentence`: what the headline says, however long. */
+  /** Builds the lens's answer. `sentence` is the full form of the headline. */
   const answerOf = (found: AnswerOutcome, sentence: string, tab: ReportTab): LensAnswer => {
     const outcome = errorsFirst(found, cluster, analysis, language);
     const mark = statusMarks[outcome.status];

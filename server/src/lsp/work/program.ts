@@ -5,7 +5,7 @@ import type { FromWorker, Question, ToWorker } from './messages';
 import { valueInSlices } from './slices';
 import { type AskedOf, type Work, works } from './works';
 
-/** An analysis, with the texts and all else that it was made from. */
+/** A cached analysis, with its texts and a key (`basis`) for its other inputs. */
 interface Reading {
   readonly basis: string;
   readonly texts: readonly string[];
@@ -13,16 +13,19 @@ interface Reading {
 }
 
 /**
- * What runs in the worker: works on all questions in turn, slice by slice, so that a short one does not wait for a long
- * one, and one that is given up ends at once.
+ * The program that runs in the worker. It interleaves all questions in time slices, so that a short question does not
+ * wait for a long one, and a cancelled question stops promptly.
  */
 export class WorkerProgram {
-  /** Questions that somebody still waits for. */
+  /** The ids of the questions that are neither answered nor cancelled. */
   private readonly wanted = new Set<number>();
-  /** Of the last question: the texts that the next one need not bring, and what was read of them. */
+  /** The texts and the analysis of the last question. The next question may omit unchanged texts. */
   private texts: ReadonlyMap<string, string> = new Map();
   private previous: Analysis | undefined;
-  /** The last analysis with rules, and the last without. A click in a report changes no file, so it needs neither anew. */
+  /**
+   * The last analysis with rules and the last without. They are reused if no file has changed, as after a click in a
+   * report.
+   */
   private readonly kept = new Map<boolean, Reading>();
 
   constructor(
@@ -66,7 +69,7 @@ export class WorkerProgram {
       (file): InputFile => ({ ...file, text: file.text ?? this.texts.get(file.path) ?? '' }),
     );
     this.texts = new Map(whole.map(({ path, text }) => [path, text]));
-    // Only a report tells of findings.
+    // Only a report shows findings, so other work skips the rules.
     const withRules = work === 'report';
     const basis = JSON.stringify([today, files.map(({ text: _, ...file }) => file)]);
     const kept = this.kept.get(withRules);
@@ -84,7 +87,7 @@ export class WorkerProgram {
   }
 }
 
-/** Begins a work; what it is asked is what its name says. */
+/** Starts the work with this name, and returns its generator. */
 export function start<W extends Work>(
   work: W,
   analysis: Analysis,

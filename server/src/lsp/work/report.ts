@@ -17,38 +17,41 @@ import { downParts } from './down-parts';
 import { Lately } from './lately';
 
 export interface ReportAsked extends Asked {
-  /** A failure that is to be drawn in it, as `FailureAnswer` has it. */
+  /** The simulation to show in the report, as the JSON text of a `FailureAnswer`. */
   readonly played?: string;
-  /** The id of the cluster in which it was played. */
+  /** The id of the simulated cluster. */
   readonly simulatedIn?: string;
-  /** Another run to be shown beside it, in the same form. */
+  /** A second simulation to show for comparison, in the same form as `played`. */
   readonly compared?: string;
-  /** What was asked to be played. */
+  /** The parameters of the requested simulations. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
-  /** Where the files are that it leads to, by path, for a page that stands by itself. */
+  /** The URI of each linked file by path, for a standalone page. */
   readonly links?: Readonly<Record<string, string>>;
 }
 
-/** A page, and what became of the instances where a failure was played. */
+/** A finished report page. With a simulation, `failure` has the outcome for each instance. */
 export interface ReportMade {
   readonly title: string;
   readonly html: string;
-  /** The paths of the files of its clusters. */
+  /** The paths of the files of the page's clusters. */
   readonly paths: readonly string[];
   readonly broken: BrokenFile | undefined;
   readonly failure?: {
     readonly sentence: string;
     readonly ok: boolean;
-    /** What became of what a line describes; from 0, each in its file. */
+    /** The outcome for the instance on each line. Lines are counted from 0 within their file. */
     readonly lines: readonly (OutcomeLine & { readonly path: string })[];
   };
 }
 
-/** Survival, sizing and findings do not depend on the run. They are kept by their title, which is in their language. */
+/**
+ * A cache of the report's data, which does not depend on the simulation. The key is the title, which differs by
+ * language.
+ */
 const reportsOf = remembered((_: Analysis) => new Lately<ReportData>(1));
 
-/** The report of a document's clusters as one page. */
+/** Builds the report of a document's clusters as one page. */
 export function* report(
   analysis: Analysis,
   { path, language, played, simulatedIn, compared, shown, tab, links }: ReportAsked,
@@ -61,7 +64,7 @@ export function* report(
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
   );
-  // A plan of which nothing can be read is not joined with its cluster.
+  // Add the plan's path explicitly, because an entirely unreadable plan is not joined with its cluster.
   const paths = [
     ...new Set(shownClusters.flatMap((one) => [...filesAbout(one, analysis), planPath(one.path)])),
   ];
@@ -122,7 +125,7 @@ function linesOf(
   });
 }
 
-/** An id with control characters is not sent to a client, so the side bar does not mark that node. */
+/** Returns false for an id with control characters. Such an id is not sent, so the side bar does not mark that node. */
 function isVisible(id: string): boolean {
   return !/\p{C}/u.test(id);
 }

@@ -8,7 +8,7 @@ import { subjectsOf } from './subjects';
 
 const counted = new Lately<LensSafeCount[]>(8);
 
-/** Returns the safe counts that differ from the middle ones, by the name of their cluster. */
+/** Returns the safe node counts that differ from the mid estimates, by the name of their cluster. */
 export function* safeCounts(
   analysis: Analysis,
   { path }: Asked,

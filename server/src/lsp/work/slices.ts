@@ -3,13 +3,16 @@ import { formatOutcome } from '#core/model';
 import type { Host } from '../host';
 import { PartialAnswer } from './partial-answer';
 
-/** Reports how much is done, from 0 to 1, and the answer's headline once only extras are left. */
+/** Reports the completed fraction, from 0 to 1. The answer's headline is included once it is known. */
 export type OnShare = (share: number, headline?: string) => void;
 
-/** Long work lets go after this time, so that whatever arrives meanwhile is taken up. */
+/** The length of a time slice. After it, long work yields so that new messages can be handled. */
 const sliceMs = 20;
 
-/** What an engine comes to, run to its end in slices; nothing where it is given up. `onShare` is told once in a slice how much is done. */
+/**
+ * Runs a generator to its end in time slices and returns its value, or undefined if it is cancelled. `onShare`
+ * receives the progress once per slice.
+ */
 export async function valueInSlices<T>(
   host: Pick<Host, 'defer' | 'nowMs'>,
   steps: Generator<unknown, T>,
@@ -31,7 +34,7 @@ export async function valueInSlices<T>(
     if (!isWaiting && host.nowMs() - fromMs < sliceMs) continue;
     await (isWaiting ? step.value : new Promise<void>(host.defer));
     if (isGivenUp()) {
-      // Whatever it holds is let go.
+      // Run the generator's `finally` blocks, so that it releases what it holds.
       steps.return(undefined as T);
       return undefined;
     }

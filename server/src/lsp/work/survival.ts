@@ -13,13 +13,13 @@ import { type Verdict, type VerdictAsked, verdict } from './verdict';
 
 /** The final verdict on a cluster, with the details of what it survives. */
 export interface Survival extends Verdict, LensAnswer {
-  /** The answer of `survive` in full. */
+  /** The full verdict sentence of `survive`. */
   readonly sentence: string;
 }
 
 const survivals = new Lately<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
 
-/** Returns the verdict with the hover on its lens. It takes longer than the lens may wait. */
+/** Returns the final verdict with the hover of its lens. This is too slow for the lens's first title. */
 export function* survival(analysis: Analysis, asked: VerdictAsked): Generator<unknown, Survival | undefined> {
   const { path, language } = asked;
   const cluster = subjectsOf(analysis, path)[asked.cluster];
@@ -35,7 +35,7 @@ export function* survival(analysis: Analysis, asked: VerdictAsked): Generator<un
   });
   const result = withErrors({ ...found.result, path: cluster.path }, cluster, analysis, language);
   const whole = surviveSummary(result, { language });
-  // A hover links to the report, and advises no shell command.
+  // Drop the steps with shell commands. A hover links to the report instead.
   const next = whole.next.filter(({ commands }) => commands.length === 0);
   const paragraphs = [
     ...(overall.headline === formatOutcome(result.outcome)
@@ -47,7 +47,7 @@ export function* survival(analysis: Analysis, asked: VerdictAsked): Generator<un
   return { ...overall, sentence: result.verdict, markdown: paragraphs.join('\n\n') };
 }
 
-/** One failure, worked out step by step. */
+/** Returns the step-by-step derivation of one example failure. */
 function exampleMarkdown({ placement, example }: Derivation, language: Language): string[] {
   if (placement.length === 0) return [];
   const format = formatIn(language);

@@ -8,7 +8,7 @@ import { subjectsOf } from './subjects';
 import type { VerdictAsked } from './verdict';
 
 export interface TakeDownsAsked extends VerdictAsked {
-  /** The parts that are down in the simulation on show, as `--fail` takes them. */
+  /** The parts that are down in the displayed simulation, in the syntax of `--fail`. */
   readonly fail: readonly string[];
 }
 
@@ -16,7 +16,7 @@ type Answers = ReadonlyMap<string, TakeDown>;
 
 const judged = new Lately<Answers>(8);
 
-/** Returns whether each machine can be taken down now, by the ids of its nodes. Files that are not read whole get no answers. */
+/** Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read. */
 export function* takeDowns(analysis: Analysis, asked: TakeDownsAsked): Generator<unknown, Answers> {
   const { path, language, fail } = asked;
   const cluster = subjectsOf(analysis, path)[asked.cluster];

@@ -19,7 +19,7 @@ import { whatIfAction } from './what-if';
 
 const unknownAction = tr('This button belongs to another version of Regionwise. Open the report again.');
 
-/** `regionwise/reportAction`: the next question or the edit for a button of the report. */
+/** Answers `regionwise/reportAction` with the next question or the edit for a button of the report. */
 export function reportAction(
   session: Session,
   { uri, cluster: id, action, answers = {} }: ReportActionParams,
@@ -53,7 +53,7 @@ const words = {
   open: tr('Open the Plan'),
 };
 
-/** The next question for keys of the plan, or the edit that writes the answers. */
+/** Returns the next question about keys of the plan, or the edit that writes the answers. */
 function askAction(
   target: Target,
   { keys }: AskAction,
@@ -67,7 +67,7 @@ function askAction(
   return 'change' in next ? editAnswer(target, [next.change], words) : next;
 }
 
-/** The edit of a quick fix, if the current texts still have that very fix. */
+/** Returns the edit of a quick fix, if the current texts still have exactly that fix. */
 function fixAction(target: Target, { path, code, digest }: FixAction): ReportActionAnswer {
   const analysis = withFindingsOf(new Set([path]), target.reading.analysis);
   const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
@@ -83,7 +83,7 @@ function fixAction(target: Target, { path, code, digest }: FixAction): ReportAct
 
 const added = tr('The new nodes have example addresses. Replace them in {files}.');
 
-/** *Add to topology*, if the current texts still lead to the order that the page shows. */
+/** Returns the edit of *Add to topology*, if the current texts still need the nodes that the page shows. */
 function orderAction(target: Target, { digest }: OrderAction): ReportActionAnswer {
   const { cluster, reading, language } = target;
   const order = cluster && orderFix(cluster, reading.analysis);
@@ -97,7 +97,7 @@ const confirmed = {
   open: tr('Open the Plan'),
 };
 
-/** The chip *zones by subnet*, for the machines that the current texts leave to the guess. */
+/** Returns the edit of the chip *zones by subnet*, which writes the guessed zones of machines into the plan. */
 function zonesAction(target: Target): ReportActionAnswer {
   const { session, document, reading, cluster, language } = target;
   if (cluster === undefined) return { message: translate(outdated, language) };

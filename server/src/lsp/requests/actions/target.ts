@@ -1,4 +1,4 @@
-/** What an action of the report works on, and how its edits reach the client. */
+/** The document and the cluster that a button of the report acts on. */
 import { type FileChange, formatIn, joinList, type Language, render, type Template, tr } from '#core/base';
 import type { Cluster } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
@@ -12,7 +12,7 @@ import { textAt } from '../new-plan';
 export interface Target {
   readonly session: Session;
   readonly document: OpenDocument;
-  /** Of the texts as they are now. */
+  /** The reading of the current texts. */
   readonly reading: Reading;
   /** Undefined if the files no longer have the cluster of the button. */
   readonly cluster: Cluster | undefined;
@@ -34,7 +34,10 @@ const messages = {
   open: tr('Open'),
 };
 
-/** The answer for edits of the current texts. An edit of a plan that does not exist yet creates it. The last argument replaces the usual words. */
+/**
+ * Returns the answer that carries changes to the client. A change to a plan that does not exist yet creates the plan.
+ * The last argument overrides the default messages.
+ */
 export function editAnswer(
   { session, reading, language }: Target,
   changes: readonly FileChange[],

@@ -18,7 +18,7 @@ const messages = {
   ),
 };
 
-/** *Apply*: one edit of the topology and the plan, and the two texts from which to plan its rollout. */
+/** Returns the edit for the *Apply* button of *What if*, with the texts before and after it for planning the rollout. */
 export function whatIfAction(target: Target, action: WhatIfAction): ReportActionAnswer {
   const { reading, language } = target;
   const { analysis } = reading;
